@@ -58,7 +58,7 @@ public final class BackupScan extends JournalScan {
     }
     Path backup = isOutputs ? absolute.getParent() : directory;
     Log log = isOutputs ? Log.OUTPUTS : Log.JOURNAL;
-    return new BackupScan(backup, BackupManifests.newest(backup), log, fromSequence);
+    return new BackupScan(backup, BackupSelection.of(backup).manifest(), log, fromSequence);
   }
 
   private long end() {

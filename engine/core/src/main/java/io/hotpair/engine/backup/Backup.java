@@ -1,6 +1,7 @@
 package io.hotpair.engine.backup;
 
 import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * Returns the sequence numbers to which a backup can be restored, according to its manifest.
+   * Returns the sequence numbers to which a backup can be restored, according to the newest
+   * manifest whose files all exist.
    *
    * @param directory the backup directory of one cluster.
    * @return the ranges in ascending order. There are several ranges if the backup has gaps.
@@ -74,7 +76,7 @@ public final class Backup implements AutoCloseable {
    */
   public static List<SequenceRange> restorable(Path directory) {
     try {
-      return Coverage.restorable(BackupManifests.newest(directory));
+      return Coverage.restorable(BackupSelection.of(directory).manifest());
     } catch (IOException | JournalException e) {
       throw BackupException.permanent(BackupException.describe(e), e);
     }

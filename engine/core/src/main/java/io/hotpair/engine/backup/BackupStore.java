@@ -12,20 +12,17 @@ import io.hotpair.journal.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of a backup, locked for writing. */
 final class BackupStore implements AutoCloseable {
-  /**
-   * Earlier manifests are kept as a fallback for a corrupt manifest, and for a copy of the backup
-   * that is still in progress.
-   */
-  private static final int KEPT_MANIFESTS = 5;
-
   private static final List<String> SUBDIRECTORIES =
       List.of(
           BackupManifests.DIRECTORY,
@@ -39,11 +36,16 @@ final class BackupStore implements AutoCloseable {
 
   private final Path directory;
   private final DiskHook hook;
+  private final Clock clock;
   private final LockFile lock;
 
-  BackupStore(Path directory, DiskHook hook) throws IOException {
+  /** The kept manifests by number. They never change, and the lock excludes other writers. */
+  private final Map<Long, BackupManifest> manifests = new HashMap<>();
+
+  BackupStore(Path directory, DiskHook hook, Clock clock) throws IOException {
     this.directory = directory;
     this.hook = hook;
+    this.clock = clock;
     // In this order, because another backup may be creating the directory right now.
     if (!Directories.isEmpty(directory, Set.of()) && !isOwn(directory)) {
       throw BackupException.refusal(
@@ -86,11 +88,12 @@ final class BackupStore implements AutoCloseable {
 
   /** Returns the newest manifest, after checking that its files exist; null if there is none. */
   @Nullable BackupManifest current() throws IOException {
-    if (BackupManifests.numbers(directory).isEmpty()) {
+    List<Long> numbers = BackupManifests.numbers(directory);
+    if (numbers.isEmpty()) {
       return null;
     }
     try {
-      BackupManifest manifest = BackupManifests.newest(directory);
+      BackupManifest manifest = manifest(numbers.get(0));
       for (BackupFile file : manifest.files()) {
         file.requirePresent(directory);
       }
@@ -98,6 +101,15 @@ final class BackupStore implements AutoCloseable {
     } catch (JournalException e) {
       throw damaged(e);
     }
+  }
+
+  private BackupManifest manifest(long number) throws IOException {
+    BackupManifest manifest = manifests.get(number);
+    if (manifest == null) {
+      manifest = BackupManifests.read(directory, number);
+      manifests.put(number, manifest);
+    }
+    return manifest;
   }
 
   BackupException damaged(JournalException cause) {
@@ -117,32 +129,24 @@ final class BackupStore implements AutoCloseable {
 
   /** Makes a manifest the newest one. All of its files must be fsynced. */
   void commit(BackupManifest manifest) throws IOException {
-    List<Long> numbers = BackupManifests.numbers(directory);
-    long number = numbers.isEmpty() ? 1 : numbers.get(0) + 1;
+    long number = ManifestRetention.nextNumber(BackupManifests.numbers(directory), clock.instant());
     try (DraftFile draft = newFile(BackupManifests.DIRECTORY)) {
       draft.write(BackupManifestCodec.encode(manifest));
       draft.publish(directory.resolve(BackupManifests.name(number)));
     }
-  }
-
-  /** Commits a manifest, and deletes all files that only earlier manifests list. */
-  void commitAndForgetEarlier(BackupManifest manifest) throws IOException {
-    commit(manifest);
-    commit(manifest); // write a spare, because no earlier manifest remains
-    deleteUnlisted(2);
+    manifests.put(number, manifest);
   }
 
   /** Deletes old manifests, the files that only they list, and what an interrupted run left. */
   void deleteUnlisted() throws IOException {
-    deleteUnlisted(KEPT_MANIFESTS);
-  }
-
-  private void deleteUnlisted(int keptManifests) throws IOException {
     Set<String> listed = new HashSet<>();
-    List<Long> numbers = BackupManifests.numbers(directory);
-    for (long number : numbers.subList(0, Math.min(keptManifests, numbers.size()))) {
+    Set<BackupFile> files = new HashSet<>();
+    List<Long> numbers =
+        ManifestRetention.kept(BackupManifests.numbers(directory), clock.instant());
+    manifests.keySet().retainAll(numbers);
+    for (long number : numbers) {
       try {
-        BackupManifests.read(directory, number).files().forEach(file -> listed.add(file.name()));
+        files.addAll(manifest(number).files());
         listed.add(BackupManifests.name(number));
       } catch (JournalException e) {
         if (number == numbers.get(0)) {
@@ -150,6 +154,7 @@ final class BackupStore implements AutoCloseable {
         } // an earlier manifest that is corrupt is of no use
       }
     }
+    files.forEach(file -> listed.add(file.name()));
     // Manifests go first, so that none is left that lists a deleted file.
     for (String subdirectory : SUBDIRECTORIES) {
       deleteUnlistedIn(directory.resolve(subdirectory), listed);

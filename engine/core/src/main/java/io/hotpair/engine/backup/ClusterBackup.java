@@ -47,7 +47,7 @@ final class ClusterBackup implements AutoCloseable {
     this.settings = settings;
     this.isStopped = isStopped;
     try {
-      store = new BackupStore(target, context.diskHook);
+      store = new BackupStore(target, context.diskHook, context.clock);
     } catch (IOException | UncheckedIOException e) {
       throw failure(target, e);
     }
@@ -174,11 +174,7 @@ final class ClusterBackup implements AutoCloseable {
       long cutoffNs = EpochNanos.of(now) - TimeUnit.NANOSECONDS.convert(context.keep);
       kept = Coverage.since(manifest, cutoffNs, firstRetainedOutput);
     }
-    if (kept.files().size() < manifest.files().size()) {
-      store.commitAndForgetEarlier(kept);
-    } else {
-      store.commit(kept);
-    }
+    store.commit(kept);
     return kept;
   }
 

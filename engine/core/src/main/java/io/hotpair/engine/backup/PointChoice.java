@@ -4,34 +4,51 @@ import io.hotpair.journal.BackupFile;
 import io.hotpair.journal.BackupFile.Segment;
 import io.hotpair.journal.BackupManifest;
 import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the restore point that a context asks for in the backup of one cluster. */
 final class PointChoice {
   private PointChoice() {}
 
-  static RestorePoint choose(RestoreContext context, Path backup, String clusterName)
+  static RestorePoint choose(
+      RestoreContext context, Path backup, String clusterName, Consumer<String> onWarning)
       throws IOException {
-    BackupManifest manifest;
+    Predicate<BackupFile> isNeeded =
+        file -> !(file instanceof BackupFile.Snapshot it) || it.sequence() < context.snapshotBefore;
+    BackupSelection selection;
     try {
-      manifest = BackupManifests.newest(backup);
+      selection = BackupSelection.of(backup, isNeeded);
     } catch (JournalException e) {
       return fromEarlierManifest(context, backup, clusterName).orElseThrow(() -> e);
     }
+    BackupManifest manifest = selection.manifest();
     requireName(backup, manifest, clusterName);
     if (context.isToEnd()) {
       for (BackupFile file : manifest.files()) {
-        if (!(file instanceof BackupFile.Snapshot it) || it.sequence() < context.snapshotBefore) {
+        if (isNeeded.test(file)) {
           file.requirePresent(backup);
         }
       }
     }
-    return find(context, backup, manifest).orElseThrow(() -> notCovered(context, backup, manifest));
+    Optional<RestorePoint> point = find(context, backup, manifest);
+    if (point.isPresent()) {
+      selection.warning().ifPresent(onWarning);
+      return point.get();
+    }
+    // An explicit point may not need the files that the newest manifest lacks.
+    Optional<RestorePoint> later =
+        context.isToEnd()
+            ? Optional.empty()
+            : find(context, backup, BackupManifests.newest(backup));
+    return later.orElseThrow(() -> notCovered(context, backup, manifest));
   }
 
   /**

@@ -93,7 +93,10 @@ public final class Restore {
       directory.complete();
     }
     return new RestoreResult(
-        plan.id().toString(), List.copyOf(clusters.values()), RestorePlan.directories(context));
+        plan.id().toString(),
+        List.copyOf(clusters.values()),
+        RestorePlan.directories(context),
+        plan.warnings());
   }
 
   private static void release(NodeDirectory directory) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,8 @@ record RestorePlan(
     RestoreId id,
     List<String> clusterNames,
     Map<String, RestorePoint> points,
-    List<WatchdogSettings> watchdogs) {
+    List<WatchdogSettings> watchdogs,
+    List<String> warnings) {
   static RestorePlan of(RestoreContext context) throws IOException {
     if (context.nodes.isEmpty() && context.watchdogs.isEmpty()) {
       throw new IllegalArgumentException("a restore needs node(..), watchdog(..) or system(..)");
@@ -42,9 +44,11 @@ record RestorePlan(
     List<WatchdogSettings> watchdogs =
         context.watchdogs.stream().map(WatchdogSettings::read).toList();
     requireEmptyDirectories(context);
-    Map<String, RestorePoint> points = context.nodes.isEmpty() ? Map.of() : choosePoints(context);
+    List<String> warnings = new ArrayList<>();
+    Map<String, RestorePoint> points =
+        context.nodes.isEmpty() ? Map.of() : choosePoints(context, warnings::add);
     return new RestorePlan(
-        chooseId(context, points.values()), clusterNames(context), points, watchdogs);
+        chooseId(context, points.values()), clusterNames(context), points, watchdogs, warnings);
   }
 
   long clusterId(Settings process) {
@@ -103,7 +107,8 @@ record RestorePlan(
         .toList();
   }
 
-  private static Map<String, RestorePoint> choosePoints(RestoreContext context) throws IOException {
+  private static Map<String, RestorePoint> choosePoints(
+      RestoreContext context, Consumer<String> onWarning) throws IOException {
     Path backup = context.backup;
     if (backup == null) {
       throw BackupException.refusal("To restore a node, name the backup with --from.");
@@ -111,7 +116,7 @@ record RestorePlan(
     SystemSettings system = context.system;
     if (system == null) {
       String name = clusterNames(context).get(0);
-      return Map.of(name, PointChoice.choose(context, backup, name));
+      return Map.of(name, PointChoice.choose(context, backup, name, onWarning));
     }
     if (context.toSequence != 0 || context.snapshotBefore != Long.MAX_VALUE) {
       throw BackupException.refusal(
@@ -121,7 +126,8 @@ record RestorePlan(
     List<SystemSettings.Link> links = new ArrayList<>();
     for (String component : system.components()) {
       String name = system.component(component).get(Setting.CLUSTER);
-      wanted.put(component, PointChoice.choose(context, backup.resolve(component), name));
+      wanted.put(
+          component, PointChoice.choose(context, backup.resolve(component), name, onWarning));
       links.addAll(system.linksTo(component));
     }
     Map<String, RestorePoint> points = new LinkedHashMap<>();

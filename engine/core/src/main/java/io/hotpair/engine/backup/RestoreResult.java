@@ -10,13 +10,19 @@ import org.jspecify.annotations.NullMarked;
  * @param restoreId the id to pass to {@link RestoreContext#restoreId} on the other hosts.
  * @param clusters the clusters for which a node was restored.
  * @param directories all directories that were filled.
+ * @param warnings one message for each backup that was incomplete, so that an earlier state of it
+ *     was used. Show these messages to the operator.
  */
 @NullMarked
 public record RestoreResult(
-    String restoreId, List<RestoredCluster> clusters, List<Path> directories) {
+    String restoreId,
+    List<RestoredCluster> clusters,
+    List<Path> directories,
+    List<String> warnings) {
   /** Copies the lists. */
   public RestoreResult {
     clusters = List.copyOf(clusters);
     directories = List.copyOf(directories);
+    warnings = List.copyOf(warnings);
   }
 }

@@ -5,17 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,7 +47,11 @@ class BackupFaultsTest extends BackupFixture {
     List<Path> crashes = new ArrayList<>();
     BackupContext context = node.backupContext(backup).keep(Duration.ZERO);
     context.diskHook = path -> crashes.add(copyOf(backup));
-    FakeNode.run(context);
+    for (int run = 0; run < 4; run++) { // the last run deletes the dropped history
+      FakeNode.run(context);
+      context.clock = Clock.offset(context.clock, ManifestRetention.COPY_TIME);
+    }
+    assertFalse(contents(backup).containsKey("snapshots/s10-e1"));
 
     Set<Long> ends = new TreeSet<>();
     for (Path crashed : crashes) {
@@ -176,13 +184,48 @@ class BackupFaultsTest extends BackupFixture {
       Files.write(copy.resolve(name), Arrays.copyOf(Files.readAllBytes(copy.resolve(name)), 20));
       assertRefused(name, () -> assertRestores(0, from(copy)));
       Files.delete(copy.resolve(name));
-      if (name.startsWith("manifests")) {
-        assertEquals(ranges(1, 10), Backup.restorable(copy));
-      } else {
-        assertRefused(name + " is missing", () -> assertRestores(0, from(copy)));
+      assertEquals(ranges(1, 10), Backup.restorable(copy));
+      assertRestoresWithWarning(10, copy);
+      if (!name.startsWith("manifests")) {
         assertRefused("damaged backup", () -> node.backUp(copy));
       }
+      if (name.startsWith("journal")) {
+        assertRefused(name + " is missing", () -> assertRestores(0, from(copy).toSequence(20)));
+      }
     }
+    assertEquals(Optional.empty(), BackupSelection.warningFor(backup));
+  }
+
+  @Test
+  void aCopyThatTakesAnHourShouldBeRestorable() throws IOException {
+    Path copy = copyOf(backup);
+    for (String directory : List.of("manifests", "outputs", "snapshots")) {
+      DurableFiles.deleteTree(copy.resolve(directory));
+    }
+
+    // The copy has only reached the journal. These runs drop all of the history that it has.
+    for (int minutes = 1; minutes < 60; minutes += 8) {
+      node.runTo(node.applied() + 1).snapshot().runTo(node.applied() + 1);
+      BackupContext context = node.backupContext(backup).keep(Duration.ZERO);
+      context.clock = Clock.offset(context.clock, Duration.ofMinutes(minutes));
+      FakeNode.run(context);
+    }
+    for (String name : contents(backup).keySet()) {
+      if (!name.startsWith("journal") && Files.notExists(copy.resolve(name))) {
+        Files.createDirectories(copy.resolve(name).getParent());
+        Files.copy(backup.resolve(name), copy.resolve(name));
+      }
+    }
+
+    assertRestoresWithWarning(10, copy);
+  }
+
+  private void assertRestoresWithWarning(long sequence, Path copy) {
+    Path directory = newDirectory();
+    String warnings = Restore.run(from(copy).node(in(directory))).warnings().toString();
+    assertTrue(warnings.contains(copy + ", up to sequence " + sequence + " ("), warnings);
+    node.assertReplaysTo(sequence, directory);
+    node.assertReplaysTo(sequence, copy);
   }
 
   /** Returns the files that the second run has added. */

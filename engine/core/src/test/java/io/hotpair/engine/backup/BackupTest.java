@@ -125,6 +125,12 @@ class BackupTest extends BackupFixture {
     BackupResult result = FakeNode.run(node.backupContext(backup).keep(Duration.ofSeconds(30)));
 
     assertEquals(ranges(40, 80), result.restorable());
+    assertTrue(contents(backup).containsKey("snapshots/s20-e1"), "a copy may still need it");
+    for (int hours = 1; hours <= 3; hours++) {
+      BackupContext later = node.backupContext(backup);
+      later.clock = Clock.offset(later.clock, Duration.ofHours(hours));
+      FakeNode.run(later);
+    }
     assertFalse(contents(backup).containsKey("snapshots/s20-e1"));
     assertEquals(47, assertRestores(50, from(backup).toSequence(50)).outputs());
   }
@@ -144,7 +150,7 @@ class BackupTest extends BackupFixture {
       }
     }
 
-    assertTrue(contents(backup).size() < 25, contents(backup).keySet().toString());
+    assertTrue(contents(backup).size() < 28, contents(backup).keySet().toString());
     assertRestores(node.applied(), from(backup));
   }
 

@@ -146,6 +146,8 @@ final class RestoreCommand extends Subcommand {
   }
 
   private void report(RestoreResult result) {
+    result.warnings().forEach(warning -> err().println("hotpair: WARNING: " + warning));
+    err().flush();
     result.clusters().forEach(this::report);
     if (options.isOfSystem() && !result.clusters().isEmpty()) {
       printLine(

@@ -8,6 +8,7 @@ import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.shadow.CommittedPosition;
 import io.hotpair.engine.shadow.Shadow;
+import io.hotpair.journal.BackupSelection;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
@@ -98,6 +99,7 @@ final class ShadowCommand extends Subcommand {
       printLine("warning: both builds are loaded from the same file; check --jar and --against");
     }
     Path directory = from == null ? ShownProcess.directoryOf(settings) : from;
+    BackupSelection.warningFor(directory).ifPresent(warning -> printLine("warning: " + warning));
     CommittedPosition committed = new CommittedPosition(directory);
     Shadow.Plan plan =
         new Shadow.Plan(

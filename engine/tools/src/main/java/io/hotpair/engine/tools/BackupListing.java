@@ -7,7 +7,7 @@ import io.hotpair.journal.BackupFile;
 import io.hotpair.journal.BackupFile.Segment;
 import io.hotpair.journal.BackupFile.Snapshot;
 import io.hotpair.journal.BackupManifest;
-import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.BackupSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -30,7 +30,7 @@ final class BackupListing {
   }
 
   static void print(Path backup, boolean isJson, Lines lines) throws IOException {
-    BackupManifest manifest = BackupManifests.newest(backup);
+    BackupManifest manifest = BackupSelection.of(backup).manifest();
     if (!isJson) {
       lines.format(ROW, "file", "first", "last", "size", "begin", "end");
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.tools;
 
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,6 +40,11 @@ final class DiffCommand extends Tool {
       description =
           "Allow one journal to be longer than the other, as that of a running node may be.")
   private boolean isPrefixFine;
+
+  @Override
+  List<Path> directories() {
+    return right == null ? List.of(left) : List.of(left, right);
+  }
 
   @Override
   int run(Lines lines) {

@@ -1,10 +1,12 @@
 package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.snapshot.SnapshotException;
+import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -27,9 +29,17 @@ abstract class Tool implements Callable<Integer> {
   /** Runs the command, and returns its exit code. */
   abstract int run(Lines lines) throws IOException;
 
+  /** Returns the directories that the command reads. */
+  abstract List<Path> directories();
+
   @Override
   public final Integer call() {
     try (Lines lines = new Lines(spec.commandLine().getOut())) {
+      for (Path directory : directories()) {
+        BackupSelection.warningFor(directory)
+            .ifPresent(warning -> err().println(spec.qualifiedName() + ": WARNING: " + warning));
+      }
+      err().flush();
       return run(lines);
     } catch (Lines.ClosedException e) {
       return FINE; // The reader has closed standard output.
@@ -65,5 +75,10 @@ abstract class Tool implements Callable<Integer> {
         paramLabel = "DIR",
         description = "A node's directory (hotpair.dir), or a backup. The node may be running.")
     Path directory;
+
+    @Override
+    final List<Path> directories() {
+      return List.of(directory);
+    }
   }
 }

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.journal.BackupFile;
 import io.hotpair.journal.BackupManifest;
 import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import java.io.IOException;
@@ -58,10 +59,10 @@ final class VerifyCommand extends Tool.OfNode {
     return FINE;
   }
 
-  /** Verifies all manifests of a backup, and returns the newest manifest. */
+  /** Verifies all manifests of a backup, and returns the manifest that readers use. */
   private BackupManifest verifyManifests() throws IOException {
-    BackupManifest newest = BackupManifests.newest(directory);
-    for (BackupFile file : newest.files()) {
+    BackupManifest selected = BackupSelection.of(directory).manifest();
+    for (BackupFile file : selected.files()) {
       file.requirePresent(directory);
     }
     for (long number : BackupManifests.numbers(directory)) {
@@ -71,7 +72,7 @@ final class VerifyCommand extends Tool.OfNode {
         // A running backup has just deleted it.
       }
     }
-    return newest;
+    return selected;
   }
 
   private JournalVerification verify(

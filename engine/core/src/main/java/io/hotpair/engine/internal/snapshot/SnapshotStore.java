@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.EpochTable;
@@ -115,7 +116,7 @@ public final class SnapshotStore {
   private List<Path> files() throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     return BackupManifests.isBackup(parent)
-        ? BackupManifests.newest(parent).snapshots().stream()
+        ? BackupSelection.of(parent).manifest().snapshots().stream()
             .map(snapshot -> parent.resolve(snapshot.name()))
             .toList()
         : DurableFiles.list(directory);
