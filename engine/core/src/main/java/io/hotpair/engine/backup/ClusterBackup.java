@@ -41,11 +41,13 @@ final class ClusterBackup implements AutoCloseable {
   private final Settings settings;
   private final BooleanSupplier isStopped;
   private final BackupStore store;
+  private final CorruptSnapshots corruptSnapshots;
 
   ClusterBackup(BackupContext context, Settings settings, Path target, BooleanSupplier isStopped) {
     this.context = context;
     this.settings = settings;
     this.isStopped = isStopped;
+    corruptSnapshots = new CorruptSnapshots(context.listener);
     try {
       store = new BackupStore(target, context.diskHook, context.clock);
     } catch (IOException | UncheckedIOException e) {
@@ -82,19 +84,24 @@ final class ClusterBackup implements AutoCloseable {
             isStopped,
             context.listener::onProgress);
     BackupManifest current = stored;
+    boolean isHurried = false;
     for (int i = 0; i < MAX_INCREMENTS; i++) {
       Instant start = context.clock.instant();
       SourceNode node = new SourceNode(settings, context.positions);
       BackupManifest before = current == null ? empty(node) : current;
       requireContinuation(node, before);
       store.deleteUnlisted();
-      Increment increment = new Increment(node, store, before, throttle);
-      increment.copy(i > 0, entry -> !skipsSnapshots || isWorthCopying(entry, before, start));
+      Increment increment = new Increment(node, store, before, throttle, corruptSnapshots);
+      if (!increment.copy(isHurried, it -> !skipsSnapshots || isWorthCopying(it, before, start))) {
+        continue;
+      }
+      isHurried = true;
       node.requireNotRestarted();
       boolean isCurrent = increment.isComplete() && node.position().isCurrent();
       BackupManifest after = increment.manifest(isCurrent ? EpochNanos.of(start) : 0);
       if (after.lastSequence() > 0) {
         current = commit(after, start, increment.firstRetainedOutput());
+        warnOfGaps(before, after);
       }
       if (increment.isComplete() && current != null) {
         recordOnNode(current);
@@ -102,8 +109,8 @@ final class ClusterBackup implements AutoCloseable {
       }
     }
     throw BackupException.retriable(
-        "The node prunes its journal faster than the backup copies it, or has no snapshot that the"
-            + " journal continues. The backup is valid, but not current. Raise --rate or"
+        "The node prunes its journal faster than the backup copies it, or has no snapshot that is"
+            + " intact and that the journal continues. The backup is valid, but not current. Raise --rate or"
             + " hotpair.snapshot.keep, or back up the other node.",
         null);
   }
@@ -176,6 +183,29 @@ final class ClusterBackup implements AutoCloseable {
     }
     store.commit(kept);
     return kept;
+  }
+
+  /** Warns at once, because the run may still fail, and no later run sees these gaps as new. */
+  private void warnOfGaps(BackupManifest before, BackupManifest after) {
+    for (SequenceRange gap : Coverage.gapsAfter(after, Log.JOURNAL, before.lastSequence())) {
+      warnOfGap(
+          "records "
+              + gap
+              + " before they were copied, so those moments cannot be restored. Back up more"
+              + " often, use --follow, or set hotpair.retention = archive.");
+    }
+    for (SequenceRange gap : Coverage.gapsAfter(after, Log.OUTPUTS, Coverage.lastOutput(before))) {
+      warnOfGap(
+          "outputs "
+              + gap
+              + " before they were copied. Back up more often, or raise"
+              + " hotpair.output.log.bytes.");
+    }
+  }
+
+  private void warnOfGap(String pruned) {
+    context.listener.onWarning(
+        BackupException.retriable("The backup has a gap: the node had pruned " + pruned, null));
   }
 
   private void recordOnNode(BackupManifest manifest) {

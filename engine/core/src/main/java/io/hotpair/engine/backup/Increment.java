@@ -33,6 +33,7 @@ final class Increment {
   private final SourceNode node;
   private final BackupStore store;
   private final Throttle throttle;
+  private final CorruptSnapshots corrupt;
   private final EpochTable epochs;
   private final List<Segment> journal;
   private final List<Segment> outputs;
@@ -46,7 +47,13 @@ final class Increment {
   /** Until the node's output log is read, the node may retain any output. */
   private long firstRetainedOutput;
 
-  Increment(SourceNode node, BackupStore store, BackupManifest before, Throttle throttle) {
+  Increment(
+      SourceNode node,
+      BackupStore store,
+      BackupManifest before,
+      Throttle throttle,
+      CorruptSnapshots corrupt) {
+    this.corrupt = corrupt;
     this.node = node;
     this.store = store;
     this.throttle = throttle;
@@ -63,16 +70,18 @@ final class Increment {
    *
    * @param isHurried whether to resume at the newest snapshot after a gap, and not at the oldest.
    * @param isWanted decides whether to copy a snapshot that the backup could do without.
+   * @return false if the snapshot at which the backup resumes is corrupt. Nothing that was copied
+   *     can be restored then, so discard this increment.
    */
-  void copy(boolean isHurried, Predicate<SnapshotStore.Entry> isWanted) throws IOException {
+  boolean copy(boolean isHurried, Predicate<SnapshotStore.Entry> isWanted) throws IOException {
     long first = node.journal().firstSequence();
     JournalReader archive = last > 0 && first > last + 1 ? node.archiveFrom(last + 1) : null;
     boolean needsBase = first > last + 1 && archive == null;
-    List<SnapshotStore.Entry> available = node.snapshots();
+    List<SnapshotStore.Entry> available = corrupt.exclude(node.snapshots());
     try (PinnedSnapshot base = needsBase ? pinBase(available, isHurried) : null;
         PinnedSnapshot newest = pinNewest(available, isWanted)) {
       if (needsBase && base == null) {
-        return; // the node has just replaced its snapshots
+        return true; // the node has just replaced its snapshots, or has no intact one
       }
       if (archive != null) {
         copyJournal(archive, last + 1, first - 1);
@@ -81,11 +90,16 @@ final class Increment {
       last = base == null ? last : base.entry().sequence();
       copyJournal(node.journal(), Math.max(from, first), node.position().applied());
       copyOutputs();
-      copySnapshot(base);
-      copySnapshot(newest);
+      if (!copySnapshot(base)) {
+        return false;
+      }
+      if (!copySnapshot(newest)) {
+        copyFirstIntact(available.subList(1, available.size()));
+      }
     }
     SegmentMerger.mergeTail(store, journal, throttle);
     SegmentMerger.mergeTail(store, outputs, throttle);
+    return true;
   }
 
   private static @Nullable PinnedSnapshot pinBase(
@@ -162,14 +176,28 @@ final class Increment {
     return output.madeBy() <= last && output.epoch() == epochs.epochOf(output.madeBy());
   }
 
-  private void copySnapshot(@Nullable PinnedSnapshot pinned) throws IOException {
+  private void copyFirstIntact(List<SnapshotStore.Entry> newestFirst) throws IOException {
+    for (SnapshotStore.Entry entry : newestFirst) {
+      try (PinnedSnapshot pinned = SourceNode.pin(entry)) {
+        if (pinned != null && copySnapshot(pinned)) {
+          return;
+        }
+      }
+    }
+  }
+
+  /** Copies a snapshot if the backup can use it. Returns false if the snapshot is corrupt. */
+  private boolean copySnapshot(@Nullable PinnedSnapshot pinned) throws IOException {
     long newest = snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).sequence();
     if (pinned == null || pinned.entry().sequence() <= newest || pinned.entry().sequence() > last) {
-      return;
+      return true;
     }
     try (DraftFile draft = store.newFile(Snapshot.DIRECTORY)) {
       draft.append(pinned.channel(), throttle, "snapshot");
       SnapshotFile copy = verify(draft.path(), pinned.entry());
+      if (copy == null) {
+        return false;
+      }
       SnapshotHeader header = copy.header();
       Snapshot snapshot =
           new Snapshot(
@@ -181,10 +209,11 @@ final class Increment {
               draft.checksum());
       store.publish(draft, snapshot);
       snapshots.add(snapshot);
+      return true;
     }
   }
 
-  private SnapshotFile verify(Path copy, SnapshotStore.Entry source) {
+  private @Nullable SnapshotFile verify(Path copy, SnapshotStore.Entry source) {
     SnapshotException damage = null;
     try {
       SnapshotFile file = SnapshotFile.verify(copy, throttle.pacer());
@@ -194,12 +223,8 @@ final class Increment {
     } catch (SnapshotException e) {
       damage = e;
     }
-    throw BackupException.retriable(
-        "The node's snapshot "
-            + source.path()
-            + " is corrupt, or does not belong to its journal. Earlier backups are unchanged."
-            + " Run 'hotpair snapshot' and delete that file, or back up the other node.",
-        damage);
+    corrupt.report(source, damage);
+    return null;
   }
 
   /** Returns whether the backup now contains everything that the node had applied. */

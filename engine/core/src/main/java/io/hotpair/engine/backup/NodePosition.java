@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param isCurrent false while the node is recovering, catching up or partitioned.
  */
 record NodePosition(long applied, boolean isCurrent) {
-  private static final long MAX_WATCHDOG_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** Reads the node's counters. Its files alone do not show which records are committed. */
   static Optional<NodePosition> ofRunningNode(Path directory) {
@@ -27,12 +27,14 @@ record NodePosition(long applied, boolean isCurrent) {
 
   /** A partitioned node keeps its role, and an observer has its role from its start. */
   static boolean isCurrent(NodeStatus node) {
-    if (node.value("watchdog silent ns") >= MAX_WATCHDOG_SILENCE_NS) {
+    if (node.value("watchdog silent ns") >= MAX_SILENCE_NS
+        || node.value("primary silent ns") >= MAX_SILENCE_NS) {
       return false;
     }
     return node.isServing()
         || (node.role().equals("observer")
             && node.state().equals("observing")
-            && node.value("lag") == 0);
+            && node.value("lag") == 0
+            && node.value("committed") <= node.value("applied"));
   }
 }

@@ -190,6 +190,7 @@ final class ReplicaAgent implements Agent {
     if (registration.isPassed()) {
       clockNotices.onDuty(nowNs);
     }
+    counters.primarySilent(primarySilentNs(protocol, nowNs));
     counters.progress(
         journal.lastSequence(),
         protocol.committed(),

@@ -85,6 +85,75 @@ class BackupTest extends BackupFixture {
   }
 
   @Test
+  void shouldReportAGapEvenIfTheRunFailsAfterCommittingIt() {
+    node.runTo(10).backUp(backup);
+    node.runTo(65).snapshotAndPrune().runTo(105);
+    List<String> warnings = new ArrayList<>();
+    BackupContext context = warningInto(warnings);
+    context.diskHook =
+        path -> {
+          if (node.applied() == 105) {
+            node.runTo(150).snapshotAndPrune();
+          } else if (Backup.restorable(backup).size() > 1) {
+            throw new IOException("No space left on device");
+          }
+        };
+
+    assertRefused("No space left", () -> FakeNode.run(context));
+
+    assertEquals(1, warnings.size(), warnings.toString());
+    assertTrue(warnings.get(0).contains("pruned records 11 to 60"), warnings.get(0));
+  }
+
+  @Test
+  void shouldKeepTheJournalCurrentIfTheNewestSnapshotIsCorrupt() throws IOException {
+    node.runTo(20).snapshot().runTo(30).snapshot().runTo(35);
+    corruptSnapshot(30);
+    List<String> warnings = new ArrayList<>();
+
+    try (Backup running = Backup.open(warningInto(warnings))) {
+      running.run();
+      assertEquals(20, assertRestores(35, from(backup)).snapshotSequence());
+      node.runTo(40);
+      assertEquals(ranges(1, 40), running.run().get(0).restorable());
+    }
+
+    assertEquals(1, warnings.size(), warnings.toString());
+    assertTrue(warnings.get(0).contains("s30-e1 is corrupt"), warnings.get(0));
+  }
+
+  @Test
+  void shouldBeginAtAnotherSnapshotIfTheOldestIsCorrupt() throws IOException {
+    node.runTo(65).snapshotAndPrune().runTo(70).snapshot().runTo(75).snapshot();
+    corruptSnapshot(65);
+
+    assertEquals(ranges(70, 75), node.backUp(backup).restorable());
+
+    assertRestores(72, from(backup).toSequence(72));
+  }
+
+  private void corruptSnapshot(long sequence) throws IOException {
+    for (SnapshotStore.Entry entry : new SnapshotStore(node.directory).list()) {
+      if (entry.sequence() == sequence) {
+        byte[] content = Files.readAllBytes(entry.path());
+        content[content.length / 2] ^= 1;
+        Files.write(entry.path(), content);
+      }
+    }
+  }
+
+  private BackupContext warningInto(List<String> warnings) {
+    return node.backupContext(backup)
+        .listener(
+            new BackupListener() {
+              @Override
+              public void onWarning(BackupException problem) {
+                warnings.add(problem.getMessage());
+              }
+            });
+  }
+
+  @Test
   void shouldFillAGapFromTheArchive() {
     node.close();
     node =

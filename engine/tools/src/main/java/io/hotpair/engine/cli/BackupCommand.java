@@ -145,20 +145,6 @@ final class BackupCommand extends Subcommand implements BackupListener {
 
   @Override
   public void onCompleted(BackupResult result) {
-    for (SequenceRange gap : result.missedRecords()) {
-      warn(
-          "The backup has a gap: the node had pruned records "
-              + gap
-              + " before they were copied, so those moments cannot be restored. Back up more"
-              + " often, use --follow, or set hotpair.retention = archive.");
-    }
-    for (SequenceRange gap : result.missedOutputs()) {
-      warn(
-          "The backup has a gap: the node had pruned outputs "
-              + gap
-              + " before they were copied. Back up more often, or raise"
-              + " hotpair.output.log.bytes.");
-    }
     lastWarning = "";
     if (isJson) {
       printLine(JsonText.of(json(result)));

@@ -33,6 +33,7 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter snapshotFailures;
   private final Counter snapshotFailing;
   private final Counter failingStorageTasks;
+  private final Counter primarySilentNs;
 
   /**
    * Opens the counters.
@@ -66,6 +67,7 @@ public final class NodeCounters implements AutoCloseable {
     snapshotFailures = counters.add(type + 21, "snapshot failures");
     snapshotFailing = counters.add(type + 22, "snapshot failing (1: the last attempt failed)");
     failingStorageTasks = counters.add(type + 23, "failing storage tasks");
+    primarySilentNs = counters.add(type + 24, "primary silent ns");
   }
 
   /** Publishes the node's role and view. */
@@ -96,6 +98,11 @@ public final class NodeCounters implements AutoCloseable {
     applied.setRelease(appliedTo);
     watchdogSilentNs.setRelease(silentNs);
     turnedAtNs.setRelease(System.nanoTime());
+  }
+
+  /** Publishes the time since the last message from the primary, which is 0 on the primary. */
+  public void primarySilent(long silentNs) {
+    primarySilentNs.setRelease(silentNs);
   }
 
   /**
