@@ -71,8 +71,8 @@ final class BackupCommand extends Subcommand implements BackupListener {
       paramLabel = "AGE",
       converter = DurationConverter.class,
       description =
-          "Delete the files that only moments older than this need, for example 30d. Default: keep"
-              + " everything.")
+          "How far back a restore must be possible, for example 30d. Files that are needed "
+              + "only for older restore points are deleted. Default: keep everything.")
   private Duration keep;
 
   @Option(names = "--json", description = "Print one JSON object for each run and cluster.")

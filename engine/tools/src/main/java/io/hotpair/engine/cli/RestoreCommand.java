@@ -27,9 +27,10 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "restore",
     description = {
-      "Fills the empty directories of a new cluster from a backup. By default it fills hotpair.dir"
-          + " for the node of the settings. Restore the node with the lowest id first: that prints"
-          + " the options for the other hosts. Then start all processes without --create.",
+      "Fills the empty directories of a new cluster from a backup. By default it "
+          + "restores one node: the settings give the node's id and its directory, "
+          + "hotpair.dir. Restore the node with the lowest id first: that prints the options "
+          + "for the other hosts. Then start all processes without --create.",
       "With --system, it fills the directories of --host, or of all hosts without that option."
     })
 final class RestoreCommand extends Subcommand {
@@ -64,7 +65,8 @@ final class RestoreCommand extends Subcommand {
       names = "--restore-id",
       paramLabel = "ID",
       description =
-          "The id that the restore on the first host printed, or 'new' to begin with any node.")
+          "The id that the restore on the first host printed. The first restore is normally"
+              + " for the node with the lowest id. To restore another node first, pass 'new'.")
   private String restoreId;
 
   @Option(

@@ -11,9 +11,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description = {
-      "Finds the first record in which two journals differ. With --replays, it finds the first"
-          + " operation whose answer or state differs between two replays, of two journals or of"
-          + " the same one.",
+      "Finds the first record in which two journals differ. With --replays, it replays "
+          + "both journals instead, and finds the first operation whose answer or resulting "
+          + "state differs. If you give only one journal, it replays that journal twice.",
       "The exit code is 0 if they are equal, and 1 if they differ or cannot be read."
     })
 final class DiffCommand extends Tool {
@@ -38,7 +38,8 @@ final class DiffCommand extends Tool {
   @Option(
       names = "--prefix",
       description =
-          "Allow one journal to be longer than the other, as that of a running node may be.")
+          "Allow one journal to be longer than the other. Use this option if a node is "
+              + "still running.")
   private boolean isPrefixFine;
 
   @Override
