@@ -31,7 +31,7 @@ final class SmallerCommands {
           ".* shadow .*", // ShadowIT
           ".* drill --restore", // RestoreDrillIT
           ".* skip .*", // needs a failed service
-          ".* --breaks", // takes minutes; BreaksTest
+          ".* --breaks", // takes minutes; InjectedBugsTest
           ".* (soak|matrix) .*", // take minutes; FaultMatrixIT
           ".* (soak|matrix)",
           // These take longer than the similar commands that do run.

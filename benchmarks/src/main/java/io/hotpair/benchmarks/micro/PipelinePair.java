@@ -6,10 +6,10 @@ import io.hotpair.engine.internal.node.NodeClocks;
 import io.hotpair.engine.internal.node.NodeSettings;
 import io.hotpair.engine.internal.node.PipelineSettings;
 import io.hotpair.engine.internal.node.ProtocolSettings;
-import io.hotpair.engine.internal.rehearsal.DirectNetwork;
-import io.hotpair.engine.internal.rehearsal.QuietEvents;
 import io.hotpair.engine.internal.session.AnswerChannel;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
+import io.hotpair.engine.internal.warmup.DirectNetwork;
+import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
@@ -52,7 +52,7 @@ public final class PipelinePair implements AutoCloseable {
           new Node(
               new NodeSettings(id, ProtocolSettings.DEFAULT, SETTINGS),
               journals.get(id),
-              SnapshotDepot.NONE,
+              SnapshotTransfers.NONE,
               services.get(),
               network.output(id, CountingChannel::new),
               new QuietEvents(),

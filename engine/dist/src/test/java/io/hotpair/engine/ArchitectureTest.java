@@ -48,7 +48,7 @@ class ArchitectureTest {
           .resideInAPackage("io.hotpair.engine.simulation..");
 
   @ArchTest
-  static final ArchRule worldsShouldReadNoFilesAndUseNoNetwork =
+  static final ArchRule simulatorShouldReadNoFilesAndUseNoNetwork =
       noClasses()
           .that()
           .resideInAPackage("io.hotpair.engine.simulation")
@@ -77,7 +77,7 @@ class ArchitectureTest {
                   .or(DescribedPredicate.describe("EpochTable", ProtocolFreedom::isEpochTable)));
 
   @ArchTest
-  static final ArchRule protocolShouldUseNoClockThreadOrChance =
+  static final ArchRule protocolShouldUseNoClockThreadOrRandomness =
       noClasses()
           .that()
           .resideInAnyPackage(
@@ -122,7 +122,7 @@ class ArchitectureTest {
 
   /** This rule lets the simulator run the production node code. */
   @ArchTest
-  static final ArchRule nodeShouldUseNoClockThreadFileOrChance =
+  static final ArchRule nodeShouldUseNoClockThreadFileOrRandomness =
       noClasses()
           .that()
           .resideInAnyPackage(

@@ -4,7 +4,7 @@ import com.code_intelligence.jazzer.api.Jazzer;
 import com.sun.management.ThreadMXBean;
 import io.hotpair.engine.client.ClientTargets;
 import io.hotpair.engine.internal.host.KeyTargets;
-import io.hotpair.engine.internal.lifeline.LifelineTargets;
+import io.hotpair.engine.internal.liveness.LivenessTargets;
 import io.hotpair.engine.internal.snapshot.SnapshotTargets;
 import io.hotpair.engine.internal.watchdog.WatchdogTargets;
 import io.hotpair.engine.replica.ReplicaTargets;
@@ -66,7 +66,7 @@ public final class Fuzzer {
     return Stream.of(
             TransportTargets.all(),
             MessageTargets.all(),
-            LifelineTargets.all(),
+            LivenessTargets.all(),
             JournalTargets.all(),
             BackupTargets.all(),
             SnapshotTargets.all(),

@@ -2,23 +2,23 @@ package io.hotpair.fuzz;
 
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Seat;
-import io.hotpair.engine.internal.protocol.identity.Terms;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.session.NameReply;
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.watchdog.WatchdogTargets;
-import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
+import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
-import io.hotpair.engine.internal.wire.WelcomeFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.RecordCheck;
@@ -81,13 +81,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The messages of the wire protocol, from the adapters to the objects that the engine decodes. */
 public final class MessageTargets {
-  public static final Home HOME = new Home("machine", "boot", "127.0.0.1", 1, 2, 3, false, "label");
-  public static final KeptView KEPT =
-      new KeptView(
+  public static final StorageIdentity HOME =
+      new StorageIdentity("machine", "boot", "127.0.0.1", 1, 2, 3, false, "label");
+  public static final StoredView KEPT =
+      new StoredView(
           5,
           new View(4, 2, 0, List.of(new Member(0, 7), new Member(1, 8))),
           List.of(new Member(2, 6)),
-          List.of(new Seat(new Member(0, 7), HOME), new Seat(new Member(3, 9), HOME)),
+          List.of(
+              new ProcessRegistration(new Member(0, 7), HOME),
+              new ProcessRegistration(new Member(3, 9), HOME)),
           -1,
           4);
 
@@ -204,11 +207,12 @@ public final class MessageTargets {
   }
 
   private static List<byte[]> controlSeeds() {
-    Terms terms = new Terms(512, 8, 100);
-    Claim claim =
-        new Claim(0, 1, 2, 7, 4, 5, 6, 4, Position.START, terms, SpeaksFrame.OWN, HOME, false);
-    Promise promise = new Promise(claim, 5, 1, KEPT, new Member(3, 9));
-    Welcome welcome = new Welcome(7, 4, 5, terms, "reason");
+    ClusterConfiguration configuration = new ClusterConfiguration(512, 8, 100);
+    RegistrationRequest request =
+        new RegistrationRequest(
+            0, 1, 2, 7, 4, 5, 6, 4, Position.START, configuration, SpeaksFrame.OWN, HOME, false);
+    Promise promise = new Promise(request, 5, 1, KEPT, new Member(3, 9));
+    RegistrationResponse welcome = new RegistrationResponse(7, 4, 5, configuration, "reason");
     Member from = new Member(1, 8);
     List<byte[]> seeds = new ArrayList<>();
     seeds.add(
@@ -237,12 +241,12 @@ public final class MessageTargets {
         encode(
             new JoinEncoder()::wrapAndApplyHeader,
             JoinEncoder::limit,
-            e -> new ClaimFrame("pair", claim).encode(e, ROOM)));
+            e -> new RegistrationRequestFrame("pair", request).encode(e, ROOM)));
     seeds.add(
         encode(
             new WelcomeEncoder()::wrapAndApplyHeader,
             WelcomeEncoder::limit,
-            e -> WelcomeFrame.encode(e, ROOM, claim, welcome)));
+            e -> RegistrationResponseFrame.encode(e, ROOM, request, welcome)));
     seeds.add(
         encode(
             new PromiseEncoder()::wrapAndApplyHeader,
@@ -356,12 +360,12 @@ public final class MessageTargets {
 
     @Override
     public void onJoin(JoinDecoder join) {
-      take(ClaimFrame.decode(join).isFor("pair"));
+      take(RegistrationRequestFrame.decode(join).isFor("pair"));
     }
 
     @Override
     public void onWelcome(WelcomeDecoder welcome) {
-      take(WelcomeFrame.decode(welcome));
+      take(RegistrationResponseFrame.decode(welcome));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.internal.client.SendAgainPolicy;
+import io.hotpair.engine.internal.client.RetransmitPolicy;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Holds a client's unanswered operations. The outbox sends operations in order, and resends them in
- * order when the {@link SendAgainPolicy} requires it. It delivers the first answer to each
+ * order when the {@link RetransmitPolicy} requires it. It delivers the first answer to each
  * operation, also in order.
  *
  * <p>The session window bounds the outbox. The nodes cache the same number of answers, so they
@@ -19,7 +19,7 @@ final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
 
   private final Entry[] entries;
-  private final SendAgainPolicy policy;
+  private final RetransmitPolicy policy;
   private final long reach;
   private final Sender sender;
   private final AnswerListener listener;
@@ -49,7 +49,7 @@ final class Outbox {
   /** {@code reach} limits how many bytes may be sent after the oldest unanswered operation. */
   Outbox(int window, long reach, long sendAgainAfterNs, Sender sender, AnswerListener listener) {
     entries = new Entry[window];
-    policy = new SendAgainPolicy(sendAgainAfterNs);
+    policy = new RetransmitPolicy(sendAgainAfterNs);
     this.reach = reach;
     this.sender = sender;
     this.listener = listener;

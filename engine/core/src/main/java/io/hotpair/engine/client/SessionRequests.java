@@ -1,7 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.client.AnsweredPolicy;
+import io.hotpair.engine.internal.client.AnswerAckPolicy;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.transport.ClientTransport;
@@ -38,7 +38,7 @@ final class SessionRequests {
   private final Queries queries;
   private Outbox outbox;
   private ObserverQueries observer;
-  private AnsweredPolicy answered = new AnsweredPolicy(0);
+  private AnswerAckPolicy answered = new AnswerAckPolicy(0);
   private long sessionId;
   private int maxOperationLength;
   private int firstNodeId;
@@ -65,7 +65,7 @@ final class SessionRequests {
     this.sessionId = sessionId;
     maxOperationLength = config.maxOperationLength();
     outbox = newOutbox(config.window());
-    answered = new AnsweredPolicy(isOneAnswerEnough ? config.secondAnswerNs() : 0);
+    answered = new AnswerAckPolicy(isOneAnswerEnough ? config.secondAnswerNs() : 0);
     observer = context.observer(transport, maxOperationLength);
   }
 
@@ -120,7 +120,7 @@ final class SessionRequests {
     long upTo = outbox.answered();
     if (answered.isDue(upTo, isOffering, nowNs)
         && transport.ingress().answered(sessionId, upTo, firstNodeId) == SendResult.SENT) {
-      answered.onSaid(upTo, nowNs);
+      answered.onAcknowledged(upTo, nowNs);
     }
   }
 

@@ -113,7 +113,7 @@ final class LoggedNodeEvents implements NodeEvents {
   }
 
   @Override
-  public void onCut(long lastSequence, long formerLastSequence) {
+  public void onJournalTruncated(long lastSequence, long formerLastSequence) {
     log.event("cut", "lastSequence", lastSequence, "formerLastSequence", formerLastSequence);
   }
 

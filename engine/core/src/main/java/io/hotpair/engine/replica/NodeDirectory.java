@@ -2,10 +2,10 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
-import io.hotpair.engine.internal.host.HomeReader;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.host.StorageIdentityReader;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Membership;
@@ -34,15 +34,16 @@ final class NodeDirectory implements MembershipKeeper.Store {
    * Returns the identity with which this process registers. It covers the host, the directory and
    * the journal.
    */
-  Claim claim(ReplicaSettings settings) {
+  RegistrationRequest registrationRequest(ReplicaSettings settings) {
     Topology topology = settings.host.topology();
     String address =
         topology.mode() == Topology.Mode.UNICAST
             ? topology.host(settings.nodeId)
             : settings.all.get(Setting.INTERFACE);
     boolean isSingle = settings.all.getBoolean(Setting.VOLUME_SINGLE);
-    Home home = HomeReader.read(journal.lockFile(), address, membership.volumeId(), isSingle);
-    return new Claim(
+    StorageIdentity storage =
+        StorageIdentityReader.read(journal.lockFile(), address, membership.volumeId(), isSingle);
+    return new RegistrationRequest(
         settings.nodeId,
         ThreadLocalRandom.current().nextLong(),
         System.nanoTime(),
@@ -52,9 +53,9 @@ final class NodeDirectory implements MembershipKeeper.Store {
         journal.incarnation(),
         membership.version(),
         new Position(journal.epochs().lastEpoch(), journal.lastSequence()),
-        settings.pipeline.terms(),
+        settings.pipeline.configuration(),
         SpeaksFrame.OWN,
-        journal.hasLostWrites() ? home.withLostWrites() : home,
+        journal.hasLostWrites() ? storage.withLostWrites() : storage,
         settings.isObserver);
   }
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.output.LateFeeds;
+import io.hotpair.engine.internal.output.LaggingFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.journal.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ final class NodeOutputs implements Agent {
    */
   private static final long FORCE_NS = TimeUnit.SECONDS.toNanos(1);
 
-  private final LateFeeds late;
+  private final LaggingFeeds late;
   private final LinkHolds holds;
   private final ChronicleJournal log;
   private final Agent toucher;
@@ -32,7 +32,7 @@ final class NodeOutputs implements Agent {
 
   private NodeOutputs(
       ChronicleJournal log,
-      LateFeeds late,
+      LaggingFeeds late,
       LinkHolds holds,
       OutputRetention retention,
       StorageHealth health) {
@@ -50,11 +50,11 @@ final class NodeOutputs implements Agent {
     ReplicaSettings settings = context.checked;
     OutputRetention retention = new OutputRetention(settings.all);
     ChronicleJournal log = node.replicated().outputStreams() == null ? null : files.outputLog();
-    LateFeeds late =
-        new LateFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
+    LaggingFeeds late =
+        new LaggingFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
     // No link reads from an observer, so an observer retains no outputs for links.
     LinkHolds holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(context.feeding);
-    node.keepOutputs(log, late, holds);
+    node.enableOutputs(log, late, holds);
     return new NodeOutputs(log, late, holds, retention, health);
   }
 

@@ -3,20 +3,20 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
-import io.hotpair.engine.internal.snapshot.FileSnapshotDepot;
+import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.Retention;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Journal;
@@ -37,7 +37,7 @@ final class NodeSnapshots implements AutoCloseable {
   private final SnapshotStore store;
   private final SnapshotEvents events;
   private final Pacer pacer;
-  private final FileSnapshotDepot depot;
+  private final FileSnapshotTransfers transfers;
   private final HeapGuard heap;
 
   /** Null if the node takes no snapshots. */
@@ -56,8 +56,8 @@ final class NodeSnapshots implements AutoCloseable {
     store.prepare();
     events = new LoggedSnapshotEvents(context.eventLog, health);
     pacer = new Pacer(settings.cpuPercent(), SystemNanoClock.INSTANCE);
-    depot =
-        new FileSnapshotDepot(
+    transfers =
+        new FileSnapshotTransfers(
             store, cluster, context.service.name(), settings.shortcutRecords(), pacer, events);
     CheckedServiceFactory factory = context.serviceFactory;
     heap = new HeapGuard(factory == null ? 0 : factory.initialBytes());
@@ -67,8 +67,8 @@ final class NodeSnapshots implements AutoCloseable {
     }
   }
 
-  SnapshotDepot depot() {
-    return depot;
+  SnapshotTransfers transfers() {
+    return transfers;
   }
 
   /** Returns the snapshot to start from, or null. */
@@ -98,7 +98,7 @@ final class NodeSnapshots implements AutoCloseable {
     if (context.serviceFactory == null) {
       return;
     }
-    Terms terms = context.checked.pipeline.terms();
+    ClusterConfiguration configuration = context.checked.pipeline.configuration();
     JournalSource source = new LiveJournal(journal, node);
     snapshotter =
         new Snapshotter(
@@ -106,7 +106,7 @@ final class NodeSnapshots implements AutoCloseable {
             source,
             context.serviceFactory,
             cluster,
-            terms.sessionWindow(),
+            configuration.sessionWindow(),
             pacer,
             heap,
             SystemNanoClock.INSTANCE);
@@ -115,7 +115,7 @@ final class NodeSnapshots implements AutoCloseable {
             snapshotter,
             new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
             settings.schedule(),
-            terms.digestInterval(),
+            configuration.digestInterval(),
             () -> factor(node.sharedRole().role()),
             events,
             SystemNanoClock.INSTANCE);
@@ -143,7 +143,7 @@ final class NodeSnapshots implements AutoCloseable {
 
   /** Runs one duty cycle of the snapshot thread. */
   int doWork() {
-    int work = depot.work();
+    int work = transfers.work();
     if (keeper == null || System.nanoTime() - nextNs < 0) {
       return work;
     }
@@ -191,7 +191,7 @@ final class NodeSnapshots implements AutoCloseable {
 
   @Override
   public void close() {
-    depot.close();
+    transfers.close();
   }
 
   private record LiveJournal(Journal journal, Node node) implements JournalSource {

@@ -7,8 +7,8 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
+import io.hotpair.engine.internal.node.DivergentHistoryException;
 import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.OtherHistoryException;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.threads.CloseOnce;
@@ -276,7 +276,7 @@ public final class Replica implements AutoCloseable {
    * operations.
    */
   private void setAsideOtherHistory(Throwable error) {
-    if (error instanceof OtherHistoryException other) {
+    if (error instanceof DivergentHistoryException other) {
       Path kept = SetAside.order(settings.directory, List.of(SnapshotStore.DIRECTORY_NAME));
       log.event(
           "historyGivenUp",

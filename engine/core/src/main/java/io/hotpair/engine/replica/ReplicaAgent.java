@@ -129,7 +129,7 @@ final class ReplicaAgent implements Agent {
     work += node.onDuty(nowNs);
     long divergedAt = failure.divergedAt();
     work += registration.onDuty(transport.control(), nowNs);
-    if (!registration.isPassed()) {
+    if (!registration.isRegistered()) {
       count(nowNs);
       return work;
     }
@@ -187,7 +187,7 @@ final class ReplicaAgent implements Agent {
     node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
     showStorage.run();
     repair.onDuty(nowNs);
-    if (registration.isPassed()) {
+    if (registration.isRegistered()) {
       clockNotices.onDuty(nowNs);
     }
     counters.primarySilent(primarySilentNs(protocol, nowNs));

@@ -9,7 +9,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.PipelineSettings;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.journal.ChronicleJournal;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ final class ReplicaSettings {
     return new PipelineSettings(
         readRingSize(maxLength),
         Math.max(PENDING_CAPACITY, 16 * BitUtil.findNextPositivePowerOfTwo(maxLength)),
-        new Terms(
+        new ClusterConfiguration(
             maxLength, all.getInt(Setting.SESSION_WINDOW), all.getLong(Setting.DIGEST_INTERVAL)),
         all.getInt(Setting.CLIENTS_MAX),
         all.getDuration(Setting.SESSION_TIMEOUT_MS).toNanos(),
@@ -178,7 +178,7 @@ final class ReplicaSettings {
   }
 
   private long ringBytes() {
-    return (long) pipeline.ringSize() * pipeline.terms().operationMaxLength();
+    return (long) pipeline.ringSize() * pipeline.configuration().operationMaxLength();
   }
 
   private static long maxDirectMemory() {

@@ -7,8 +7,8 @@ import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.PinnedAgent;
-import io.hotpair.engine.internal.lifeline.Lifeline;
-import io.hotpair.engine.internal.lifeline.LifelineListener;
+import io.hotpair.engine.internal.liveness.LivenessClient;
+import io.hotpair.engine.internal.liveness.LivenessListener;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.threads.AgentThread;
@@ -163,14 +163,14 @@ final class ReplicaThreads implements AutoCloseable {
   void startLivenessConnections(ClusterId cluster, SharedRole sharedRole) {
     for (InetSocketAddress watchdog : settings.host.lifelines()) {
       String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
-      Lifeline lifeline =
-          new Lifeline(
+      LivenessClient lifeline =
+          new LivenessClient(
               watchdog.getHostString(),
               watchdog.getPort(),
               cluster::get,
               settings.nodeId,
               sharedRole::incarnation,
-              new LoggedLifeline(context.eventLog, notice),
+              new LoggedLiveness(context.eventLog, notice),
               SystemNanoClock.INSTANCE,
               driver.keys());
       startIsolated(lifeline, UPKEEP_IDLE_NS);
@@ -218,7 +218,7 @@ final class ReplicaThreads implements AutoCloseable {
     }
   }
 
-  private record LoggedLifeline(EventLog log, String notice) implements LifelineListener {
+  private record LoggedLiveness(EventLog log, String notice) implements LivenessListener {
     @Override
     public void onMissing(String why) {
       log.event("noLifeline", "why", why);

@@ -15,12 +15,12 @@ import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.NodeClocks;
 import io.hotpair.engine.internal.node.NodeSettings;
 import io.hotpair.engine.internal.node.ProtocolSettings;
 import io.hotpair.engine.internal.node.StageObserver;
+import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
@@ -109,7 +109,7 @@ final class ReplicaWiring {
     return new Node(
         new NodeSettings(settings.nodeId, protocol, settings.pipeline),
         journal,
-        snapshots.depot(),
+        snapshots.transfers(),
         context.service,
         output,
         new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
@@ -175,8 +175,8 @@ final class ReplicaWiring {
 
   private NodeAdapters newAdapters(
       NodeDirectory directory, MembershipKeeper keeper, ClusterId cluster) {
-    KeptViewFile file = KeptViewFile.open(settings.directory);
-    node.keep(new KeptRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
+    StoredViewFile file = StoredViewFile.open(settings.directory);
+    node.keep(new StoredRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
     RegistrationTimings timings = RegistrationTimings.DEFAULT;
     return new NodeAdapters(
         new AdapterSettings(
@@ -184,7 +184,7 @@ final class ReplicaWiring {
             settings.host.topology().nodeIds(),
             settings.heartbeatIntervalNs,
             context.isInTest ? timings.withoutDiscovery() : timings),
-        directory.claim(settings),
+        directory.registrationRequest(settings),
         new AdapterParts(
             node,
             journal,

@@ -8,9 +8,9 @@ import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.node.StageObserver;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.rehearsal.NodeRehearsal;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.warmup.NodeWarmUp;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -83,8 +83,8 @@ final class WarmUpAgent implements Agent {
       LoggedNodeEvents events =
           new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
       Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
-      try (NodeRehearsal rehearsal =
-          new NodeRehearsal(
+      try (NodeWarmUp rehearsal =
+          new NodeWarmUp(
               directory.resolve("nodes"), epochClock, events, this::deliverView, pacer)) {
         long answered = rehearsal.rehearse();
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
@@ -98,7 +98,7 @@ final class WarmUpAgent implements Agent {
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up
     }
-    KeptView kept = new KeptView(0, view, List.of(), List.of(), -1, 0);
+    StoredView kept = new StoredView(0, view, List.of(), List.of(), -1, 0);
     ViewEncoder encoder =
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
     ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());

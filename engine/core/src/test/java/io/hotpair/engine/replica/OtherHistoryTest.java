@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.node.OtherHistoryException;
+import io.hotpair.engine.internal.node.DivergentHistoryException;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.SetAside;
 import io.hotpair.samples.TallyService;
@@ -86,7 +86,7 @@ class OtherHistoryTest {
       pair.force(FORCED);
       pair.start(LATE);
       PairHarness.await("node 1 gives up what it had", () -> pair.failure(LATE) != null);
-      assertInstanceOf(OtherHistoryException.class, pair.failure(LATE));
+      assertInstanceOf(DivergentHistoryException.class, pair.failure(LATE));
       pair.stop(LATE);
       pair.start(LATE);
       PairHarness.await("node 1 is hot again", pair::isWhole);

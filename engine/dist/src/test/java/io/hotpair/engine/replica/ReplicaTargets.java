@@ -1,6 +1,6 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.fuzz.MessageTargets;
 import io.hotpair.fuzz.Target;
@@ -37,20 +37,20 @@ public final class ReplicaTargets {
     CRC32C crc = new CRC32C();
     crc.update(file.array(), Integer.BYTES, Integer.BYTES + length);
     file.putInt(0, (int) crc.getValue());
-    Target.write(KeptViewFile.FILE_NAME, file.array());
-    try (KeptViewFile opened = KeptViewFile.open(HERE)) {
-      return !opened.found().equals(KeptView.NONE);
+    Target.write(StoredViewFile.FILE_NAME, file.array());
+    try (StoredViewFile opened = StoredViewFile.open(HERE)) {
+      return !opened.found().equals(StoredView.NONE);
     } catch (JournalException e) {
       return false;
     }
   }
 
   private static byte[] seed() throws IOException {
-    try (KeptViewFile file = KeptViewFile.open(HERE)) {
+    try (StoredViewFile file = StoredViewFile.open(HERE)) {
       file.write(MessageTargets.KEPT, null);
       file.write(MessageTargets.KEPT, new Member(2, 9)); // the second write goes to the first slot
     }
-    byte[] content = Files.readAllBytes(Path.of(KeptViewFile.FILE_NAME));
+    byte[] content = Files.readAllBytes(Path.of(StoredViewFile.FILE_NAME));
     int length = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).getInt(Integer.BYTES);
     return Arrays.copyOfRange(content, BODY, BODY + length);
   }

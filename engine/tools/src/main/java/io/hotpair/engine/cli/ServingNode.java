@@ -3,7 +3,7 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.internal.node.OtherHistoryException;
+import io.hotpair.engine.internal.node.DivergentHistoryException;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.process.Lifetime;
@@ -69,7 +69,7 @@ final class ServingNode implements Server {
       Throwable failure;
       do {
         failure = serveOnce(log);
-      } while (failure instanceof OtherHistoryException
+      } while (failure instanceof DivergentHistoryException
           || failure instanceof RepairNeededException
           || failure instanceof ReplacedProcessException);
       log.end(failure == null ? null : OneLineErrors.describe(failure));

@@ -3,16 +3,16 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.process.ServiceKind;
-import io.hotpair.engine.simulation.Break;
-import io.hotpair.engine.simulation.BreakResult;
 import io.hotpair.engine.simulation.Fault;
-import io.hotpair.engine.simulation.Guest;
-import io.hotpair.engine.simulation.LeastWorld;
+import io.hotpair.engine.simulation.InjectedBug;
+import io.hotpair.engine.simulation.InjectedBugResult;
+import io.hotpair.engine.simulation.MinimizedRun;
 import io.hotpair.engine.simulation.RunKind;
+import io.hotpair.engine.simulation.SimRunResult;
 import io.hotpair.engine.simulation.SimulationOptions;
 import io.hotpair.engine.simulation.SimulationReport;
 import io.hotpair.engine.simulation.Simulator;
-import io.hotpair.engine.simulation.WorldResult;
+import io.hotpair.engine.simulation.UserService;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -162,7 +162,7 @@ final class SimulateCommand extends Subcommand {
     Set<RunKind> selected = EnumSet.copyOf(kinds);
     List<SimulationOptions> batches = new ArrayList<>();
     try {
-      Guest guest = guest();
+      UserService userService = userService();
       for (RunKind kind : selected) {
         boolean isSampled = kind == RunKind.LONG_LIFE && selected.size() > 1 && seeds > 0;
         long count = isSampled ? Math.max(1, seeds / SEEDS_PER_LONG_LIFE) : seeds;
@@ -170,7 +170,15 @@ final class SimulateCommand extends Subcommand {
           for (int watchdogCount : watchdogs) {
             batches.add(
                 new SimulationOptions(
-                    from, count, nodeCount, allowed, threads, isTwice, guest, watchdogCount, kind));
+                    from,
+                    count,
+                    nodeCount,
+                    allowed,
+                    threads,
+                    isTwice,
+                    userService,
+                    watchdogCount,
+                    kind));
           }
         }
       }
@@ -193,7 +201,7 @@ final class SimulateCommand extends Subcommand {
                 printf("%s: %d of %d seeds%n", options.label(), done.get(), options.seeds());
               }
             });
-    List<WorldResult> failures = report.failures();
+    List<SimRunResult> failures = report.failures();
     failures.stream()
         .limit(events > 0 ? MOST_FAILURES_SHOWN : 0)
         .forEach(failed -> show(failed, options));
@@ -204,9 +212,9 @@ final class SimulateCommand extends Subcommand {
   }
 
   /** Loads the user's service, if any, with no more operations than a run can use. */
-  private Guest guest() {
+  private UserService userService() {
     if (!serviceOptions.isGiven()) {
-      return Guest.NONE;
+      return UserService.NONE;
     }
     ServiceKind kind = ServiceKind.of(serviceOptions.over(Settings.defaults()));
     List<byte[]> played = new ArrayList<>();
@@ -217,10 +225,10 @@ final class SimulateCommand extends Subcommand {
         played.add(Arrays.copyOf(buffer.byteArray(), length));
       }
     }
-    return new Guest(kind::newService, played);
+    return new UserService(kind::newService, played);
   }
 
-  private static String oneLine(WorldResult result, SimulationOptions options) {
+  private static String oneLine(SimRunResult result, SimulationOptions options) {
     String why = result.violation().getMessage();
     return "seed " + result.seed() + " (" + options.label() + "): " + why;
   }
@@ -229,11 +237,11 @@ final class SimulateCommand extends Subcommand {
    * Prints a failed run. The run is minimized first, unless it is a long-life run or its failure is
    * not reproducible.
    */
-  private void show(WorldResult failed, SimulationOptions options) {
+  private void show(SimRunResult failed, SimulationOptions options) {
     out().println();
-    WorldResult result = Simulator.trace(failed.seed(), options, events);
+    SimRunResult result = Simulator.trace(failed.seed(), options, events);
     if (result.isFailed() && options.kind() != RunKind.LONG_LIFE) {
-      LeastWorld least = LeastWorld.of(result, options, events);
+      MinimizedRun least = MinimizedRun.of(result, options, events);
       result = least.result();
       out().println(oneLine(result, options));
       out().println(least);
@@ -260,10 +268,10 @@ final class SimulateCommand extends Subcommand {
   }
 
   private boolean showBreaks() {
-    printLine(BreakResult.HEADING);
+    printLine(InjectedBugResult.HEADING);
     boolean isEachCaught = true;
-    for (Break what : Break.values()) {
-      BreakResult result = BreakResult.search(what, from, seeds);
+    for (InjectedBug what : InjectedBug.values()) {
+      InjectedBugResult result = InjectedBugResult.search(what, from, seeds);
       isEachCaught &= result.isCaught();
       printLine(result);
     }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.internal.operator.WireRequests;
-import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.transport.Topology;
 import java.util.List;
@@ -52,7 +52,7 @@ final class WireCommand extends WatchdogRequestCommand {
   private static int speakerId(String process) {
     boolean isNode =
         process.matches("[0-9]{1,2}") && Integer.parseInt(process) <= Topology.MAX_NODE_ID;
-    int id = isNode ? Integer.parseInt(process) : SpeakerIds.watchdogOf(process);
+    int id = isNode ? Integer.parseInt(process) : ProcessIds.watchdogOf(process);
     if (id < 0) {
       throw new CommandException(
           "'"

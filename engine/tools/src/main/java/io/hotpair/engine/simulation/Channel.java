@@ -5,17 +5,17 @@ import java.util.Deque;
 
 /** One ordered stream from one incarnation of a process to one endpoint. */
 final class Channel {
-  private final Station from;
+  private final SimInterface from;
   private final Deque<Envelope> envelopes = new ArrayDeque<>();
   private long lastArrivalNs;
 
   private record Envelope(Frame frame, long arrivalNs) {}
 
-  Channel(Station from) {
+  Channel(SimInterface from) {
     this.from = from;
   }
 
-  Station from() {
+  SimInterface from() {
     return from;
   }
 
@@ -40,8 +40,8 @@ final class Channel {
     }
   }
 
-  void loseTail(Chance chance, long nowNs) {
-    int lost = envelopes.isEmpty() ? 0 : chance.below(envelopes.size() + 1);
+  void loseTail(SimRandom random, long nowNs) {
+    int lost = envelopes.isEmpty() ? 0 : random.below(envelopes.size() + 1);
     while (lost-- > 0 && envelopes.peekLast().arrivalNs() > nowNs) {
       envelopes.pollLast();
     }

@@ -28,21 +28,21 @@ final class Checks {
   /** How long to wait for the timers of a user's service, which may schedule new ones forever. */
   private static final long LONGEST_TIMERS_NS = 100_000_000;
 
-  private final World world;
+  private final SimRun sim;
   private final long[] checkedCommitted;
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
   private final Long2ObjectHashMap<View> views = new Long2ObjectHashMap<>();
-  private long takenUpVersion;
+  private long installedVersion;
   private long highestBallot;
   private long highestBallotNs;
   private long firstLookNs = Long.MAX_VALUE;
   private long endOfWaiting = Long.MAX_VALUE;
 
-  Checks(World world) {
-    this.world = world;
-    checkedCommitted = new long[world.mostEndpoints()];
-    checkedApplied = new long[world.mostEndpoints()];
+  Checks(SimRun sim) {
+    this.sim = sim;
+    checkedCommitted = new long[sim.maxEndpoints()];
+    checkedApplied = new long[sim.maxEndpoints()];
   }
 
   void onStart(SimNode node) {
@@ -53,7 +53,7 @@ final class Checks {
   /** Checks a view that is being written to the register. */
   void onRegister(View view) {
     for (Member member : view.members()) {
-      if (world.processOf(member) == null) {
+      if (sim.processOf(member) == null) {
         throw new Violation("views-name-the-living", view + " names an incarnation that never was");
       }
     }
@@ -64,22 +64,22 @@ final class Checks {
     View last = views.get(view.version() - 1);
     if (last != null) {
       checkAdded(last, view);
-      world.faults().onRegister(last, view);
+      sim.faults().onRegister(last, view);
     }
   }
 
   /** Checks that a node added to the newest view has appended every committed record (P8). */
   private void checkAdded(View last, View next) {
-    if (next.epoch() != last.epoch() || next.version() < world.watchdog().view().version()) {
+    if (next.epoch() != last.epoch() || next.version() < sim.watchdog().view().version()) {
       return;
     }
     for (Member member : next.members()) {
-      SimNode node = world.processOf(member);
-      long held = node.past().heldMost(member.incarnation(), node.disk().last());
-      if (!last.members().contains(member) && held < world.history().committed()) {
+      SimNode node = sim.processOf(member);
+      long held = node.past().maxAppended(member.incarnation(), node.disk().last());
+      if (!last.members().contains(member) && held < sim.history().committed()) {
         throw new Violation(
             "members-hold-what-is-committed",
-            member + " is added with " + held + " of " + world.history().committed() + " records");
+            member + " is added with " + held + " of " + sim.history().committed() + " records");
       }
     }
   }
@@ -90,14 +90,14 @@ final class Checks {
   void onNewCluster() {
     views.clear();
     sequencerOf.clear();
-    takenUpVersion = 0;
+    installedVersion = 0;
   }
 
   /** Records that a standby watchdog has asked the nodes for their promises. */
   void onBallot(long ballot) {
     if (ballot > highestBallot) {
       highestBallot = ballot;
-      highestBallotNs = world.nowNs();
+      highestBallotNs = sim.nowNs();
     }
   }
 
@@ -116,13 +116,13 @@ final class Checks {
         (PeerMessage.AdmitRequest)
             PeerFrame.decode(
                 frame.templateId(), frame.buffer(), MessageHeaderDecoder.ENCODED_LENGTH);
-    if (request.newcomer().nodeId() >= world.swarm().nodes()) {
+    if (request.newcomer().nodeId() >= sim.parameters().nodes()) {
       throw new Violation("observers-do-not-count", request + " is about an observer");
     }
   }
 
   /** Checks a view that a node has installed. */
-  void onAdopted(SimNode node, View view) {
+  void onViewInstalled(SimNode node, View view) {
     View granted = views.get(view.version());
     if (granted != null && granted.epoch() != view.epoch()) {
       throw new Violation("one-view-per-version", node.name() + " adopted " + view);
@@ -134,7 +134,7 @@ final class Checks {
     ReplicaProtocol protocol = node.protocol();
     if (protocol.view().names(node.id(), node.incarnation())) {
       // This also covers a step in which the node crashed before it reported the new view.
-      takenUpVersion = Math.max(takenUpVersion, protocol.view().version());
+      installedVersion = Math.max(installedVersion, protocol.view().version());
     }
     long committed = protocol.committed();
     if (committed < checkedCommitted[id]) {
@@ -147,11 +147,11 @@ final class Checks {
     }
     long from = Math.max(checkedCommitted[id] + 1, node.disk().first());
     for (long sequence = from; sequence <= committed; sequence++) {
-      world.history().onCommitted(node.name(), sequence, node.disk().digest(sequence));
+      sim.history().onCommitted(node.name(), sequence, node.disk().digest(sequence));
     }
     if (committed > checkedCommitted[id]) {
       checkHolds(node, committed);
-      world.event(node.name(), "has committed #", committed);
+      sim.event(node.name(), "has committed #", committed);
     }
     checkedCommitted[id] = committed;
     long applied = node.pipeline().applied();
@@ -162,7 +162,7 @@ final class Checks {
     }
     checkedApplied[id] = applied;
     if (protocol.isSequencing()) {
-      long who = node.incarnation() * world.mostEndpoints() + id;
+      long who = node.incarnation() * sim.maxEndpoints() + id;
       long former = sequencerOf.put(protocol.view().epoch(), who);
       if (former != NOBODY && former != who) {
         throw new Violation(
@@ -174,13 +174,13 @@ final class Checks {
 
   /** Checks that every member of the newest view has appended all committed records (P5). */
   private void checkHolds(SimNode node, long committed) {
-    View view = world.watchdog().view();
+    View view = sim.watchdog().view();
     if (view.version() != node.protocol().view().version()) {
       return;
     }
     for (Member member : view.members()) {
-      SimNode process = world.processOf(member);
-      long held = process.past().heldMost(member.incarnation(), process.disk().last());
+      SimNode process = sim.processOf(member);
+      long held = process.past().maxAppended(member.incarnation(), process.disk().last());
       boolean isMember = view.names(node.id(), node.incarnation());
       if (isMember && held < committed) {
         throw new Violation(
@@ -201,13 +201,13 @@ final class Checks {
    * because records have since been committed without it.
    */
   boolean mayLosePower(SimNode node) {
-    Durability durability = world.swarm().durability();
+    Durability durability = sim.parameters().durability();
     if (durability == Durability.FORCED) {
       return true;
     }
-    View view = world.watchdog().view();
+    View view = sim.watchdog().view();
     if (hasIntactOther(node, view.members())
-        || (takenUpVersion < view.version() && hasIntactOther(node, lastTakenUp().members()))) {
+        || (installedVersion < view.version() && hasIntactOther(node, lastInstalled().members()))) {
       return true;
     }
     return durability == Durability.FORCED_WHEN_ALONE
@@ -219,17 +219,17 @@ final class Checks {
 
   /** Returns whether a member on another host still has every committed record. */
   boolean hasIntactOther(SimNode node) {
-    return hasIntactOther(node, world.watchdog().view().members());
+    return hasIntactOther(node, sim.watchdog().view().members());
   }
 
-  private View lastTakenUp() {
-    View taken = views.get(takenUpVersion);
+  private View lastInstalled() {
+    View taken = views.get(installedVersion);
     return taken == null ? View.NONE : taken;
   }
 
   private boolean hasIntactOther(SimNode node, List<Member> members) {
     for (Member member : members) {
-      SimNode other = world.processOf(member);
+      SimNode other = sim.processOf(member);
       boolean isElsewhere = other.disk().host() != node.disk().host();
       if (isElsewhere && !other.past().hasLostRecordsSince(member.incarnation())) {
         return true;
@@ -240,9 +240,9 @@ final class Checks {
 
   /** Returns whether every node is a running member that has installed the current view. */
   boolean isRedundant() {
-    View view = world.watchdog().view();
+    View view = sim.watchdog().view();
     for (Member member : view.members()) {
-      SimNode node = world.processOf(member);
+      SimNode node = sim.processOf(member);
       boolean isHot =
           node.isUp()
               && node.incarnation() == member.incarnation()
@@ -253,39 +253,39 @@ final class Checks {
         return false;
       }
     }
-    return view.members().size() == world.swarm().nodes();
+    return view.members().size() == sim.parameters().nodes();
   }
 
   /** Returns whether all nodes are caught up members and every client has received its answers. */
-  boolean isWell() {
-    View view = world.watchdog().view();
-    long end = world.history().committed();
-    firstLookNs = Math.min(firstLookNs, world.nowNs());
-    if (world.guest().isThere() && world.nowNs() - firstLookNs > LONGEST_TIMERS_NS) {
+  boolean hasRecovered() {
+    View view = sim.watchdog().view();
+    long end = sim.history().committed();
+    firstLookNs = Math.min(firstLookNs, sim.nowNs());
+    if (sim.userService().isPresent() && sim.nowNs() - firstLookNs > LONGEST_TIMERS_NS) {
       endOfWaiting = Math.min(endOfWaiting, end);
     }
     if (!isRedundant()) {
       return false;
     }
     for (Member member : view.members()) {
-      SimNode node = world.processOf(member);
+      SimNode node = sim.processOf(member);
       boolean isAtRest =
           node.disk().last() == end && node.pipeline().replicated().timers().size() == 0;
       boolean isGoingOn = node.pipeline().applied() >= endOfWaiting;
-      if (!(isAtRest || isGoingOn) || !isLevel(node, end) || !hasAllOfItsSource(node)) {
+      if (!(isAtRest || isGoingOn) || !isCaughtUp(node, end) || !hasAllOfItsSource(node)) {
         return false;
       }
     }
-    for (SimNode process : world.processes()) {
-      if (process.isObserver() && !(process.isUp() && isLevel(process, end))) {
+    for (SimNode process : sim.processes()) {
+      if (process.isObserver() && !(process.isUp() && isCaughtUp(process, end))) {
         return false;
       }
     }
     OutputStreams outputs =
-        world.processOf(view.members().get(0)).pipeline().replicated().outputStreams();
-    for (SimClient client : world.clients()) {
-      SimFollower follower = client.follower();
-      if (!client.isContent() || follower.number() != outputs.lastNumber(follower.streamId())) {
+        sim.processOf(view.members().get(0)).pipeline().replicated().outputStreams();
+    for (SimClient client : sim.clients()) {
+      SimSubscriber subscriber = client.subscriber();
+      if (!client.isIdle() || subscriber.number() != outputs.lastNumber(subscriber.streamId())) {
         return false;
       }
     }
@@ -296,24 +296,24 @@ final class Checks {
    * Returns whether the node has applied all records, or all up to a fixed point if timers never
    * end.
    */
-  private boolean isLevel(SimNode node, long end) {
+  private boolean isCaughtUp(SimNode node, long end) {
     return node.pipeline().applied() >= Math.min(end, endOfWaiting);
   }
 
   private boolean hasAllOfItsSource(SimNode node) {
-    if (world.source() == null) {
+    if (sim.source() == null) {
       return true;
     }
     Session link = node.pipeline().replicated().session(LinkSession.idOf(SimSource.NAME));
-    return link != null && link.lastClientSequence() == world.source().last();
+    return link != null && link.lastClientSequence() == sim.source().last();
   }
 
   /** Describes the state of the nodes and clients for a failure message. */
-  String whatIsWrong() {
+  String describeState() {
     StringBuilder text = new StringBuilder();
-    View view = world.watchdog().view();
-    text.append("history ").append(world.history().committed()).append(", register ").append(view);
-    for (SimNode node : world.processes()) {
+    View view = sim.watchdog().view();
+    text.append("history ").append(sim.history().committed()).append(", register ").append(view);
+    for (SimNode node : sim.processes()) {
       text.append("; ").append(node.name());
       if (!node.isUp()) {
         text.append(" down");
@@ -329,7 +329,7 @@ final class Checks {
       text.append(" uncommitted").append(tail(node));
       text.append(" timers ").append(node.pipeline().replicated().timers().size());
     }
-    for (SimClient client : world.clients()) {
+    for (SimClient client : sim.clients()) {
       text.append("; ").append(client);
     }
     return text.toString();
@@ -371,21 +371,21 @@ final class Checks {
    * operation.
    */
   void atEnd() {
-    FrameRejections rejections = world.rejections();
+    FrameRejections rejections = sim.rejections();
     if (rejections.total() > rejections.count(FrameRejections.Reason.CLUSTER)) {
       throw new Violation("frames-are-valid", rejections.toString());
     }
     long longest = 0;
-    for (SimNode node : world.processes()) {
+    for (SimNode node : sim.processes()) {
       longest = node.isObserver() ? longest : Math.max(longest, node.disk().last());
     }
-    if (longest < world.history().lastAnswered()) {
+    if (longest < sim.history().lastAnswered()) {
       throw new Violation(
           "answered-stays",
           "the journals end at "
               + longest
               + ", answered was up to "
-              + world.history().lastAnswered());
+              + sim.history().lastAnswered());
     }
   }
 }

@@ -13,46 +13,46 @@ import java.util.List;
 record Core(
     SimWatchdog watchdog, SimNode node, Member member, SimClient client, boolean isTakeover) {
   /** Picks a core at random. Returns null if the cluster has none now. */
-  static Core pick(World world, boolean prefersTakeover, Chance chance) {
-    SimWatchdog active = world.watchdog();
-    if (!isActive(world, active)) {
+  static Core pick(SimRun sim, boolean prefersTakeover, SimRandom random) {
+    SimWatchdog active = sim.watchdog();
+    if (!isActive(sim, active)) {
       return null;
     }
     List<Member> running =
-        active.view().members().stream().filter(each -> isUsable(world, active, each)).toList();
+        active.view().members().stream().filter(each -> isUsable(sim, active, each)).toList();
     if (running.isEmpty()) {
       return null;
     }
-    Member member = chance.oneOf(running);
-    SimClient client = chance.oneOf(world.clients());
+    Member member = random.oneOf(running);
+    SimClient client = random.oneOf(sim.clients());
     List<SimWatchdog> standbys =
-        world.watchdogs().stream()
-            .filter(each -> prefersTakeover && each != active && canTakeOver(world, each))
+        sim.watchdogs().stream()
+            .filter(each -> prefersTakeover && each != active && canTakeOver(sim, each))
             .toList();
-    SimWatchdog watchdog = standbys.isEmpty() ? active : chance.oneOf(standbys);
-    return new Core(watchdog, world.processOf(member), member, client, watchdog != active);
+    SimWatchdog watchdog = standbys.isEmpty() ? active : random.oneOf(standbys);
+    return new Core(watchdog, sim.processOf(member), member, client, watchdog != active);
   }
 
   /** Returns whether the watchdog is active and is not about to be deposed by a higher ballot. */
-  private static boolean isActive(World world, SimWatchdog watchdog) {
+  private static boolean isActive(SimRun sim, SimWatchdog watchdog) {
     return watchdog.isUp()
         && !watchdog.protocol().isStandingBy()
         && watchdog.protocol().view().equals(watchdog.view())
-        && world.checks().highestBallot() <= watchdog.register().id();
+        && sim.checks().highestBallot() <= watchdog.register().id();
   }
 
-  private static boolean canTakeOver(World world, SimWatchdog standby) {
-    List<Member> members = world.watchdog().view().members();
+  private static boolean canTakeOver(SimRun sim, SimWatchdog standby) {
+    List<Member> members = sim.watchdog().view().members();
     return standby.isUp()
         && standby.isFullyConfigured()
-        && members.size() == world.swarm().nodes()
-        && members.stream().allMatch(each -> isUsable(world, standby, each));
+        && members.size() == sim.parameters().nodes()
+        && members.stream().allMatch(each -> isUsable(sim, standby, each));
   }
 
-  private static boolean isUsable(World world, SimWatchdog watchdog, Member member) {
-    SimNode node = world.processOf(member);
+  private static boolean isUsable(SimRun sim, SimWatchdog watchdog, Member member) {
+    SimNode node = sim.processOf(member);
     return node.isUp()
         && node.incarnation() == member.incarnation()
-        && world.builds().hear(node.station(), watchdog.endpoint());
+        && sim.builds().canReach(node.nic(), watchdog.endpoint());
   }
 }

@@ -56,6 +56,7 @@ record Focus(
   }
 
   SimulationOptions options(long seed) {
-    return new SimulationOptions(seed, 1, nodes, faults, 1, false, Guest.NONE, watchdogs, kind);
+    return new SimulationOptions(
+        seed, 1, nodes, faults, 1, false, UserService.NONE, watchdogs, kind);
   }
 }

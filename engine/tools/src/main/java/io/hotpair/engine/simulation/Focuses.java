@@ -8,7 +8,7 @@ import io.hotpair.engine.internal.node.Durability;
 final class Focuses {
   private Focuses() {}
 
-  static Focus of(Break bug) {
+  static Focus of(InjectedBug bug) {
     return switch (bug) {
       case APPLY_BEFORE_COMMIT -> detectedBy("committed-is-held-by-all", Fault.CUT_NODES);
       case SEND_BEFORE_JOURNALING ->

@@ -1,8 +1,8 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
@@ -50,7 +50,7 @@ final class FrameEdits {
   record Ack(int fromId, long incarnation, long epoch, long held) {}
 
   /** A view from a watchdog, and the process to which it is addressed. */
-  record SentView(KeptView kept, Member target) {}
+  record SentView(StoredView kept, Member target) {}
 
   static Frame ack(Frame frame, UnaryOperator<Ack> edit) {
     if (frame.is(AckDecoder.TEMPLATE_ID)) {
@@ -104,7 +104,7 @@ final class FrameEdits {
       return frame;
     }
     ViewDecoder sent = new ViewDecoder().wrapAndApplyHeader(frame.buffer(), 0, header());
-    if (sent.edition() == ViewFrame.PASSED_ON) {
+    if (sent.edition() == ViewFrame.RELAYED) {
       return frame;
     }
     Member target = new Member(sent.targetId(), sent.targetIncarnation());
@@ -136,7 +136,7 @@ final class FrameEdits {
   }
 
   /** Edits the view that a promise contains. */
-  static Frame promise(Frame frame, Function<Promise, KeptView> edit) {
+  static Frame promise(Frame frame, Function<Promise, StoredView> edit) {
     if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {
       return frame;
     }
@@ -146,7 +146,7 @@ final class FrameEdits {
         encoder,
         MAX_BODY_LENGTH,
         new Promise(
-            sent.claim(), sent.registerId(), sent.silentNs(), edit.apply(sent), sent.newcomer()));
+            sent.request(), sent.registerId(), sent.silentNs(), edit.apply(sent), sent.newcomer()));
     return frame.with(encoder.buffer(), BODY + encoder.encodedLength());
   }
 

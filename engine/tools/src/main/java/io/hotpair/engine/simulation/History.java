@@ -16,11 +16,11 @@ final class History {
   /**
    * The largest clock error that may go undetected, plus the difference between two correct clocks.
    */
-  private static final long MOST_OFF_NS = HostClocks.AGREEING_NS + 1_000_000_000;
+  private static final long MAX_CLOCK_ERROR_NS = HostClocks.AGREEING_NS + 1_000_000_000;
 
   private final LongArrayList committed = new LongArrayList();
   private final Known states = new Known();
-  private final Known guestStates = new Known();
+  private final Known userStates = new Known();
   private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
@@ -70,7 +70,7 @@ final class History {
 
   /** Checks that a node's time is close enough to the true time. */
   void onTime(String node, long aheadNs) {
-    if (Math.abs(aheadNs) > MOST_OFF_NS) {
+    if (Math.abs(aheadNs) > MAX_CLOCK_ERROR_NS) {
       throw new Violation("time-stays-true", node + "'s time is " + aheadNs + " ns ahead");
     }
   }
@@ -126,8 +126,8 @@ final class History {
   }
 
   /** Checks that the user's service has the same hash on every node after an operation. */
-  void onGuest(String node, long sequence, long stateHash) {
-    if (guestStates.keep(sequence, stateHash) != stateHash) {
+  void onUserService(String node, long sequence, long stateHash) {
+    if (userStates.keep(sequence, stateHash) != stateHash) {
       throw new Violation(
           "one-state-of-the-service",
           "the service on " + node + " has another state or answer at sequence " + sequence);

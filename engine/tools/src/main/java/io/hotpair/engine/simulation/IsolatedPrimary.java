@@ -8,7 +8,7 @@ import io.hotpair.engine.protocol.View;
  * From then on, the primary reaches only the standby watchdog, which reaches no other process. The
  * standby watchdog must not take over, because the active watchdog may promote the new member.
  */
-class IsolatedPrimary implements Sabotage {
+class IsolatedPrimary implements BugInjector {
   private static final long DOWN_NS = 1_000_000;
 
   private boolean isStaged;
@@ -18,19 +18,19 @@ class IsolatedPrimary implements Sabotage {
     View view = active.view();
     if (!isStaged && !active.isHealed() && view.members().size() == 2) {
       isStaged = true;
-      isolate(active.world(), active, active.world().node(view.primaryId()));
+      isolate(active.sim(), active, active.sim().node(view.primaryId()));
     }
     return false;
   }
 
-  private static void isolate(World world, SimWatchdog active, SimNode primary) {
-    partition(world, primary.endpoint(), active.endpoint());
-    for (SimNode other : world.processes()) {
+  private static void isolate(SimRun sim, SimWatchdog active, SimNode primary) {
+    partition(sim, primary.endpoint(), active.endpoint());
+    for (SimNode other : sim.processes()) {
       if (other.id() != primary.id()) {
-        partition(world, other.endpoint(), primary.endpoint());
-        world.watchdogs().stream()
+        partition(sim, other.endpoint(), primary.endpoint());
+        sim.watchdogs().stream()
             .filter(watchdog -> watchdog.endpoint() != active.endpoint())
-            .forEach(standby -> partition(world, other.endpoint(), standby.endpoint()));
+            .forEach(standby -> partition(sim, other.endpoint(), standby.endpoint()));
       }
     }
     if (primary.isUp()) {
@@ -38,16 +38,16 @@ class IsolatedPrimary implements Sabotage {
     }
   }
 
-  private static void partition(World world, int first, int second) {
-    world.network().cut(first, second, true);
-    world.network().cut(second, first, true);
+  private static void partition(SimRun sim, int first, int second) {
+    sim.network().cut(first, second, true);
+    sim.network().cut(second, first, true);
   }
 
   /** The same case, with a primary that does not store which node it is adding. */
   static final class ForgettingTheNewcomer extends IsolatedPrimary {
     @Override
-    public boolean breaks(Break rule) {
-      return rule == Break.FORGET_WHO_IS_BEING_ADMITTED;
+    public boolean injects(InjectedBug rule) {
+      return rule == InjectedBug.FORGET_WHO_IS_BEING_ADMITTED;
     }
   }
 }

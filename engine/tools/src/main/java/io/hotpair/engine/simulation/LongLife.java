@@ -15,99 +15,99 @@ final class LongLife {
   /** A node removes a subscriber after five seconds of silence. Sessions expire sooner. */
   private static final long EXPIRY_NS = 5_500_000_000L;
 
-  private final World world;
-  private final Chance chance;
+  private final SimRun sim;
+  private final SimRandom random;
   private final SizeLimits limits;
 
   /** Low in some runs, so that a standby watchdog outlives many node processes. */
   private final double takeoverShare;
 
-  /** A node that never restarts, so that its tables age, or {@link World#NOBODY}. */
+  /** A node that never restarts, so that its tables age, or {@link SimRun#NOBODY}. */
   private final int sparedId;
 
-  LongLife(World world, Chance chance) {
-    this.world = world;
-    this.chance = chance;
-    limits = new SizeLimits(world);
-    takeoverShare = 1.0 / chance.scaled(3, 100);
-    sparedId = chance.happens(0.5) ? chance.below(world.swarm().nodes()) : World.NOBODY;
+  LongLife(SimRun sim, SimRandom random) {
+    this.sim = sim;
+    this.random = random;
+    limits = new SizeLimits(sim);
+    takeoverShare = 1.0 / random.scaled(3, 100);
+    sparedId = random.happens(0.5) ? random.below(sim.parameters().nodes()) : SimRun.NOBODY;
   }
 
   void run() {
-    long episodes = chance.between(MIN_EPISODES, MAX_EPISODES);
+    long episodes = random.between(MIN_EPISODES, MAX_EPISODES);
     for (int episode = 0; episode < episodes; episode++) {
-      world.require(world.checks()::isRedundant);
-      world.runFor(chance.about(MEAN_PAUSE_NS));
+      sim.require(sim.checks()::isRedundant);
+      sim.runFor(random.about(MEAN_PAUSE_NS));
       if (episode % EPISODES_PER_SIZE_CHECK == 0) {
         limits.checkWatchdogs();
       }
       replaceSession();
-      if (chance.happens(takeoverShare)) {
+      if (random.happens(takeoverShare)) {
         replaceWatchdog();
       } else {
         disturbNodes();
       }
     }
     // Each new primary restarts the session timeouts, and closes one ring of sessions per second.
-    world.require(world.checks()::isRedundant);
-    world.await(this::haveSessionsExpired, 2 * EXPIRY_NS);
-    world.runFor(EXPIRY_NS);
+    sim.require(sim.checks()::isRedundant);
+    sim.await(this::haveSessionsExpired, 2 * EXPIRY_NS);
+    sim.runFor(EXPIRY_NS);
     limits.checkWatchdogs();
     limits.checkNodes();
   }
 
   private boolean haveSessionsExpired() {
-    SimNode primary = world.node(world.watchdog().view().primaryId());
-    return primary.isUp() && primary.pipeline().sessions() <= 2 * world.clients().length;
+    SimNode primary = sim.node(sim.watchdog().view().primaryId());
+    return primary.isUp() && primary.pipeline().sessions() <= 2 * sim.clients().length;
   }
 
   private void replaceSession() {
-    SimClient client = chance.oneOf(world.clients());
-    if (chance.happens(0.5)) {
+    SimClient client = random.oneOf(sim.clients());
+    if (random.happens(0.5)) {
       client.close();
     } else {
       client.crash(downNs());
     }
-    world.count("sessions");
+    sim.count("sessions");
   }
 
   /** A standby takes over. A single watchdog loses its register, and rebuilds it by a takeover. */
   private void replaceWatchdog() {
-    SimWatchdog active = world.watchdog();
+    SimWatchdog active = sim.watchdog();
     long ballot = active.register().id();
-    if (world.watchdogs().size() > 1) {
+    if (sim.watchdogs().size() > 1) {
       active.crash(0);
       active.suspend();
     } else {
-      world.require(active::isViewStoredByMembers);
+      sim.require(active::isViewStoredByMembers);
       active.restartWithEmptyRegister();
     }
-    world.require(() -> world.watchdog().register().id() > ballot);
+    sim.require(() -> sim.watchdog().register().id() > ballot);
     active.heal();
-    world.count("takeovers");
+    sim.count("takeovers");
   }
 
   private void disturbNodes() {
-    int primaryId = world.watchdog().view().primaryId();
-    int nodeId = chance.below(world.swarm().nodes());
-    if (nodeId == sparedId || chance.happens(0.05)) {
-      world.watchdog().move((primaryId + 1) % world.swarm().nodes());
-    } else if (sparedId == World.NOBODY && chance.happens(0.05)) {
-      IntStream.range(0, world.swarm().nodes()).forEach(id -> restart(id, false));
+    int primaryId = sim.watchdog().view().primaryId();
+    int nodeId = random.below(sim.parameters().nodes());
+    if (nodeId == sparedId || random.happens(0.05)) {
+      sim.watchdog().move((primaryId + 1) % sim.parameters().nodes());
+    } else if (sparedId == SimRun.NOBODY && random.happens(0.05)) {
+      IntStream.range(0, sim.parameters().nodes()).forEach(id -> restart(id, false));
     } else {
-      restart(nodeId, chance.happens(0.2));
+      restart(nodeId, random.happens(0.2));
       if (nodeId == primaryId) {
-        world.count("failovers");
+        sim.count("failovers");
       }
     }
   }
 
   private void restart(int nodeId, boolean isPowerLoss) {
-    world.node(nodeId).crash(isPowerLoss, downNs());
-    world.count("restarts");
+    sim.node(nodeId).crash(isPowerLoss, downNs());
+    sim.count("restarts");
   }
 
   private long downNs() {
-    return chance.about(world.swarm().meanDownNs());
+    return random.about(sim.parameters().meanDownNs());
   }
 }

@@ -7,37 +7,37 @@ import io.hotpair.engine.protocol.View;
 
 /** Traces the events of one node process, and fails the run if an event violates an invariant. */
 final class NodeTrace implements NodeEvents {
-  private final World world;
+  private final SimRun sim;
   private final SimNode node;
   private final SnapshotTask snapshots;
-  private long adoptedVersion;
+  private long installedVersion;
 
-  NodeTrace(World world, SimNode node, SnapshotTask snapshots) {
-    this.world = world;
+  NodeTrace(SimRun sim, SimNode node, SnapshotTask snapshots) {
+    this.sim = sim;
     this.node = node;
     this.snapshots = snapshots;
   }
 
   private void event(String what, long... numbers) {
-    world.event(node.name(), what, numbers);
+    sim.event(node.name(), what, numbers);
   }
 
   @Override
   public void onView(View view, NodeRole role) {
-    if (view.version() <= adoptedVersion) {
+    if (view.version() <= installedVersion) {
       throw new Violation(
-          "views-go-up", node.name() + " adopted " + view + " after version " + adoptedVersion);
+          "views-go-up", node.name() + " adopted " + view + " after version " + installedVersion);
     }
-    adoptedVersion = view.version();
+    installedVersion = view.version();
 
-    world.checks().onAdopted(node, view);
+    sim.checks().onViewInstalled(node, view);
     event("installs version # epoch #", view.version(), view.epoch());
-    world.line(node.name(), "  " + role + " in " + view);
+    sim.line(node.name(), "  " + role + " in " + view);
   }
 
   @Override
   public void onState(NodeState state) {
-    world.line(node.name(), "  is " + state);
+    sim.line(node.name(), "  is " + state);
   }
 
   @Override
@@ -51,14 +51,14 @@ final class NodeTrace implements NodeEvents {
   }
 
   @Override
-  public void onCut(long lastSequence, long formerLastSequence) {
-    node.past().onCut(lastSequence, formerLastSequence);
+  public void onJournalTruncated(long lastSequence, long formerLastSequence) {
+    node.past().onJournalTruncated(lastSequence, formerLastSequence);
     event("truncates to # from #", lastSequence, formerLastSequence);
   }
 
   @Override
   public void onSnapshotInstalled(long sequence) {
-    if (sequence > world.history().committed()) {
+    if (sequence > sim.history().committed()) {
       throw new Violation(
           "snapshots-are-history",
           node.name() + " got a snapshot of uncommitted records: " + sequence);

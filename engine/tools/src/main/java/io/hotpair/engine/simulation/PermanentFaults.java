@@ -24,8 +24,8 @@ final class PermanentFaults {
   private static final long SEARCH_NS = 500_000_000L;
   private static final String NAME = "fault";
 
-  private final World world;
-  private final Chance chance;
+  private final SimRun sim;
+  private final SimRandom random;
   private final List<Flapping> flapping = new ArrayList<>();
   private Core core;
   private long startNs;
@@ -51,57 +51,55 @@ final class PermanentFaults {
   /** A process that crashes again and again. */
   private record Flapping(double probability, Runnable crash) {}
 
-  PermanentFaults(World world, Chance chance) {
-    this.world = world;
-    this.chance = chance;
+  PermanentFaults(SimRun sim, SimRandom random) {
+    this.sim = sim;
+    this.random = random;
   }
 
   void run() {
-    boolean prefersTakeover = chance.happens(0.3);
+    boolean prefersTakeover = random.happens(0.3);
     BooleanSupplier findsCore =
         () -> {
-          core = Core.pick(world, prefersTakeover, chance);
+          core = Core.pick(sim, prefersTakeover, random);
           return core != null;
         };
-    if (!world.await(findsCore, SEARCH_NS)) {
+    if (!sim.await(findsCore, SEARCH_NS)) {
       return;
     }
-    startNs = world.nowNs();
-    world.faults().freeze();
-    if (chance.happens(0.2)) {
+    startNs = sim.nowNs();
+    sim.faults().freeze();
+    if (random.happens(0.2)) {
       // With healthy nodes there is no failover, so only the relay can help (L4).
-      world
-          .processes()
-          .forEach(node -> maybePartition(1, core.client().endpoint(), node.endpoint()));
+      sim.processes().forEach(node -> maybePartition(1, core.client().endpoint(), node.endpoint()));
     } else {
       breakTheRest();
     }
     repairCore();
     if (awaitProgress()) {
-      world.count("cores that kept committing");
+      sim.count("cores that kept committing");
     }
   }
 
   private void breakTheRest() {
-    for (SimNode node : world.processes()) {
+    for (SimNode node : sim.processes()) {
       if (node != core.node() && !node.isEnded() && !isNeededForTakeover(node)) {
-        inject(node, chance.happens(0.3) ? NodeFault.NONE : chance.oneOf(NodeFault.values()));
+        inject(node, random.happens(0.3) ? NodeFault.NONE : random.oneOf(NodeFault.values()));
       }
     }
-    for (SimWatchdog watchdog : world.watchdogs()) {
+    for (SimWatchdog watchdog : sim.watchdogs()) {
       if (watchdog != core.watchdog()) {
-        inject(watchdog, chance.oneOf(WatchdogFault.values()));
+        inject(watchdog, random.oneOf(WatchdogFault.values()));
       }
     }
-    if (chance.happens(0.3)) {
+    if (random.happens(0.3)) {
       core.watchdog().startCopy();
     }
-    double share = chance.between(0, 0.5);
-    for (SimNode node : world.processes()) {
-      for (SimNode other : world.processes()) {
+    double share = random.between(0, 0.5);
+    for (SimNode node : sim.processes()) {
+      for (SimNode other : sim.processes()) {
         maybePartition(share, node.endpoint(), other.endpoint());
       }
-      for (SimWatchdog watchdog : world.watchdogs()) {
+      for (SimWatchdog watchdog : sim.watchdogs()) {
         maybePartition(share, node.endpoint(), watchdog.endpoint());
         maybePartition(share, watchdog.endpoint(), node.endpoint());
       }
@@ -111,11 +109,11 @@ final class PermanentFaults {
   }
 
   private boolean isNeededForTakeover(SimNode node) {
-    return core.isTakeover() && world.watchdog().view().names(node.id(), node.incarnation());
+    return core.isTakeover() && sim.watchdog().view().names(node.id(), node.incarnation());
   }
 
   private void inject(SimNode node, NodeFault fault) {
-    world.event(NAME, node.name() + " gets the permanent fault " + fault);
+    sim.event(NAME, node.name() + " gets the permanent fault " + fault);
     switch (fault) {
       case NONE -> {}
       case DEAD -> {
@@ -131,7 +129,7 @@ final class PermanentFaults {
   }
 
   private void inject(SimWatchdog watchdog, WatchdogFault fault) {
-    world.event(NAME, watchdog.name() + " gets the permanent fault " + fault);
+    sim.event(NAME, watchdog.name() + " gets the permanent fault " + fault);
     switch (fault) {
       case NONE -> {}
       case DEAD -> {
@@ -140,35 +138,31 @@ final class PermanentFaults {
       }
       case FLAPPING -> flap(() -> crash(watchdog));
       case RECEIVES_NOTHING ->
-          world
-              .processes()
-              .forEach(node -> maybePartition(1, node.endpoint(), watchdog.endpoint()));
+          sim.processes().forEach(node -> maybePartition(1, node.endpoint(), watchdog.endpoint()));
       case SENDS_NOTHING ->
-          world
-              .processes()
-              .forEach(node -> maybePartition(1, watchdog.endpoint(), node.endpoint()));
+          sim.processes().forEach(node -> maybePartition(1, watchdog.endpoint(), node.endpoint()));
     }
   }
 
   private void flap(Runnable crash) {
-    flapping.add(new Flapping(chance.between(0.005, 0.1), crash));
+    flapping.add(new Flapping(random.between(0.005, 0.1), crash));
   }
 
   private void crash(SimNode node) {
     if (node.isUp()) {
-      node.crash(false, chance.about(world.swarm().meanDownNs()));
+      node.crash(false, random.about(sim.parameters().meanDownNs()));
     }
   }
 
   private void crash(SimWatchdog watchdog) {
     if (watchdog.isUp()) {
-      watchdog.crash(chance.about(world.swarm().meanDownNs()));
+      watchdog.crash(random.about(sim.parameters().meanDownNs()));
     }
   }
 
   private void maybePartition(double probability, int from, int to) {
-    if (from != to && chance.happens(probability)) {
-      world.network().cut(from, to, true);
+    if (from != to && random.happens(probability)) {
+      sim.network().cut(from, to, true);
     }
   }
 
@@ -176,57 +170,57 @@ final class PermanentFaults {
     core.watchdog().heal();
     core.client().keepOffering();
     connect(core.node().endpoint(), core.client().endpoint());
-    for (SimNode node : world.processes()) {
+    for (SimNode node : sim.processes()) {
       if (node == core.node() || isNeededForTakeover(node)) {
         node.repair();
         node.disk().undoCorruption();
-        world.faults().endBackPressure(node.id());
+        sim.faults().endBackPressure(node.id());
         connect(node.endpoint(), core.watchdog().endpoint());
       }
       // If two members cannot reach each other, only one of them can serve, and the watchdog cannot
       // know which one the clients reach. So a client needs some path to each of them.
       if (!canRelay(node)) {
-        world.network().mend(core.client().endpoint(), node.endpoint());
+        sim.network().reconnect(core.client().endpoint(), node.endpoint());
       }
     }
-    world.event(NAME, "repairs only " + describeCore());
-    world.line(NAME, "broken links: " + world.network().brokenLinks());
+    sim.event(NAME, "repairs only " + describeCore());
+    sim.line(NAME, "broken links: " + sim.network().brokenLinks());
   }
 
   /** Returns whether the core's node can relay the client's messages to another one (L4). */
   private boolean canRelay(SimNode to) {
     int from = core.node().endpoint();
-    return !world.network().isBroken(from, to.endpoint())
-        && !world.network().isBroken(to.endpoint(), from);
+    return !sim.network().isBroken(from, to.endpoint())
+        && !sim.network().isBroken(to.endpoint(), from);
   }
 
   private void connect(int first, int second) {
-    world.network().makeReliable(first, second);
-    world.network().makeReliable(second, first);
+    sim.network().makeReliable(first, second);
+    sim.network().makeReliable(second, first);
   }
 
   /** Returns false if the core ceased to exist in a way that L1 allows. */
   private boolean awaitProgress() {
     long answeredUpToNs = startNs;
     while (answeredUpToNs - startNs < OBSERVATION_NS) {
-      long sinceNs = world.nowNs();
+      long sinceNs = sim.nowNs();
       BooleanSupplier isOver =
           () -> {
             flapping.stream()
-                .filter(each -> chance.happens(each.probability()))
+                .filter(each -> random.happens(each.probability()))
                 .forEach(each -> each.crash().run());
             return core.client().lastAnsweredOfferNs() >= sinceNs || hasCoreEnded();
           };
-      if (!world.await(isOver, PROGRESS_BOUND_NS)) {
+      if (!sim.await(isOver, PROGRESS_BOUND_NS)) {
         throw new Violation(
             "core-makes-progress",
             describeCore()
                 + " committed nothing for "
                 + PROGRESS_BOUND_NS / 1_000_000
                 + " ms; broken links: "
-                + world.network().brokenLinks()
+                + sim.network().brokenLinks()
                 + "; "
-                + world.checks().whatIsWrong());
+                + sim.checks().describeState());
       }
       if (hasCoreEnded()) {
         return false;
@@ -245,21 +239,21 @@ final class PermanentFaults {
   private boolean hasCoreEnded() {
     long settledNs = startNs + SETTLING_NS;
     if (!core.isTakeover() && core.watchdog().protocol().isStandingBy()) {
-      return world.checks().highestBallotNs() < settledNs;
+      return sim.checks().highestBallotNs() < settledNs;
     }
-    View view = world.watchdog().view();
+    View view = sim.watchdog().view();
     if (view.names(core.member().nodeId(), core.member().incarnation())) {
       return false;
     }
     boolean isTiming =
-        world.nowNs() < settledNs
+        sim.nowNs() < settledNs
             || core.watchdog().trace().suspectedAtNs(core.member().nodeId()) >= startNs;
-    return (isTiming && world.watchdog() == core.watchdog()) || isServed(view);
+    return (isTiming && sim.watchdog() == core.watchdog()) || isServed(view);
   }
 
   private boolean isServed(View view) {
     SimNode primary =
-        world.processOf(new Member(view.primaryId(), view.incarnationOf(view.primaryId())));
+        sim.processOf(new Member(view.primaryId(), view.incarnationOf(view.primaryId())));
     return primary.isUp()
         && primary.protocol().view().equals(view)
         && primary.protocol().isSequencing();

@@ -14,8 +14,8 @@ final class Scenarios {
   private static final long FINE_STEP_NS = 20_000;
   private static final long TIMEOUT_NS = 300 * MS;
 
-  private final World world;
-  private final Chance chance;
+  private final SimRun sim;
+  private final SimRandom random;
   private final SimWatchdog watchdog;
 
   /** The roles when the script begins. */
@@ -24,22 +24,22 @@ final class Scenarios {
   private final SimNode standby;
 
   /** Runs until the cluster is fully redundant and has committed some operations. */
-  Scenarios(World world, Chance chance) {
-    this.world = world;
-    this.chance = chance;
-    world.require(world.checks()::isRedundant);
+  Scenarios(SimRun sim, SimRandom random) {
+    this.sim = sim;
+    this.random = random;
+    sim.require(sim.checks()::isRedundant);
     run(30);
-    world.require(world.checks()::isRedundant);
-    watchdog = world.watchdog();
-    primary = world.node(watchdog.view().primaryId());
-    standby = world.node((primary.id() + 1) % world.swarm().nodes());
+    sim.require(sim.checks()::isRedundant);
+    watchdog = sim.watchdog();
+    primary = sim.node(watchdog.view().primaryId());
+    standby = sim.node((primary.id() + 1) % sim.parameters().nodes());
   }
 
   /** The primary changes again and again while links fail, so both nodes get uncommitted tails. */
   void divergeJournals() {
     for (int round = 0; round < 40; round++) {
-      setLink(primary, standby, chance.happens(0.3));
-      setLink(standby, primary, chance.happens(0.3));
+      setLink(primary, standby, random.happens(0.3));
+      setLink(standby, primary, random.happens(0.3));
       run(8);
       watchdog.reassignPrimary(round % 2 == 0 ? standby : primary);
     }
@@ -47,12 +47,12 @@ final class Scenarios {
 
   /** Acks of the old primary's uncommitted tail reach its successor, which then steps down. */
   void delayOldAcks() {
-    world.network().cut(primary.endpoint(), standby.endpoint(), false);
-    world.network().cut(standby.endpoint(), primary.endpoint(), true);
+    sim.network().cut(primary.endpoint(), standby.endpoint(), false);
+    sim.network().cut(standby.endpoint(), primary.endpoint(), true);
     run(30);
     watchdog.reassignPrimary(standby);
     run(30);
-    world.network().mend(primary.endpoint(), standby.endpoint());
+    sim.network().reconnect(primary.endpoint(), standby.endpoint());
     run(5);
     watchdog.reassignPrimary(primary);
     run(20);
@@ -71,7 +71,7 @@ final class Scenarios {
     await(() -> !isMember(standby));
     await(() -> primary.disk().kept().newcomer() != null);
     watchdog.stall(25 * MS);
-    world.network().cut(primary.endpoint(), standby.endpoint(), true);
+    sim.network().cut(primary.endpoint(), standby.endpoint(), true);
     run(60);
   }
 
@@ -94,7 +94,7 @@ final class Scenarios {
     run(30);
     long incarnation = standby.incarnation();
     standby.crash(false, MS);
-    await(() -> watchdog.register().ledger().latestIncarnation(standby.id()) > incarnation);
+    await(() -> watchdog.register().metadata().latestIncarnation(standby.id()) > incarnation);
     partition(standby.endpoint(), watchdog.endpoint());
     await(() -> standby.isUp() && standby.incarnation() > incarnation);
     repeat(oldView, standby.endpoint());
@@ -104,7 +104,7 @@ final class Scenarios {
 
   /** The standby is promoted, but loses power before it learns of that. */
   void losePowerBeforePromotion() {
-    world.network().cut(watchdog.endpoint(), standby.endpoint(), true);
+    sim.network().cut(watchdog.endpoint(), standby.endpoint(), true);
     isolate(primary.endpoint());
     await(() -> !isMember(primary));
     standby.crash(true, MS);
@@ -115,11 +115,11 @@ final class Scenarios {
 
   /** The primary is left alone, idle or under load, and loses power. The standby may not know. */
   void losePowerAlone() {
-    if (chance.happens(0.4)) {
-      Arrays.stream(world.clients()).forEach(client -> client.crash(80 * MS));
+    if (random.happens(0.4)) {
+      Arrays.stream(sim.clients()).forEach(client -> client.crash(80 * MS));
     }
     partition(standby.endpoint(), watchdog.endpoint());
-    world.network().cut(standby.endpoint(), primary.endpoint(), true);
+    sim.network().cut(standby.endpoint(), primary.endpoint(), true);
     await(() -> primary.protocol().view().members().size() == 1);
     run(5);
     long last = primary.disk().last();
@@ -175,24 +175,22 @@ final class Scenarios {
   void restoreOldDirectory() {
     SimDisk copy = primary.disk().copy(primary.disk().host());
     run(100);
-    if (world.checks().isRedundant() && watchdog.hasNotedMore(primary, copy)) {
+    if (sim.checks().isRedundant() && watchdog.hasNotedMore(primary, copy)) {
       standby.crash(false, 50 * MS);
-      world.faults().mixUps().restore(primary, copy);
+      sim.faults().mistakes().restore(primary, copy);
       run(100);
     }
   }
 
   /** Two standbys draw their ballots unaware of each other, and then reach one node each. */
   void takeOverTwice() {
-    SimWatchdog first = world.watchdogs().get(1);
-    SimWatchdog second = world.watchdogs().get(2);
+    SimWatchdog first = sim.watchdogs().get(1);
+    SimWatchdog second = sim.watchdogs().get(2);
     watchdog.suspend();
     await(() -> first.protocol().state() == WatchdogState.PREPARING);
-    world
-        .processes()
-        .forEach(node -> world.network().cut(node.endpoint(), second.endpoint(), true));
+    sim.processes().forEach(node -> sim.network().cut(node.endpoint(), second.endpoint(), true));
     await(() -> second.protocol().state() == WatchdogState.PREPARING);
-    world.processes().forEach(node -> connect(node.endpoint(), second.endpoint()));
+    sim.processes().forEach(node -> connect(node.endpoint(), second.endpoint()));
     run(40);
     split(first, second);
   }
@@ -200,7 +198,7 @@ final class Scenarios {
   /** After a takeover, the primary restarts and reaches only the deposed watchdog. */
   void returnToDeposedWatchdog() {
     isolate(watchdog.endpoint());
-    await(() -> world.watchdog() != watchdog);
+    await(() -> sim.watchdog() != watchdog);
     run(20);
     isolate(primary.endpoint());
     primary.crash(false, 60 * MS);
@@ -210,12 +208,12 @@ final class Scenarios {
 
   /** Each node reaches one watchdog only. */
   void splitCluster() {
-    split(watchdog, world.watchdogs().get(1));
+    split(watchdog, sim.watchdogs().get(1));
   }
 
   /** The promoted standby loses power just after the active watchdog has stopped. */
   void loseViewAndWatchdog() {
-    SimWatchdog successor = world.watchdogs().get(1);
+    SimWatchdog successor = sim.watchdogs().get(1);
     partition(standby.endpoint(), successor.endpoint());
     isolate(primary.endpoint());
     await(() -> !isMember(primary));
@@ -254,31 +252,31 @@ final class Scenarios {
 
   /** Partitions a process from all nodes and watchdogs, but not from the clients. */
   private void isolate(int endpoint) {
-    world.processes().forEach(node -> partition(endpoint, node.endpoint()));
-    world.watchdogs().forEach(each -> partition(endpoint, each.endpoint()));
+    sim.processes().forEach(node -> partition(endpoint, node.endpoint()));
+    sim.watchdogs().forEach(each -> partition(endpoint, each.endpoint()));
   }
 
   private void partition(int first, int second) {
     if (first != second) {
-      world.network().cut(first, second, true);
-      world.network().cut(second, first, true);
+      sim.network().cut(first, second, true);
+      sim.network().cut(second, first, true);
     }
   }
 
   private void connect(int first, int second) {
-    world.network().mend(first, second);
-    world.network().mend(second, first);
+    sim.network().reconnect(first, second);
+    sim.network().reconnect(second, first);
   }
 
   private void setLink(SimNode from, SimNode to, boolean isUp) {
-    world.network().mend(from.endpoint(), to.endpoint());
+    sim.network().reconnect(from.endpoint(), to.endpoint());
     if (!isUp) {
-      world.network().cut(from.endpoint(), to.endpoint(), true);
+      sim.network().cut(from.endpoint(), to.endpoint(), true);
     }
   }
 
   private void repeat(Frame frame, int endpoint) {
-    world.network().stray(endpoint, frame.stream(), endpoint, List.of(frame), world.nowNs());
+    sim.network().stray(endpoint, frame.stream(), endpoint, List.of(frame), sim.nowNs());
   }
 
   private boolean isMember(SimNode node) {
@@ -286,7 +284,7 @@ final class Scenarios {
   }
 
   private void run(long ms) {
-    world.runFor(ms * MS);
+    sim.runFor(ms * MS);
   }
 
   private void await(BooleanSupplier condition) {
@@ -295,9 +293,9 @@ final class Scenarios {
 
   /** A script continues if a condition stays false: this seed then misses the situation. */
   private void await(BooleanSupplier condition, long timeoutNs) {
-    long deadlineNs = world.nowNs() + timeoutNs;
-    while (!condition.getAsBoolean() && world.nowNs() < deadlineNs) {
-      world.runFor(FINE_STEP_NS);
+    long deadlineNs = sim.nowNs() + timeoutNs;
+    while (!condition.getAsBoolean() && sim.nowNs() < deadlineNs) {
+      sim.runFor(FINE_STEP_NS);
     }
   }
 }

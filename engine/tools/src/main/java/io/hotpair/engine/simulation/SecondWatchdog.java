@@ -1,7 +1,7 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
@@ -19,17 +19,17 @@ final class SecondWatchdog implements ViewSender {
 
   private final WatchdogWire wire;
   private final SimClock clock;
-  private final World world;
+  private final SimRun sim;
 
-  SecondWatchdog(World world, SimRegister register, Roster roster, SimClock clock) {
-    this.world = world;
+  SecondWatchdog(SimRun sim, SimRegister register, Roster roster, SimClock clock) {
+    this.sim = sim;
     this.register = register;
     this.clock = clock;
-    WatchdogTimings timings = world.swarm().watchdogTimings();
+    WatchdogTimings timings = sim.parameters().watchdogTimings();
     protocol =
         new WatchdogProtocol(
-            register, roster, this, WatchdogEvents.NONE, timings, clock.monotonicNs(world.nowNs()));
-    wire = new WatchdogWire(world, register, roster, clock, frame -> {});
+            register, roster, this, WatchdogEvents.NONE, timings, clock.monotonicNs(sim.nowNs()));
+    wire = new WatchdogWire(sim, register, roster, clock, frame -> {});
     wire.deliverTo(protocol);
   }
 
@@ -39,10 +39,10 @@ final class SecondWatchdog implements ViewSender {
   }
 
   @Override
-  public void answer(Claim claim, Welcome answer) {
-    if (answer.isLetIn()) {
+  public void answer(RegistrationRequest request, RegistrationResponse answer) {
+    if (answer.isAccepted()) {
       throw new Violation(
-          "one-register", "a copy of the register lets node " + claim.nodeId() + " in");
+          "one-register", "a copy of the register lets node " + request.nodeId() + " in");
     }
   }
 
@@ -50,7 +50,7 @@ final class SecondWatchdog implements ViewSender {
   void receive(Frame frame) {
     if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {
       wire.receive(frame);
-      protocol.onTick(clock.monotonicNs(world.nowNs()));
+      protocol.onTick(clock.monotonicNs(sim.nowNs()));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
@@ -22,17 +22,18 @@ final class SimBuilds {
   private static final int LAST = FIRST + 2;
   private static final String NAME = "operator";
 
-  private final World world;
+  private final SimRun sim;
   private final int[] installed;
   private final int[] running;
   private final int[] newestEverRun;
 
   private long givenUp;
 
-  SimBuilds(World world, int endpoints) {
-    this.world = world;
+  SimBuilds(SimRun sim, int endpoints) {
+    this.sim = sim;
     installed = new int[endpoints];
-    Arrays.fill(installed, world.swarm().has(Fault.MIXED_WIRE) ? FIRST : SpeaksFrame.OWN.newest());
+    Arrays.fill(
+        installed, sim.parameters().has(Fault.MIXED_WIRE) ? FIRST : SpeaksFrame.OWN.newest());
     running = installed.clone();
     newestEverRun = installed.clone();
   }
@@ -51,42 +52,42 @@ final class SimBuilds {
   }
 
   Roster roster(int turn, WireVersions wire) {
-    int nodes = world.swarm().nodes();
-    Set<Integer> observers = world.followers() > nodes ? Set.of(nodes) : Set.of();
-    boolean isLastLeftOut = world.sabotage().breaks(Break.RAISE_THE_WIRE_WITHOUT_A_WATCHDOG);
-    return new Roster(observers, world.watchdogs().size() - (isLastLeftOut ? 1 : 0), turn, wire);
+    int nodes = sim.parameters().nodes();
+    Set<Integer> observers = sim.followers() > nodes ? Set.of(nodes) : Set.of();
+    boolean isLastLeftOut = sim.injector().injects(InjectedBug.RAISE_THE_WIRE_WITHOUT_A_WATCHDOG);
+    return new Roster(observers, sim.watchdogs().size() - (isLastLeftOut ? 1 : 0), turn, wire);
   }
 
-  boolean hear(Station from, int to) {
-    return world.isClient(from.endpoint()) || Math.abs(running[from.endpoint()] - running[to]) <= 1;
+  boolean canReach(SimInterface from, int to) {
+    return sim.isClient(from.endpoint()) || Math.abs(running[from.endpoint()] - running[to]) <= 1;
   }
 
   /**
    * Installs another build for one process, usually the next build. Sometimes raises the wire
    * version instead, without waiting for some processes.
    */
-  void change(Chance chance) {
-    if (chance.happens(0.2)) {
-      if (world.watchdog().isUp()) {
-        givenUp = chance.anyLong();
-        world.watchdog().raiseWire(givenUp);
+  void change(SimRandom random) {
+    if (random.happens(0.2)) {
+      if (sim.watchdog().isUp()) {
+        givenUp = random.anyLong();
+        sim.watchdog().raiseWire(givenUp);
         givenUp = 0;
       }
       return;
     }
-    int which = chance.below(world.followers() + world.watchdogs().size());
+    int which = random.below(sim.followers() + sim.watchdogs().size());
     int endpoint =
-        which < world.followers()
+        which < sim.followers()
             ? first(which).endpoint()
-            : world.watchdogs().get(which - world.followers()).endpoint();
-    int step = chance.happens(0.8) ? 1 : -1;
+            : sim.watchdogs().get(which - sim.followers()).endpoint();
+    int step = random.happens(0.8) ? 1 : -1;
     int build =
-        chance.happens(0.7) ? Math.max(FIRST, version()) + step : installed[endpoint] + step;
+        random.happens(0.7) ? Math.max(FIRST, version()) + step : installed[endpoint] + step;
     install(endpoint, Math.max(FIRST, Math.min(LAST, build)));
   }
 
   private SimNode first(int nodeId) {
-    return world.processes().stream().filter(each -> each.id() == nodeId).findFirst().orElseThrow();
+    return sim.processes().stream().filter(each -> each.id() == nodeId).findFirst().orElseThrow();
   }
 
   /** Installs a build, and restarts the process with it. */
@@ -95,14 +96,14 @@ final class SimBuilds {
       return;
     }
     installed[endpoint] = build;
-    world.event(NAME, "installs the build of wire # at endpoint #", build, endpoint);
-    long downNs = world.swarm().stepNs();
-    for (SimNode node : world.processes()) {
+    sim.event(NAME, "installs the build of wire # at endpoint #", build, endpoint);
+    long downNs = sim.parameters().stepNs();
+    for (SimNode node : sim.processes()) {
       if (node.endpoint() == endpoint && node.isUp()) {
         node.crash(false, downNs);
       }
     }
-    for (SimWatchdog watchdog : world.watchdogs()) {
+    for (SimWatchdog watchdog : sim.watchdogs()) {
       if (watchdog.endpoint() == endpoint && watchdog.isUp()) {
         watchdog.crash(downNs);
       }
@@ -114,7 +115,7 @@ final class SimBuilds {
    * version.
    */
   void heal() {
-    if (world.swarm().has(Fault.MIXED_WIRE)) {
+    if (sim.parameters().has(Fault.MIXED_WIRE)) {
       for (int endpoint = 0; endpoint < installed.length; endpoint++) {
         install(endpoint, FIRST + 1);
       }
@@ -122,12 +123,12 @@ final class SimBuilds {
   }
 
   /** Returns whether the cluster's wire version was raised, if the run mixes builds. */
-  boolean isWell() {
-    return !world.swarm().has(Fault.MIXED_WIRE) || version() > FIRST;
+  boolean hasRecovered() {
+    return !sim.parameters().has(Fault.MIXED_WIRE) || version() > FIRST;
   }
 
   private int version() {
-    return world.watchdog().register().ledger().wireVersion();
+    return sim.watchdog().register().metadata().wireVersion();
   }
 
   /** Checks a new wire version that the active watchdog writes to its register. */
@@ -135,25 +136,25 @@ final class SimBuilds {
     if (before == 0) {
       return;
     }
-    world.event(NAME, "sees the wire rise from # to #", before, next);
+    sim.event(NAME, "sees the wire rise from # to #", before, next);
     if (next < before) {
       throw new Violation("wire-only-rises", "from " + before + " to " + next);
     }
-    for (int id = 0; id < world.followers(); id++) {
+    for (int id = 0; id < sim.followers(); id++) {
       int nodeId = id;
       int newest =
-          world.processes().stream()
+          sim.processes().stream()
               .filter(each -> each.id() == nodeId)
               .mapToInt(each -> newestEverRun[each.endpoint()])
               .max()
               .orElseThrow();
-      if (listedIds.contains(id) || id >= world.swarm().nodes()) {
+      if (listedIds.contains(id) || id >= sim.parameters().nodes()) {
         checkWaitedFor(id, newest, next);
       }
     }
-    for (int turn = 0; turn < world.watchdogs().size(); turn++) {
-      int endpoint = world.watchdogs().get(turn).endpoint();
-      checkWaitedFor(SpeakerIds.watchdog(turn), newestEverRun[endpoint], next);
+    for (int turn = 0; turn < sim.watchdogs().size(); turn++) {
+      int endpoint = sim.watchdogs().get(turn).endpoint();
+      checkWaitedFor(ProcessIds.watchdog(turn), newestEverRun[endpoint], next);
     }
   }
 
@@ -165,14 +166,14 @@ final class SimBuilds {
     if (newest < next && (givenUp >>> speaker & 1) == 0) {
       throw new Violation(
           "wire-waits-for-all",
-          "it rose to " + next + ", which " + SpeakerIds.name(speaker) + " never spoke");
+          "it rose to " + next + ", which " + ProcessIds.name(speaker) + " never spoke");
     }
   }
 
   /** Checks that a takeover does not lower the wire version that the view's members have stored. */
   void onTakeover(View view, int version) {
     for (Member member : view.isForced() ? List.<Member>of() : view.members()) {
-      SimNode process = world.processOf(member);
+      SimNode process = sim.processOf(member);
       int kept = process.disk().kept().view().wireVersion();
       if (process.isUp() && process.incarnation() == member.incarnation() && kept > version) {
         throw new Violation(
@@ -183,12 +184,12 @@ final class SimBuilds {
   }
 
   /** Checks that a newly registered process supports the cluster's wire version. */
-  void onLetIn(Claim claim, int version) {
-    int build = claim.wire().newest();
+  void onRegistered(RegistrationRequest request, int version) {
+    int build = request.wire().newest();
     if (version < oldest(build)) {
       throw new Violation(
           "builds-speak-the-pairs-wire",
-          "node " + claim.nodeId() + " is let in with " + build + " at version " + version);
+          "node " + request.nodeId() + " is let in with " + build + " at version " + version);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.client.AnsweredPolicy;
+import io.hotpair.engine.internal.client.AnswerAckPolicy;
 import io.hotpair.engine.internal.client.Following;
-import io.hotpair.engine.internal.client.SendAgainPolicy;
+import io.hotpair.engine.internal.client.RetransmitPolicy;
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.NameAction;
@@ -23,8 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A simulated client that follows the rules of the production client. It opens a session, offers
  * operations within its window, and accepts the first answer to each operation. {@link
- * SendAgainPolicy} decides what to retransmit, and the client sends that in batches of random size.
- * {@link AnsweredPolicy} decides when to acknowledge answers.
+ * RetransmitPolicy} decides what to retransmit, and the client sends that in batches of random
+ * size. {@link AnswerAckPolicy} decides when to acknowledge answers.
  *
  * <p>A named client also simulates its callers, which survive the client's crashes. The callers
  * repeat every request that the reopened session reports as not applied. Request n therefore always
@@ -40,28 +40,28 @@ final class SimClient {
   private static final long MEAN_LATE_NS = 50 * MS;
   private static final double DEATH_WHILE_OPENING = 0.2;
 
-  private final World world;
+  private final SimRun sim;
   private final int index;
   private final int endpoint;
   private final String name;
-  private final Chance chance;
-  private final SimFollower follower;
-  private final SimQuestions questions;
+  private final SimRandom random;
+  private final SimSubscriber subscriber;
+  private final SimQueries queries;
 
   /** Null for an anonymous client. */
   private final SimName sessionName;
 
-  private final long[] atLeast = new long[Swarm.SESSION_WINDOW];
-  private final long[] offeredNs = new long[Swarm.SESSION_WINDOW];
-  private final boolean[] isAnswered = new boolean[Swarm.SESSION_WINDOW];
-  private final byte[][] operations = new byte[Swarm.SESSION_WINDOW][];
+  private final long[] atLeast = new long[RunParameters.SESSION_WINDOW];
+  private final long[] offeredNs = new long[RunParameters.SESSION_WINDOW];
+  private final boolean[] isAnswered = new boolean[RunParameters.SESSION_WINDOW];
+  private final byte[][] operations = new byte[RunParameters.SESSION_WINDOW][];
   private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
   private final List<Frame> first = new ArrayList<>();
   private final IngressPublisher ingress;
   private final FrameReceiver receiver;
-  private Station station;
-  private SendAgainPolicy sendAgain;
-  private AnsweredPolicy answeredPolicy;
+  private SimInterface nic;
+  private RetransmitPolicy sendAgain;
+  private AnswerAckPolicy answeredPolicy;
   private int firstNodeId;
   private boolean isUp;
   private boolean isOpen;
@@ -82,41 +82,41 @@ final class SimClient {
   private boolean isUnlimited;
 
   SimClient(
-      World world, int index, int endpoint, boolean isAsking, boolean isNamed, Chance chance) {
-    this.world = world;
+      SimRun sim, int index, int endpoint, boolean isAsking, boolean isNamed, SimRandom random) {
+    this.sim = sim;
     this.index = index;
     this.endpoint = endpoint;
-    this.chance = chance;
+    this.random = random;
     name = "client-" + index;
     ClusterId cluster = new ClusterId((other, source) -> {});
-    cluster.set(Swarm.CLUSTER_ID);
+    cluster.set(RunParameters.CLUSTER_ID);
     ingress = new IngressPublisher(new SimSink(StreamType.INGRESS, cluster, this::send));
-    receiver = new FrameReceiver(new AnswerAdapter(this::onFrame, world.rejections(), cluster));
-    follower = new SimFollower(world, name, index % 2 == 0 ? index : -1);
-    questions = isAsking ? new SimQuestions(world, name, chance.split()) : null;
+    receiver = new FrameReceiver(new AnswerAdapter(this::onFrame, sim.rejections(), cluster));
+    subscriber = new SimSubscriber(sim, name, index % 2 == 0 ? index : -1);
+    queries = isAsking ? new SimQueries(sim, name, random.split()) : null;
     sessionName = isNamed ? new SimName(name, this::onNameOpened) : null;
   }
 
   void step() {
-    long nowNs = world.nowNs();
-    nextNs = nowNs + chance.about(world.swarm().stepNs());
+    long nowNs = sim.nowNs();
+    nextNs = nowNs + random.about(sim.parameters().stepNs());
     if (!isUp) {
       isUp = true;
-      station = world.network().join(endpoint);
-      world.network().restart(endpoint, nowNs);
+      nic = sim.network().join(endpoint);
+      sim.network().restart(endpoint, nowNs);
       begin();
       return;
     }
-    world.network().poll(endpoint, StreamType.ANSWERS, LIMIT, nowNs, this::receive);
+    sim.network().poll(endpoint, StreamType.ANSWERS, LIMIT, nowNs, this::receive);
     if (!isOpen) {
       open(nowNs);
     } else {
       keepAlive(nowNs);
       offer(nowNs);
-      if (questions != null) {
-        questions.onTime(ingress, isStopped, nowNs);
+      if (queries != null) {
+        queries.onTime(ingress, isStopped, nowNs);
       }
-      follower.onTime(ingress, channel());
+      subscriber.onTime(ingress, channel());
     }
   }
 
@@ -129,32 +129,32 @@ final class SimClient {
       oldest = 1;
     } else {
       sessionName.onBegin();
-      world.history().continues(sessionId, index);
+      sim.history().continues(sessionId, index);
     }
     next = oldest;
-    follower.start(sessionId);
-    if (questions != null) {
-      questions.begin(sessionId);
+    subscriber.start(sessionId);
+    if (queries != null) {
+      queries.begin(sessionId);
     }
-    sendAgain = new SendAgainPolicy(SEND_AGAIN_NS);
-    answeredPolicy = new AnsweredPolicy(world.swarm().secondAnswerNs());
-    nextOpenNs = world.nowNs();
-    lastAnswerNs = world.nowNs();
-    world.event(name, "begins session #", sessionId);
+    sendAgain = new RetransmitPolicy(SEND_AGAIN_NS);
+    answeredPolicy = new AnswerAckPolicy(sim.parameters().secondAnswerNs());
+    nextOpenNs = sim.nowNs();
+    lastAnswerNs = sim.nowNs();
+    sim.event(name, "begins session #", sessionId);
   }
 
   private void open(long nowNs) {
-    if (nowNs - lastAnswerNs > world.swarm().sessionTimeoutNs()) {
+    if (nowNs - lastAnswerNs > sim.parameters().sessionTimeoutNs()) {
       lose(); // The session may have been opened and closed again, with both replies lost.
     }
     if (nowNs >= nextOpenNs) {
       nextOpenNs = nowNs + OPEN_INTERVAL_NS;
       NameRequest request = sessionName == null ? null : sessionName.request();
       if (request == null) {
-        ingress.sessionOpen(sessionId, 1, channel(), Swarm.CLUSTER_NAME);
+        ingress.sessionOpen(sessionId, 1, channel(), RunParameters.CLUSTER_NAME);
       } else if (request.action() == NameAction.OPEN && isFaulty(DEATH_WHILE_OPENING)) {
         sendLate(() -> ingress.sessionName(sessionId, request.encode()));
-        crash(chance.about(OPEN_INTERVAL_NS));
+        crash(random.about(OPEN_INTERVAL_NS));
       } else {
         ingress.sessionName(sessionId, request.encode());
       }
@@ -162,7 +162,7 @@ final class SimClient {
   }
 
   private boolean isFaulty(double probability) {
-    return !isStopped && world.swarm().has(Fault.CLIENT_CRASH) && chance.happens(probability);
+    return !isStopped && sim.parameters().has(Fault.CLIENT_CRASH) && random.happens(probability);
   }
 
   /**
@@ -185,8 +185,8 @@ final class SimClient {
           "names-settle-outcomes",
           name + " awaits the answers " + oldest + " to " + number + ", but opens " + session);
     }
-    world.event(name, "opens its name after #", session.lastApplied());
-    sendAgain.begin(oldest, next, world.nowNs());
+    sim.event(name, "opens its name after #", session.lastApplied());
+    sendAgain.begin(oldest, next, sim.nowNs());
     isOpen = true;
   }
 
@@ -197,22 +197,22 @@ final class SimClient {
     return sessionName != null && next <= number;
   }
 
-  private void sayAnswered(boolean isOffering, long nowNs) {
+  private void acknowledgeAnswers(boolean isOffering, long nowNs) {
     if (answeredPolicy.isDue(oldest - 1, isOffering, nowNs)) {
-      answeredPolicy.onSaid(oldest - 1, nowNs);
+      answeredPolicy.onAcknowledged(oldest - 1, nowNs);
       ingress.answered(sessionId, oldest - 1, firstNodeId);
     }
   }
 
   private void keepAlive(long nowNs) {
-    sayAnswered(false, nowNs);
+    acknowledgeAnswers(false, nowNs);
     if (nowNs >= nextKeepAliveNs) {
       nextKeepAliveNs = nowNs + KEEP_ALIVE_NS;
       ingress.keepAlive(sessionId);
     }
     if (oldest == next && !isAsking()) {
       lastAnswerNs = nowNs;
-    } else if (nowNs - lastAnswerNs > world.swarm().sessionTimeoutNs()) {
+    } else if (nowNs - lastAnswerNs > sim.parameters().sessionTimeoutNs()) {
       lose();
     } else {
       sendAgain.onTime(oldest, next, nowNs);
@@ -225,7 +225,7 @@ final class SimClient {
       return;
     }
     long from = sendAgain.from(oldest);
-    long end = Math.min(sendAgain.end(), from + 1 + chance.below(Swarm.SESSION_WINDOW));
+    long end = Math.min(sendAgain.end(), from + 1 + random.below(RunParameters.SESSION_WINDOW));
     for (long at = from; at < end; at++) {
       if (!isAnswered[slot(at)]) {
         sendOffer(at);
@@ -235,21 +235,21 @@ final class SimClient {
   }
 
   private void offer(long nowNs) {
-    boolean isFull = next - oldest >= Swarm.SESSION_WINDOW;
+    boolean isFull = next - oldest >= RunParameters.SESSION_WINDOW;
     if (nowNs < nextOfferNs
         || isFull
         || sendAgain.isUnderWay(oldest)
-        || (!hasRetry() && (isStopped || !(isUnlimited || world.offerOne())))) {
+        || (!hasRetry() && (isStopped || !(isUnlimited || sim.offerOne())))) {
       return;
     }
     if (oldest == next) {
       sendAgain.onProgress(nowNs);
     }
-    nextOfferNs = nowNs + chance.about(world.swarm().thinkNs());
+    nextOfferNs = nowNs + random.about(sim.parameters().thinkNs());
     if (!hasRetry()) {
       newOperation();
     }
-    sayAnswered(true, nowNs);
+    acknowledgeAnswers(true, nowNs);
     sendOffer(next);
     next++;
   }
@@ -259,28 +259,28 @@ final class SimClient {
     buffer.wrap(bytes);
     buffer.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
     buffer.putLong(8, ++number, ByteOrder.LITTLE_ENDIAN);
-    long key = chance.below(SimService.KEYS);
-    if (world.swarm().has(Fault.TIMER_MOVE) && chance.happens(0.5)) {
-      key += SimService.KEYS * (1 + chance.below(SimService.TIMER_REQUESTS));
+    long key = random.below(SimService.KEYS);
+    if (sim.parameters().has(Fault.TIMER_MOVE) && random.happens(0.5)) {
+      key += SimService.KEYS * (1 + random.below(SimService.TIMER_REQUESTS));
     }
-    if (world.swarm().has(Fault.LONG_ANSWER) && chance.happens(0.004)) {
+    if (sim.parameters().has(Fault.LONG_ANSWER) && random.happens(0.004)) {
       key = SimService.LONG_ANSWER;
     }
     buffer.putLong(16, key, ByteOrder.LITTLE_ENDIAN);
-    buffer.putLong(24, chance.anyLong(), ByteOrder.LITTLE_ENDIAN);
+    buffer.putLong(24, random.anyLong(), ByteOrder.LITTLE_ENDIAN);
     int slot = slot(next);
     operations[slot] = bytes;
-    atLeast[slot] = world.lastHeardAnswer();
-    offeredNs[slot] = world.nowNs();
+    atLeast[slot] = sim.lastReceivedAnswer();
+    offeredNs[slot] = sim.nowNs();
     isAnswered[slot] = false;
   }
 
   private boolean isAsking() {
-    return questions != null && questions.isOpen();
+    return queries != null && queries.isOpen();
   }
 
   private static int slot(long clientSequence) {
-    return (int) clientSequence & (Swarm.SESSION_WINDOW - 1);
+    return (int) clientSequence & (RunParameters.SESSION_WINDOW - 1);
   }
 
   private void sendOffer(long clientSequence) {
@@ -290,9 +290,9 @@ final class SimClient {
 
   private SendResult send(Frame frame) {
     if (isDelayingFrames) {
-      for (int node = 0; node < world.swarm().nodes(); node++) {
-        long atNs = world.nowNs() + chance.about(MEAN_LATE_NS);
-        world.network().stray(endpoint, StreamType.INGRESS, node, List.of(frame), atNs);
+      for (int node = 0; node < sim.parameters().nodes(); node++) {
+        long atNs = sim.nowNs() + random.about(MEAN_LATE_NS);
+        sim.network().stray(endpoint, StreamType.INGRESS, node, List.of(frame), atNs);
       }
       return SendResult.SENT;
     }
@@ -301,7 +301,7 @@ final class SimClient {
     if (first.size() < FIRST && isOfSession) {
       first.add(frame);
     }
-    world.sendIngress(station, frame);
+    sim.sendIngress(nic, frame);
     return SendResult.SENT;
   }
 
@@ -325,22 +325,22 @@ final class SimClient {
     payload.getBytes(offset, bytes);
     Answer answer = new Answer(nodeId, status, clientSequence, sequence, bytes);
     if (Following.isAbout(status)) {
-      follower.onAnswer(answer);
+      subscriber.onAnswer(answer);
     } else {
       onAnswer(answer);
     }
   }
 
   private void onAnswer(Answer answer) {
-    lastAnswerNs = world.nowNs();
+    lastAnswerNs = sim.nowNs();
     switch (answer.status()) {
       case OK, REPEAT -> {
-        if (questions != null) {
-          questions.onSeen(answer.sequence(), answer.bytes());
+        if (queries != null) {
+          queries.onSeen(answer.sequence(), answer.bytes());
         }
         take(answer);
       }
-      case QUERY_ANSWERED -> questions.onAnswer(answer);
+      case QUERY_ANSWERED -> queries.onAnswer(answer);
       case QUERY_REFUSED -> {
         // The client retries, because not all nodes support the query yet.
       }
@@ -353,7 +353,7 @@ final class SimClient {
       }
       case SESSION_NAME -> {
         if (sessionName.onReply(answer.bytes())) {
-          nextOpenNs = world.nowNs();
+          nextOpenNs = sim.nowNs();
         }
       }
       case TAKES_NOTHING -> {
@@ -395,11 +395,11 @@ final class SimClient {
               + " was offered is at "
               + atLeast[slot(clientSequence)]);
     }
-    world.onHeardAnswer(answer.sequence());
-    world.event(name, "receives answer # with sequence #", clientSequence, answer.sequence());
+    sim.onAnswerReceived(answer.sequence());
+    sim.event(name, "receives answer # with sequence #", clientSequence, answer.sequence());
     while (oldest < next && isAnswered[slot(oldest)]) {
       oldest++;
-      sendAgain.onProgress(world.nowNs());
+      sendAgain.onProgress(sim.nowNs());
     }
   }
 
@@ -432,10 +432,10 @@ final class SimClient {
     }
     ingress.sessionClose(sessionId);
     List<Frame> late = List.copyOf(first);
-    for (int node = 0; node < world.swarm().nodes(); node++) {
-      if (chance.happens(0.3)) {
-        long atNs = world.nowNs() + chance.about(MEAN_LATE_NS);
-        world.network().stray(endpoint, StreamType.INGRESS, node, late, atNs);
+    for (int node = 0; node < sim.parameters().nodes(); node++) {
+      if (random.happens(0.3)) {
+        long atNs = sim.nowNs() + random.about(MEAN_LATE_NS);
+        sim.network().stray(endpoint, StreamType.INGRESS, node, late, atNs);
       }
     }
     lose();
@@ -451,16 +451,16 @@ final class SimClient {
     }
     isUp = false;
     isOpen = false;
-    station.die(chance, world.nowNs());
+    nic.die(random, sim.nowNs());
     starts++;
-    nextNs = world.nowNs() + downNs;
-    world.event(name, "crashes");
+    nextNs = sim.nowNs() + downNs;
+    sim.event(name, "crashes");
   }
 
   /** Restarts the client if it is down, and exempts it from the run's limit on operations. */
   void keepOffering() {
     isUnlimited = true;
-    nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
+    nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
   }
 
   /** Returns the time at which the latest answered operation was first offered. */
@@ -475,15 +475,15 @@ final class SimClient {
   /** Stops offering new operations, and restarts the client if it is down. */
   void heal() {
     isStopped = true;
-    nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
+    nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
   }
 
-  boolean isContent() {
+  boolean isIdle() {
     return isUp && isOpen && oldest == next && !hasRetry() && !isAsking();
   }
 
-  SimFollower follower() {
-    return follower;
+  SimSubscriber subscriber() {
+    return subscriber;
   }
 
   String channel() {
@@ -507,6 +507,6 @@ final class SimClient {
         + ", lost "
         + lost
         + ", "
-        + follower;
+        + subscriber;
   }
 }

@@ -18,24 +18,24 @@ final class SimClock {
    * Creates a clock. One generator chooses the monotonic offset and drift, the other the wall
    * clock's offset.
    */
-  static SimClock random(Chance ofBoot, Chance ofWallClock) {
+  static SimClock random(SimRandom ofBoot, SimRandom ofWallClock) {
     return new SimClock(
         ofBoot.between(-(1L << 40), 1L << 40),
         ofBoot.between(0.999, 1.001),
         ofWallClock.between(-50_000_000L, 50_000_000L));
   }
 
-  long monotonicNs(long worldNs) {
-    return monotonicOffsetNs + (long) (worldNs * rate);
+  long monotonicNs(long simNs) {
+    return monotonicOffsetNs + (long) (simNs * rate);
   }
 
-  long wallNs(long worldNs) {
-    return EPOCH_NS + wallOffsetNs + (long) (worldNs * rate);
+  long wallNs(long simNs) {
+    return EPOCH_NS + wallOffsetNs + (long) (simNs * rate);
   }
 
   /** Returns the true wall-clock time. */
-  static long trueNs(long worldNs) {
-    return EPOCH_NS + worldNs;
+  static long trueNs(long simNs) {
+    return EPOCH_NS + simNs;
   }
 
   void jump(long byNs) {

@@ -1,34 +1,34 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
-import io.hotpair.engine.internal.node.KeptRegister;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.EpochTable;
 
 /** One process's access to the MEMBERSHIP and VIEW files of a simulated directory. */
-final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
-  private final World world;
+final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store {
+  private final SimRun sim;
   private final SimNode node;
   private final SimDisk disk;
-  private final Sabotage sabotage;
+  private final BugInjector injector;
   private long registerId;
 
-  SimDirectory(World world, SimNode node) {
-    this.world = world;
+  SimDirectory(SimRun sim, SimNode node) {
+    this.sim = sim;
     this.node = node;
     disk = node.disk();
-    sabotage = world.sabotage();
+    injector = sim.injector();
     registerId = disk.registerId();
   }
 
   /** Increments the directory's open count, and returns the identity of the process. */
-  Claim open(long processId) {
+  RegistrationRequest open(long processId) {
     EpochTable epochs = node.journal().epochs();
-    return new Claim(
+    return new RegistrationRequest(
         node.id(),
         processId,
         node.monotonicNs(),
@@ -38,21 +38,21 @@ final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
         disk.open(),
         disk.ownVersion(),
         new Position(epochs.lastEpoch(), epochs.lastSequence()),
-        world.swarm().terms(),
-        world.builds().start(node.endpoint()),
-        home(),
+        sim.parameters().configuration(),
+        sim.builds().start(node.endpoint()),
+        storage(),
         node.isObserver());
   }
 
-  private Home home() {
+  private StorageIdentity storage() {
     int host = disk.host().number();
-    boolean isBootKnown = !sabotage.breaks(Break.FORGET_THAT_A_HOST_LOST_ITS_POWER);
+    boolean isBootKnown = !injector.injects(InjectedBug.FORGET_THAT_A_HOST_LOST_ITS_POWER);
     String boot = "boot-" + host + "-" + (isBootKnown ? disk.host().bootId() : 0);
     String label = node.name() + " on host " + host;
-    if (sabotage.breaks(Break.TAKE_ANY_DIRECTORY_FOR_THE_ONE_THAT_SERVED)) {
-      return new Home("anywhere", boot, "anywhere", 0, 0, 0, true, label);
+    if (injector.injects(InjectedBug.TAKE_ANY_DIRECTORY_FOR_THE_ONE_THAT_SERVED)) {
+      return new StorageIdentity("anywhere", boot, "anywhere", 0, 0, 0, true, label);
     }
-    return disk.home(boot, label);
+    return disk.storage(boot, label);
   }
 
   @Override
@@ -72,7 +72,7 @@ final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
 
   @Override
   public void keep(long clusterId, long nextRegisterId, long version) {
-    boolean isForgotten = sabotage.breaks(Break.FORGET_A_PROMISE) && disk.registerId() != 0;
+    boolean isForgotten = injector.injects(InjectedBug.FORGET_A_PROMISE) && disk.registerId() != 0;
     disk.keep(clusterId, isForgotten ? disk.registerId() : nextRegisterId, version);
     registerId = nextRegisterId;
   }
@@ -83,8 +83,9 @@ final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
   }
 
   @Override
-  public void write(KeptView view, Member asked) {
-    disk.kept().write(view, sabotage.breaks(Break.FORGET_WHO_IS_BEING_ADMITTED) ? null : asked);
+  public void write(StoredView view, Member asked) {
+    disk.kept()
+        .write(view, injector.injects(InjectedBug.FORGET_WHO_IS_BEING_ADMITTED) ? null : asked);
   }
 
   @Override
@@ -96,6 +97,7 @@ final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
 
   @Override
   public boolean isForced() {
-    return disk.kept().isForced() || sabotage.breaks(Break.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS);
+    return disk.kept().isForced()
+        || injector.injects(InjectedBug.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS);
   }
 }

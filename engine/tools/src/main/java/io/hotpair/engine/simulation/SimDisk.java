@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.RecordCheck;
 import io.hotpair.journal.RecordFlyweight;
@@ -16,18 +16,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * only fsynced data is sure to survive a power failure.
  *
  * <p>Three methods simulate operator actions: {@link #copy} clones the directory, {@link #empty}
- * clears it, and {@link #putBack} restores it from a copy. An unmounted volume is simulated by
+ * clears it, and {@link #restoreFrom} restores it from a copy. An unmounted volume is simulated by
  * passing a new, empty instance to {@link SimNode#restartOn}. Every field that represents stored
- * data must be copied by {@link #putBack}.
+ * data must be copied by {@link #restoreFrom}.
  */
 final class SimDisk {
   private final SimHost host;
-  private final Chance chance;
+  private final SimRandom random;
   private final List<Stored> records = new ArrayList<>();
   private final RecordFlyweight record = new RecordFlyweight();
   private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
   private final SimSnapshots snapshots = new SimSnapshots();
-  private final SimKept kept = new SimKept();
+  private final SimStoredRegister kept = new SimStoredRegister();
   private SimDisk outputs;
   private EpochTable before = new EpochTable();
   private long first = 1;
@@ -50,17 +50,17 @@ final class SimDisk {
   private record Stored(byte[] bytes, long digest) {}
 
   /** Creates an empty directory. */
-  SimDisk(SimHost host, Chance chance) {
+  SimDisk(SimHost host, SimRandom random) {
     this.host = host;
-    this.chance = chance;
-    lockFile = chance.anyLong();
-    volumeId = chance.anyLong();
+    this.random = random;
+    lockFile = random.anyLong();
+    volumeId = random.anyLong();
   }
 
   /** Returns a copy of this directory on the given host. */
   SimDisk copy(SimHost toHost) {
-    SimDisk copy = new SimDisk(toHost, chance.split());
-    copy.putBack(this);
+    SimDisk copy = new SimDisk(toHost, random.split());
+    copy.restoreFrom(this);
     return copy;
   }
 
@@ -69,45 +69,45 @@ final class SimDisk {
    * must not be in use.
    */
   void empty() {
-    putBack(new SimDisk(host, chance.split()));
-    if (chance.happens(0.5)) {
-      lockFile = chance.anyLong();
+    restoreFrom(new SimDisk(host, random.split()));
+    if (random.happens(0.5)) {
+      lockFile = random.anyLong();
     }
   }
 
   /** Sets the journal and its snapshots aside. The directory keeps its identity and membership. */
-  void giveUp() {
-    SimDisk nothing = new SimDisk(host, chance.split());
+  void setAside() {
+    SimDisk nothing = new SimDisk(host, random.split());
     nothing.volumeId = volumeId;
     nothing.openings = openings;
     nothing.clusterId = clusterId;
     nothing.registerId = registerId;
     nothing.ownVersion = ownVersion;
-    nothing.kept.putBack(kept);
-    putBack(nothing);
+    nothing.kept.restoreFrom(kept);
+    restoreFrom(nothing);
   }
 
   /**
    * Replaces everything but the lock file with the other directory's content. The directory must
    * not be in use.
    */
-  void putBack(SimDisk other) {
+  void restoreFrom(SimDisk other) {
     List<Stored> copied = List.copyOf(other.records);
     records.clear();
     records.addAll(copied);
     first = other.first;
     before = other.before;
-    snapshots.putBack(other.snapshots);
+    snapshots.restoreFrom(other.snapshots);
     outputs = null;
     if (other.outputs != null) {
-      outputs().putBack(other.outputs);
+      outputs().restoreFrom(other.outputs);
     }
     volumeId = other.volumeId;
     openings = other.openings;
     clusterId = other.clusterId;
     registerId = other.registerId;
     ownVersion = other.ownVersion;
-    kept.putBack(other.kept);
+    kept.restoreFrom(other.kept);
     forced = last();
     cut = null;
     torn = null;
@@ -117,7 +117,7 @@ final class SimDisk {
   /** Returns the output log that is stored next to the journal. */
   SimDisk outputs() {
     if (outputs == null) {
-      outputs = new SimDisk(host, chance.split());
+      outputs = new SimDisk(host, random.split());
     }
     return outputs;
   }
@@ -127,19 +127,19 @@ final class SimDisk {
   }
 
   /** Returns the storage identity of a process that has locked this directory. */
-  Home home(String bootId, String label) {
+  StorageIdentity storage(String bootId, String label) {
     int number = host.number();
-    return new Home(
+    return new StorageIdentity(
         "machine-" + number, bootId, "address-" + number, number, lockFile, volumeId, false, label);
   }
 
   /**
    * Returns whether this is the directory that a storage identity names, and was not emptied since.
    */
-  boolean isAt(Home home) {
-    return home.fileSystem() == host.number()
-        && home.inode() == lockFile
-        && home.volumeId() == volumeId;
+  boolean isAt(StorageIdentity storage) {
+    return storage.fileSystem() == host.number()
+        && storage.inode() == lockFile
+        && storage.volumeId() == volumeId;
   }
 
   /** Clears the cluster id if the directory has no records and no view, as production does. */
@@ -172,7 +172,7 @@ final class SimDisk {
   }
 
   /** Returns the node's stored copy of the register. */
-  SimKept kept() {
+  SimStoredRegister kept() {
     return kept;
   }
 
@@ -246,7 +246,7 @@ final class SimDisk {
     if (last == last()) {
       return;
     }
-    if (cut == null || chance.happens(0.5)) {
+    if (cut == null || random.happens(0.5)) {
       cut = new UnforcedCut(last(), forced);
     }
     cut.keep(last);
@@ -331,7 +331,7 @@ final class SimDisk {
 
   /** Simulates the operating system writing some of the page cache to disk. */
   void writeBack() {
-    forced += chance.below((int) (last() - forced) + 1);
+    forced += random.below((int) (last() - forced) + 1);
   }
 
   /**
@@ -342,12 +342,12 @@ final class SimDisk {
    */
   long losePower() {
     long same = Long.MAX_VALUE;
-    if (cut != null && chance.happens(0.5)) {
+    if (cut != null && random.happens(0.5)) {
       same = cut.at;
       cut.undo();
     }
     cut = null;
-    snapshots.losePower(chance);
+    snapshots.losePower(random);
     kept.losePower();
     if (outputs != null) {
       outputs.losePower();
@@ -357,11 +357,11 @@ final class SimDisk {
   }
 
   private void loseUnforced() {
-    long kept = forced + chance.below((int) (last() - forced) + 1);
-    if (kept < last() && chance.happens(0.5)) {
+    long kept = forced + random.below((int) (last() - forced) + 1);
+    if (kept < last() && random.happens(0.5)) {
       byte[] whole = bytes(kept + 1);
       torn = whole.clone();
-      int intact = chance.below(whole.length);
+      int intact = random.below(whole.length);
       Arrays.fill(torn, intact, torn.length, (byte) 0);
       if (Arrays.equals(torn, whole)) {
         torn = null;
@@ -425,7 +425,7 @@ final class SimDisk {
 
   /** Returns the latency of the next disk operation. */
   long takesNs() {
-    return slowNs == 0 || !chance.happens(0.2) ? 0 : chance.about(slowNs);
+    return slowNs == 0 || !random.happens(0.2) ? 0 : random.about(slowNs);
   }
 
   void slow(long byNs) {

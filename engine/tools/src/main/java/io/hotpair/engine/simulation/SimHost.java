@@ -15,8 +15,8 @@ final class SimHost {
   }
 
   /** Returns the clocks of a new process. All processes of one boot share the monotonic clock. */
-  SimClock newClock(Chance chance) {
-    return SimClock.random(new Chance(Mix.of(seed, bootId)), chance);
+  SimClock newClock(SimRandom random) {
+    return SimClock.random(new SimRandom(Mix.of(seed, bootId)), random);
   }
 
   int number() {

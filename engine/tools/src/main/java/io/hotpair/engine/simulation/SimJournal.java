@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A journal over a {@link SimDisk}, for one incarnation of a node. */
 final class SimJournal implements Journal {
   private final SimDisk disk;
-  private final StepPoints points;
+  private final CrashPoints points;
   private final Runnable forcing;
   private final EpochTable epochs = new EpochTable();
   private final RecordFlyweight record = new RecordFlyweight();
@@ -26,7 +26,7 @@ final class SimJournal implements Journal {
    *
    * @param forcing performs all later fsyncs.
    */
-  SimJournal(SimDisk disk, StepPoints points, boolean isForcedAtOpening, Runnable forcing) {
+  SimJournal(SimDisk disk, CrashPoints points, boolean isForcedAtOpening, Runnable forcing) {
     this.disk = disk;
     this.points = points;
     this.forcing = forcing;

@@ -44,7 +44,8 @@ final class SimName implements NamedSessionListener {
     if (claim == null) {
       SessionName wanted = previous == null ? SessionName.of(name) : previous.resume();
       claim =
-          new NameClaim(wanted.withAnswersAfter(answered), sessionId, Swarm.SESSION_WINDOW, this);
+          new NameClaim(
+              wanted.withAnswersAfter(answered), sessionId, RunParameters.SESSION_WINDOW, this);
     }
   }
 

@@ -11,27 +11,27 @@ import java.util.function.Predicate;
  * them until the link is repaired.
  */
 final class SimNetwork {
-  private static final long MOST_LATENCY_NS = 300_000_000;
+  private static final long MAX_LATENCY_NS = 300_000_000;
 
   /** How many of the latest views sent to an endpoint may be redelivered to its next process. */
   private static final int OLD_VIEWS = 48;
 
   private final int endpoints;
-  private final Swarm.Links links;
+  private final RunParameters.Links links;
   private final long meanFaultNs;
-  private final Chance chance;
+  private final SimRandom random;
   private final List<List<List<Channel>>> inboxes = new ArrayList<>();
   private final boolean[][] isLosing;
   private final boolean[][] isHolding;
   private final double[][] slowness;
-  private final List<List<Frame>> toldViews = new ArrayList<>();
+  private final List<List<Frame>> sentViews = new ArrayList<>();
   private final boolean[][] isReliable;
 
-  SimNetwork(int endpoints, Swarm swarm, Chance chance) {
+  SimNetwork(int endpoints, RunParameters parameters, SimRandom random) {
     this.endpoints = endpoints;
-    links = swarm.links();
-    meanFaultNs = swarm.meanFaultNs();
-    this.chance = chance;
+    links = parameters.links();
+    meanFaultNs = parameters.meanFaultNs();
+    this.random = random;
     isLosing = new boolean[endpoints][endpoints];
     isHolding = new boolean[endpoints][endpoints];
     isReliable = new boolean[endpoints][endpoints];
@@ -42,19 +42,19 @@ final class SimNetwork {
         ofEndpoint.add(new ArrayList<>());
       }
       inboxes.add(ofEndpoint);
-      toldViews.add(new ArrayList<>());
+      sentViews.add(new ArrayList<>());
     }
   }
 
-  Station join(int endpoint) {
-    return new Station(endpoint, endpoints);
+  SimInterface join(int endpoint) {
+    return new SimInterface(endpoint, endpoints);
   }
 
-  void send(Station from, int to, Frame frame, long nowNs) {
+  void send(SimInterface from, int to, Frame frame, long nowNs) {
     StreamType type = frame.stream();
     int at = from.endpoint();
     boolean isHealed = isReliable[at][to];
-    if (isLosing[at][to] || (!isHealed && chance.happens(links.lossRate()))) {
+    if (isLosing[at][to] || (!isHealed && random.happens(links.lossRate()))) {
       return;
     }
     Channel channel = from.channel(type, to);
@@ -63,24 +63,24 @@ final class SimNetwork {
       from.channel(type, to, channel);
       inboxes.get(to).get(type.ordinal()).add(channel);
     }
-    long latencyNs = links.leastLatencyNs() + chance.about(links.moreLatencyNs());
+    long latencyNs = links.leastLatencyNs() + random.about(links.moreLatencyNs());
     if (!isHealed) {
-      if (chance.happens(links.repairRate())) {
-        latencyNs += chance.about(links.repairNs());
+      if (random.happens(links.repairRate())) {
+        latencyNs += random.about(links.repairNs());
       }
       latencyNs += (long) (latencyNs * slowness[at][to]);
     }
-    latencyNs = Math.min(latencyNs, MOST_LATENCY_NS);
+    latencyNs = Math.min(latencyNs, MAX_LATENCY_NS);
     channel.add(frame, nowNs + latencyNs);
     if (links.repeatRate() > 0 && frame.is(ViewDecoder.TEMPLATE_ID)) {
-      List<Frame> views = toldViews.get(to);
+      List<Frame> views = sentViews.get(to);
       views.add(frame);
       if (views.size() > OLD_VIEWS) {
         views.remove(0);
       }
     }
-    if (!isHealed && chance.happens(links.repeatRate())) {
-      long lateNs = nowNs + latencyNs + chance.about(meanFaultNs);
+    if (!isHealed && random.happens(links.repeatRate())) {
+      long lateNs = nowNs + latencyNs + random.about(meanFaultNs);
       stray(at, type, to, List.of(frame), lateNs);
     }
   }
@@ -89,8 +89,8 @@ final class SimNetwork {
    * Delivers frames late and in order, outside their stream, as if they had taken a slower route.
    */
   void stray(int from, StreamType type, int to, List<Frame> frames, long arrivalNs) {
-    Channel channel = new Channel(new Station(from, 0));
-    channel.from().die(chance, arrivalNs);
+    Channel channel = new Channel(new SimInterface(from, 0));
+    channel.from().die(random, arrivalNs);
     frames.forEach(frame -> channel.add(frame, arrivalNs));
     inboxes.get(to).get(type.ordinal()).add(channel);
   }
@@ -106,7 +106,7 @@ final class SimNetwork {
       return 0;
     }
     int left = limit;
-    int first = size == 1 ? 0 : chance.below(size);
+    int first = size == 1 ? 0 : random.below(size);
     boolean isOver = false;
     for (int i = 0; i < size; i++) {
       Channel channel = channels.get((first + i) % size);
@@ -127,15 +127,15 @@ final class SimNetwork {
 
   /** Sometimes delivers an old view to a process that has just started. */
   private void strayViews(int endpoint, long nowNs) {
-    List<Frame> views = toldViews.get(endpoint);
+    List<Frame> views = sentViews.get(endpoint);
     if (isReliable[endpoint][endpoint]
         || links.repeatRate() == 0
         || views.isEmpty()
-        || !chance.happens(0.5)) {
+        || !random.happens(0.5)) {
       return;
     }
-    Frame view = views.get(chance.below(views.size()));
-    long arrivalNs = nowNs + chance.about(links.moreLatencyNs());
+    Frame view = views.get(random.below(views.size()));
+    long arrivalNs = nowNs + random.about(links.moreLatencyNs());
     stray(endpoint, StreamType.CONTROL, endpoint, List.of(view), arrivalNs);
   }
 
@@ -150,7 +150,7 @@ final class SimNetwork {
         if (isHolding[channel.from().endpoint()][endpoint]) {
           continue;
         }
-        channel.loseUpTo(chance.happens(0.7) ? nowNs : Long.MAX_VALUE);
+        channel.loseUpTo(random.happens(0.7) ? nowNs : Long.MAX_VALUE);
       }
     }
   }
@@ -163,7 +163,7 @@ final class SimNetwork {
     slowness[from][to] = factor;
   }
 
-  void mend(int from, int to) {
+  void reconnect(int from, int to) {
     isLosing[from][to] = false;
     isHolding[from][to] = false;
     slowness[from][to] = 0;
@@ -171,7 +171,7 @@ final class SimNetwork {
 
   /** Repairs a link, which neither loses nor repeats frames from now on. */
   void makeReliable(int from, int to) {
-    mend(from, to);
+    reconnect(from, to);
     isReliable[from][to] = true;
   }
 

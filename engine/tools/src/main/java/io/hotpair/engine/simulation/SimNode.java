@@ -7,19 +7,19 @@ import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.node.DivergentHistoryException;
 import io.hotpair.engine.internal.node.Durability;
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.NodeClocks;
 import io.hotpair.engine.internal.node.NodeSettings;
-import io.hotpair.engine.internal.node.OtherHistoryException;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
-import io.hotpair.engine.internal.output.LateFeeds;
+import io.hotpair.engine.internal.node.StoredRegister;
+import io.hotpair.engine.internal.output.LaggingFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.internal.repair.RepairTrigger;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 /**
  * A node process that is restarted many times. Its disk persists, and each start creates a new
  * production pipeline. One step corresponds to one duty cycle of a production node. {@link
- * World#startAnother} creates a second process with the same node id.
+ * SimRun#startAnother} creates a second process with the same node id.
  */
 final class SimNode {
   private static final int CONTROL_LIMIT = 32;
@@ -47,14 +47,14 @@ final class SimNode {
    */
   private static final int OBSERVERS_LIFE = 5_000;
 
-  private final World world;
+  private final SimRun sim;
   private final int id;
   private final int endpoint;
   private final String name;
-  private final Chance chance;
-  private final NodePast past = new NodePast();
+  private final SimRandom random;
+  private final IncarnationHistory past = new IncarnationHistory();
   private final List<SimDisk> usedDisks = new ArrayList<>();
-  private final StepPoints points = new StepPoints();
+  private final CrashPoints points = new CrashPoints();
   private final SimRepair repair;
   private SimDisk disk;
   private int build = SimService.FIRST_BUILD;
@@ -62,7 +62,7 @@ final class SimNode {
   private long nextNs;
   private SimClock clock;
   private HostClocks clocks;
-  private Station station;
+  private SimInterface nic;
   private Journal journal;
   private Journal outputLog;
   private RepairTrigger repairTrigger;
@@ -71,7 +71,7 @@ final class SimNode {
   private MembershipKeeper keeper;
   private NodeAdapters adapters;
   private SnapshotTask snapshots;
-  private LateFeeds late;
+  private LaggingFeeds late;
   private boolean isApplyingLate;
   private boolean isServiceFailing;
   private Hang hang = Hang.NOTHING;
@@ -83,13 +83,13 @@ final class SimNode {
     SERVICE
   }
 
-  SimNode(World world, int id, int endpoint, SimDisk disk, Chance chance) {
-    this.world = world;
+  SimNode(SimRun sim, int id, int endpoint, SimDisk disk, SimRandom random) {
+    this.sim = sim;
     this.id = id;
     this.endpoint = endpoint;
     this.disk = disk;
-    repair = new SimRepair(world, this);
-    this.chance = chance;
+    repair = new SimRepair(sim, this);
+    this.random = random;
     usedDisks.add(disk);
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
   }
@@ -100,7 +100,7 @@ final class SimNode {
    */
   void restartOn(SimDisk other) {
     if (isUp) {
-      crash(false, chance.about(world.swarm().meanDownNs()));
+      crash(false, random.about(sim.parameters().meanDownNs()));
     }
     disk.force();
     disk = other;
@@ -123,7 +123,7 @@ final class SimNode {
       if (repair.mayStart()) {
         start();
       } else {
-        nextNs = world.nowNs() + chance.about(SEARCH_STEP_NS);
+        nextNs = sim.nowNs() + random.about(SEARCH_STEP_NS);
       }
       return;
     }
@@ -131,17 +131,17 @@ final class SimNode {
     try {
       work();
     } catch (SimulatedCrash crash) {
-      world.checks().afterStep(this);
-      crash(crash.isPowerLoss(), chance.about(world.swarm().meanDownNs()));
+      sim.checks().afterStep(this);
+      crash(crash.isPowerLoss(), random.about(sim.parameters().meanDownNs()));
       return;
     } catch (ReplacedProcessException e) {
-      world.event(name, "was replaced");
-      crash(false, chance.about(world.swarm().stepNs()));
+      sim.event(name, "was replaced");
+      crash(false, random.about(sim.parameters().stepNs()));
       return;
-    } catch (OtherHistoryException e) {
-      world.event(name, "discards its diverged history");
-      crash(false, chance.about(world.swarm().stepNs()));
-      disk.giveUp();
+    } catch (DivergentHistoryException e) {
+      sim.event(name, "discards its diverged history");
+      crash(false, random.about(sim.parameters().stepNs()));
+      disk.setAside();
       return;
     } catch (RepairNeededException e) {
       stopForRepair(false);
@@ -151,9 +151,9 @@ final class SimNode {
         stopForRepair(true);
         return;
       }
-      world.checks().afterStep(this);
-      world.event(name, "stops: a disk write failed");
-      crash(false, chance.about(world.swarm().meanDownNs()));
+      sim.checks().afterStep(this);
+      sim.event(name, "stops: a disk write failed");
+      crash(false, random.about(sim.parameters().meanDownNs()));
       return;
     } catch (Violation e) {
       throw e;
@@ -161,24 +161,24 @@ final class SimNode {
       if (!isTooOld(e)) {
         throw new Violation("no-node-fails", name + " failed: " + e, e);
       }
-      world.checks().afterStep(this);
-      world.event(name, "stops: its build is too old");
+      sim.checks().afterStep(this);
+      sim.event(name, "stops: its build is too old");
       upgrade();
       return;
     }
-    world.checks().afterStep(this);
-    nextNs = localNs() + chance.about(world.swarm().stepNs());
+    sim.checks().afterStep(this);
+    nextNs = localNs() + random.about(sim.parameters().stepNs());
   }
 
   private void stopForRepair(boolean isFatal) {
-    world.checks().afterStep(this);
-    world.event(name, "stops for repair");
-    crash(false, chance.about(world.swarm().stepNs()));
+    sim.checks().afterStep(this);
+    sim.event(name, "stops for repair");
+    crash(false, random.about(sim.parameters().stepNs()));
     repair.request(isFatal);
   }
 
   /** Corrupts some of the data that this node has fsynced. */
-  void corrupt(Chance ofFault) {
+  void corrupt(SimRandom ofFault) {
     repair.corrupt(ofFault);
   }
 
@@ -188,17 +188,17 @@ final class SimNode {
 
   private void start() {
     past.onStart(disk.last());
-    clock = disk.host().newClock(chance);
+    clock = disk.host().newClock(random);
     points.disarm();
     points.beginStep();
-    station = world.network().join(endpoint);
-    world.network().restart(endpoint, world.nowNs());
-    Sabotage sabotage = world.sabotage();
-    boolean isFoundForced = !sabotage.breaks(Break.FORGET_TO_FORCE_WHAT_WAS_FOUND);
-    journal = new SimJournal(disk, points, isFoundForced, () -> sabotage.force(this));
+    nic = sim.network().join(endpoint);
+    sim.network().restart(endpoint, sim.nowNs());
+    BugInjector injector = sim.injector();
+    boolean isFoundForced = !injector.injects(InjectedBug.FORGET_TO_FORCE_WHAT_WAS_FOUND);
+    journal = new SimJournal(disk, points, isFoundForced, () -> injector.force(this));
     TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
     snapshots =
-        world.swarm().has(Fault.SNAPSHOT) ? new SnapshotTask(world, this, chance.split()) : null;
+        sim.parameters().has(Fault.SNAPSHOT) ? new SnapshotTask(sim, this, random.split()) : null;
     SimSnapshot found = snapshots == null ? null : snapshots.found(journal);
     if (found != null && found.rules().service() > build) {
       build = found.rules().service(); // The older build would refuse to start from this snapshot.
@@ -207,53 +207,56 @@ final class SimNode {
     pipeline =
         new Node(
             new NodeSettings(
-                id, world.swarm().protocolSettings(), world.swarm().pipelineSettings()),
+                id, sim.parameters().protocolSettings(), sim.parameters().pipelineSettings()),
             journal,
-            snapshots == null ? SnapshotDepot.NONE : snapshots,
+            snapshots == null ? SnapshotTransfers.NONE : snapshots,
             newService(),
             output,
-            new NodeTrace(world, this, snapshots),
+            new NodeTrace(sim, this, snapshots),
             new NodeClocks(clocks, this::monotonicNs));
     if (isObserver()) {
       pipeline.observe();
     }
-    int nodes = sabotage.breaks(Break.RAISE_RULES_WHILE_A_NODE_IS_AWAY) ? 0 : world.swarm().nodes();
+    int nodes =
+        injector.injects(InjectedBug.RAISE_RULES_WHILE_A_NODE_IS_AWAY)
+            ? 0
+            : sim.parameters().nodes();
     pipeline.protocol().peers().expect(IntStream.range(0, nodes).boxed().toList());
-    late = new LateFeeds(() -> {}, why -> world.event(name, why));
+    late = new LaggingFeeds(() -> {}, why -> sim.event(name, why));
     SimDisk log = disk.outputs();
     outputLog = new SimJournal(log, points, true, log::force);
     repairTrigger =
         new RepairTrigger(protocol(), this::corruption, REPAIR_SILENCE_NS, REPAIR_DELAY_NS);
-    pipeline.keepOutputs(outputLog, late, LinkHolds.NONE);
-    if (world.source() != null && !isObserver()) {
-      pipeline.linkTo(SimSource.NAME, world.source().newStream());
+    pipeline.enableOutputs(outputLog, late, LinkHolds.NONE);
+    if (sim.source() != null && !isObserver()) {
+      pipeline.linkTo(SimSource.NAME, sim.source().newStream());
     }
     if (found != null) {
       pipeline.startFrom(found);
     }
     connect(output);
     isUp = true;
-    world.checks().onStart(this);
-    world.event(name, "starts, journal from # to #", disk.first(), disk.last());
-    nextNs = localNs() + chance.about(world.swarm().stepNs());
+    sim.checks().onStart(this);
+    sim.event(name, "starts, journal from # to #", disk.first(), disk.last());
+    nextNs = localNs() + random.about(sim.parameters().stepNs());
   }
 
   private void connect(TransportPeerOutput output) {
     disk.leaveClusterIfUnused();
-    SimDirectory directory = new SimDirectory(world, this);
+    SimDirectory directory = new SimDirectory(sim, this);
     keeper = new MembershipKeeper(directory, pipeline);
-    SimKept found = disk.kept();
-    pipeline.keep(new KeptRegister(keeper.register(), directory, found.view(), found.newcomer()));
+    SimStoredRegister found = disk.kept();
+    pipeline.keep(new StoredRegister(keeper.register(), directory, found.view(), found.newcomer()));
     ClusterId cluster = new ClusterId((other, source) -> {});
     AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
     adapters =
         new NodeAdapters(
-            world.swarm().adapterSettings(),
-            directory.open(chance.anyLong()),
+            sim.parameters().adapterSettings(),
+            directory.open(random.anyLong()),
             new AdapterParts(
                 pipeline, journal, keeper, output, cluster, clocks, this::monotonicNs, log),
             (primaryId, sequence) -> {}); // NodeTrace has failed the run by then
-    streams = new SimStreams(world, this, cluster, adapters.handlers());
+    streams = new SimStreams(sim, this, cluster, adapters.handlers());
     output.open(streams, pipeline.protocol());
   }
 
@@ -266,15 +269,17 @@ final class SimNode {
                 throw new SimulatedCrash(false);
               }
               if (SimService.isLongAnswer(operation.buffer(), operation.offset())
-                  && world.sabotage().breaks(Break.STOP_AT_A_LONG_ANSWER)) {
+                  && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
                 throw new IllegalStateException("the answer is too long");
               }
-              world.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
+              sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
             },
-            world.swarm().snapshots().padding());
-    return world.guest().isThere()
-        ? new GuestService(
-            own, world.guest(), (sequence, hash) -> world.history().onGuest(name, sequence, hash))
+            sim.parameters().snapshots().padding());
+    return sim.userService().isPresent()
+        ? new CombinedService(
+            own,
+            sim.userService(),
+            (sequence, hash) -> sim.history().onUserService(name, sequence, hash))
         : own;
   }
 
@@ -287,9 +292,9 @@ final class SimNode {
   }
 
   private void dutyCycle() {
-    world.sabotage().beforeStep(this);
-    if (isObserver() && !world.faults().isHealed() && chance.below(OBSERVERS_LIFE) == 0) {
-      throw new SimulatedCrash(chance.happens(0.2));
+    sim.injector().beforeStep(this);
+    if (isObserver() && !sim.faults().isHealed() && random.below(OBSERVERS_LIFE) == 0) {
+      throw new SimulatedCrash(random.happens(0.2));
     }
     poll(StreamType.CONTROL, CONTROL_LIMIT);
     poll(StreamType.ACKS, CONTROL_LIMIT);
@@ -301,17 +306,17 @@ final class SimNode {
     pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
     pipeline.onDuty(monotonicNs());
     adapters.registration().onDuty(streams.control(), monotonicNs());
-    if (adapters.registration().isPassed()) {
+    if (adapters.registration().isRegistered()) {
       adapters.heartbeats().onDuty(streams.control(), monotonicNs());
     }
-    if (chance.happens(0.2) && hang != Hang.BACKGROUND_WRITES) {
+    if (random.happens(0.2) && hang != Hang.BACKGROUND_WRITES) {
       keeper.flush();
     }
     apply();
-    if (chance.happens((double) world.swarm().stepNs() / world.swarm().writeBackNs())) {
+    if (random.happens((double) sim.parameters().stepNs() / sim.parameters().writeBackNs())) {
       disk.writeBack();
     }
-    if (chance.happens(0.2)) {
+    if (random.happens(0.2)) {
       late.work();
     }
     if (snapshots != null) {
@@ -328,50 +333,50 @@ final class SimNode {
     long given = protocol().incarnation();
     if (given != past.incarnation()) {
       past.onEnd(disk.last());
-      past.onLetIn(given, disk);
-      world.event(name, "is registered as incarnation #", given);
+      past.onRegistered(given, disk);
+      sim.event(name, "is registered as incarnation #", given);
     }
   }
 
   private void apply() {
-    boolean isDue = !isApplyingLate || chance.happens(0.05);
-    if (isDue && hang != Hang.SERVICE && world.sabotage().isApplying(this)) {
+    boolean isDue = !isApplyingLate || random.happens(0.05);
+    if (isDue && hang != Hang.SERVICE && sim.injector().isApplying(this)) {
       pipeline.apply();
       points.pass();
     }
   }
 
   private int poll(StreamType type, int limit) {
-    int most = chance.happens(0.1) ? 1 + chance.below(limit) : limit;
+    int most = random.happens(0.1) ? 1 + random.below(limit) : limit;
     return streams.poll(type, most);
   }
 
   /** Crashes the process. If the host loses power too, data that was not fsynced may be lost. */
   void crash(boolean isPowerLoss, long downNs) {
-    boolean losesPower = isPowerLoss && world.checks().mayLosePower(this);
+    boolean losesPower = isPowerLoss && sim.checks().mayLosePower(this);
     die(losesPower, downNs);
     if (losesPower) {
       disk.host().boot();
-      world.onPowerLoss(this);
+      sim.onPowerLoss(this);
     }
   }
 
   /** Handles a power failure that was injected for another process on the same host. */
   void loseHost() {
     if (isUp) {
-      die(true, chance.about(world.swarm().meanDownNs()));
+      die(true, random.about(sim.parameters().meanDownNs()));
     } else {
       past.onPowerLoss(disk.last(), disk.losePower());
     }
   }
 
   private void die(boolean losesPower, long downNs) {
-    world.sabotage().onDeath(this);
+    sim.injector().onDeath(this);
     long before = disk.last();
     past.onEnd(before);
     isUp = false;
-    station.die(chance, world.nowNs());
-    world.lifelines().onCrash(this);
+    nic.die(random, sim.nowNs());
+    sim.liveness().onCrash(this);
     pipeline.close();
     if (losesPower) {
       past.onPowerLoss(before, disk.losePower());
@@ -381,14 +386,14 @@ final class SimNode {
     isServiceFailing = false;
     String what =
         losesPower ? "loses power: kept # of # records, # forced" : "crashes: kept # of # records";
-    world.event(name, what, disk.last(), before, disk.forced());
-    nextNs = world.nowNs() + downNs;
+    sim.event(name, what, disk.last(), before, disk.forced());
+    nextNs = sim.nowNs() + downNs;
   }
 
   /** Restarts a process that was stopped with {@link #end}. */
   void revive() {
     if (isEnded()) {
-      nextNs = world.nowNs();
+      nextNs = sim.nowNs();
     }
   }
 
@@ -402,8 +407,8 @@ final class SimNode {
 
   void stall(long forNs) {
     if (isUp) {
-      nextNs = Math.max(nextNs, world.nowNs()) + forNs;
-      world.event(name, "stalls for # us", forNs / 1000);
+      nextNs = Math.max(nextNs, sim.nowNs()) + forNs;
+      sim.event(name, "stalls for # us", forNs / 1000);
     }
   }
 
@@ -429,7 +434,7 @@ final class SimNode {
     boolean isOfNewPair = pipeline.replicated().rules().service() < SimService.FIRST_BUILD;
     return build < SimService.FIRST_BUILD + 1
         && (isOfNewPair || !isAwaited)
-        && !world.watchdog().view().names(id, incarnation())
+        && !sim.watchdog().view().names(id, incarnation())
         && String.valueOf(e.getMessage()).contains("run the newer build");
   }
 
@@ -438,7 +443,7 @@ final class SimNode {
     if (build == SimService.FIRST_BUILD) {
       build++;
       if (isUp) {
-        crash(false, chance.about(world.swarm().meanDownNs()));
+        crash(false, random.about(sim.parameters().meanDownNs()));
       }
     }
   }
@@ -465,12 +470,12 @@ final class SimNode {
 
   /** Pauses the process, or keeps it down, until {@link #repair} is called. */
   void suspend() {
-    nextNs = Math.max(nextNs, World.FOREVER_NS);
+    nextNs = Math.max(nextNs, SimRun.FOREVER_NS);
   }
 
   /** Repairs the process, and completes a rolling upgrade. */
   void heal() {
-    if (world.swarm().has(Fault.UPGRADE)) {
+    if (sim.parameters().has(Fault.UPGRADE)) {
       upgrade();
     }
     repair();
@@ -485,12 +490,12 @@ final class SimNode {
     disk.full(false);
     disk.slow(0);
     if (!isEnded()) {
-      nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
+      nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
     }
   }
 
   long localNs() {
-    return world.nowNs() + points.spentNs();
+    return sim.nowNs() + points.spentNs();
   }
 
   long monotonicNs() {
@@ -507,7 +512,7 @@ final class SimNode {
   }
 
   Durability durability() {
-    return world.swarm().durability();
+    return sim.parameters().durability();
   }
 
   int id() {
@@ -522,7 +527,7 @@ final class SimNode {
   }
 
   boolean isObserver() {
-    return id >= world.swarm().nodes();
+    return id >= sim.parameters().nodes();
   }
 
   boolean isEnded() {
@@ -545,7 +550,7 @@ final class SimNode {
     return nextNs;
   }
 
-  NodePast past() {
+  IncarnationHistory past() {
     return past;
   }
 
@@ -553,12 +558,12 @@ final class SimNode {
     return disk;
   }
 
-  StepPoints points() {
+  CrashPoints points() {
     return points;
   }
 
-  Station station() {
-    return station;
+  SimInterface nic() {
+    return nic;
   }
 
   Journal journal() {

@@ -20,18 +20,18 @@ final class SimOperator {
   private static final long CHECK_INTERVAL_NS = 200_000_000;
   private static final long RETRY_INTERVAL_NS = 2_000_000;
 
-  private final World world;
+  private final SimRun sim;
 
   /** The blocker at the previous check. The operator acts only on one that persists. */
   private Blocker previous;
 
-  SimOperator(World world) {
-    this.world = world;
+  SimOperator(SimRun sim) {
+    this.sim = sim;
   }
 
   /** Checks the watchdogs regularly from now on. */
   void start() {
-    world.faults().later(CHECK_INTERVAL_NS, this::check);
+    sim.faults().later(CHECK_INTERVAL_NS, this::check);
   }
 
   private void check() {
@@ -47,10 +47,10 @@ final class SimOperator {
     previous = null;
     for (Remedy remedy : blocker.remedies()) {
       if (carryOut(remedy, watchdog)) {
-        world.event(
+        sim.event(
             NAME,
             "resolves " + blocker.reason().code() + " with " + remedy.getClass().getSimpleName());
-        world.count("remedies");
+        sim.count("remedies");
         return;
       }
     }
@@ -58,7 +58,7 @@ final class SimOperator {
 
   /** Returns the active watchdog, or else the standby with the newest register. */
   private SimWatchdog responsibleWatchdog() {
-    return world.watchdogs().stream()
+    return sim.watchdogs().stream()
         .filter(SimWatchdog::isUp)
         .max(
             Comparator.comparing((SimWatchdog each) -> each.protocol().state().isActive())
@@ -72,20 +72,22 @@ final class SimOperator {
       return startNodes(start.nodes());
     }
     if (remedy instanceof Remedy.ListNodes) {
-      watchdog.startAnew(nodeId -> true);
+      watchdog.restartWithNodes(nodeId -> true);
     } else if (remedy instanceof Remedy.InstallBuild build) {
-      world.builds().install(watchdog.endpoint(), build.wireVersion());
+      sim.builds().install(watchdog.endpoint(), build.wireVersion());
     } else if (remedy instanceof Remedy.CreateRegister) {
       createRegister(watchdog);
     } else if (remedy instanceof Remedy.AcceptRegister) {
       long version = watchdog.protocol().view().version();
       confirm(
           watchdog,
-          () -> new OperatorDecision(OperatorDecision.Kind.ACCEPT_REGISTER, World.NOBODY, version));
+          () ->
+              new OperatorDecision(OperatorDecision.Kind.ACCEPT_REGISTER, SimRun.NOBODY, version));
     } else if (remedy instanceof Remedy.ForcePromotion) {
       confirm(
           watchdog,
-          () -> watchdog.protocol().planPromotion(World.NOBODY, watchdog.monotonicNs()).decision());
+          () ->
+              watchdog.protocol().planPromotion(SimRun.NOBODY, watchdog.monotonicNs()).decision());
     } else {
       // No simulated directory moves, and what was destroyed has no backup to restore.
       return false;
@@ -102,7 +104,7 @@ final class SimOperator {
         continue; // any process will do, and each node has one that is running
       }
       Optional<SimDisk> directory =
-          world.disks().stream().filter(disk -> disk.isAt(awaited.served())).findFirst();
+          sim.disks().stream().filter(disk -> disk.isAt(awaited.served())).findFirst();
       isComplete &= directory.isPresent();
       hasActed |= directory.isPresent() && runOnly(awaited.nodeId(), directory.get());
     }
@@ -112,7 +114,7 @@ final class SimOperator {
   /** Runs a node in a directory and nowhere else. Returns false if it does so already. */
   private boolean runOnly(int nodeId, SimDisk directory) {
     boolean hasActed = false;
-    for (SimNode process : world.processes()) {
+    for (SimNode process : sim.processes()) {
       if (process.id() == nodeId && process.hasUsed(directory)) {
         hasActed |= process.isEnded() || process.disk() != directory;
         process.revive();
@@ -128,11 +130,11 @@ final class SimOperator {
   }
 
   private void createRegister(SimWatchdog creator) {
-    world.checks().onNewCluster();
-    for (SimWatchdog watchdog : world.watchdogs()) {
+    sim.checks().onNewCluster();
+    for (SimWatchdog watchdog : sim.watchdogs()) {
       watchdog.restartForNewCluster(watchdog == creator);
     }
-    world.processes().forEach(process -> process.restartOn(process.disk()));
+    sim.processes().forEach(process -> process.restartOn(process.disk()));
   }
 
   /** Repeats a forced promotion until it is complete, as {@code hotpair promote} does. */
@@ -140,10 +142,10 @@ final class SimOperator {
     try {
       OperatorDecision decision = plan.get();
       if (!watchdog.protocol().confirm(decision, watchdog.monotonicNs())) {
-        world.faults().later(RETRY_INTERVAL_NS, () -> confirm(watchdog, () -> decision));
+        sim.faults().later(RETRY_INTERVAL_NS, () -> confirm(watchdog, () -> decision));
       }
     } catch (SpentDecisionException | IllegalStateException e) {
-      world.line(NAME, "the watchdog rejects the command: " + e.getMessage());
+      sim.line(NAME, "the watchdog rejects the command: " + e.getMessage());
     }
   }
 }

@@ -2,8 +2,8 @@ package io.hotpair.engine.simulation;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.watchdog.NodeListRule;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.protocol.Member;
@@ -29,59 +29,59 @@ import java.util.stream.IntStream;
 final class SimRegister implements Register {
   static final long FIRST_ID = 1;
 
-  private final Chance chance;
+  private final SimRandom random;
   private final LongSupplier wallClockNs;
-  private final StepPoints points;
-  private final Sabotage sabotage;
+  private final CrashPoints points;
+  private final BugInjector injector;
   private final Consumer<View> onWritten;
-  private final LedgerListener onLedger;
+  private final MetadataListener onMetadata;
   private final int nodes;
   private final SortedSet<Integer> nodeIds = new TreeSet<>();
   private Entry entry = new Entry(View.NONE, List.of());
   private Entry lastEntry = entry;
   private Entry forgotten = entry;
-  private Ledger ledger = Ledger.NEW;
+  private ClusterMetadata metadata = ClusterMetadata.NEW;
   private final Map<Integer, LastSeen> seen = new HashMap<>();
   private final Map<Integer, LastSeen> seenOnDisk = new HashMap<>();
   private long id = FIRST_ID;
-  private long clusterId = Swarm.CLUSTER_ID;
+  private long clusterId = RunParameters.CLUSTER_ID;
 
   private boolean isMoved;
 
   /** Receives the cluster metadata before each write. The view is null except during a takeover. */
-  interface LedgerListener {
-    void on(Ledger before, Ledger next, View takenOver);
+  interface MetadataListener {
+    void on(ClusterMetadata before, ClusterMetadata next, View takenOver);
   }
 
   /** Returns the register that results from opening a copy of the file in another location. */
   SimRegister copy() {
     SimRegister copy =
-        new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
+        new SimRegister(nodes, random, wallClockNs, points, injector, onWritten, onMetadata);
     copy.nodeIds.retainAll(nodeIds);
     copy.entry = entry;
     copy.lastEntry = entry;
     copy.forgotten = entry;
-    copy.ledger = ledger;
+    copy.metadata = metadata;
     copy.seen.putAll(seen);
     copy.seenOnDisk.putAll(seen);
     copy.id = id;
     copy.clusterId = clusterId;
-    copy.isMoved = !sabotage.breaks(Break.TAKE_A_COPY_FOR_THE_REGISTER);
+    copy.isMoved = !injector.injects(InjectedBug.TAKE_A_COPY_FOR_THE_REGISTER);
     return copy;
   }
 
   SimRegister(
       int nodes,
-      Chance chance,
+      SimRandom random,
       LongSupplier wallClockNs,
-      StepPoints points,
-      Sabotage sabotage,
+      CrashPoints points,
+      BugInjector injector,
       Consumer<View> onWritten,
-      LedgerListener onLedger) {
-    this.onLedger = onLedger;
-    this.chance = chance;
+      MetadataListener onMetadata) {
+    this.onMetadata = onMetadata;
+    this.random = random;
     this.wallClockNs = wallClockNs;
-    this.sabotage = sabotage;
+    this.injector = injector;
     this.points = points;
     this.onWritten = onWritten;
     this.nodes = nodes;
@@ -92,7 +92,7 @@ final class SimRegister implements Register {
   void list(IntPredicate isListed) {
     Set<Integer> next = IntStream.range(0, nodes).filter(isListed).boxed().collect(toSet());
     boolean isAllowed =
-        sabotage.breaks(Break.LEAVE_OUT_A_NODE_THAT_IS_NEEDED)
+        injector.injects(InjectedBug.LEAVE_OUT_A_NODE_THAT_IS_NEEDED)
             || NodeListRule.missing(next, entry.view(), entry.former()).isEmpty();
     if (!next.equals(nodeIds) && isAllowed) {
       nodeIds.clear();
@@ -105,7 +105,7 @@ final class SimRegister implements Register {
 
   @Override
   public String cluster() {
-    return Swarm.CLUSTER_NAME;
+    return RunParameters.CLUSTER_NAME;
   }
 
   @Override
@@ -120,7 +120,7 @@ final class SimRegister implements Register {
 
   @Override
   public List<Member> former() {
-    return sabotage.breaks(Break.FORGET_THE_FORMER_MEMBERS) ? List.of() : entry.former();
+    return injector.injects(InjectedBug.FORGET_THE_FORMER_MEMBERS) ? List.of() : entry.former();
   }
 
   @Override
@@ -159,16 +159,20 @@ final class SimRegister implements Register {
 
   @Override
   public void takeOver(
-      long nextId, long nextClusterId, View view, List<Member> former, Ledger nextLedger) {
+      long nextId,
+      long nextClusterId,
+      View view,
+      List<Member> former,
+      ClusterMetadata nextMetadata) {
     points.pass();
     if (view.version() > 0) {
       onWritten.accept(view);
     }
-    onLedger.on(ledger, nextLedger, view);
+    onMetadata.on(metadata, nextMetadata, view);
     entry = new Entry(view, former);
     lastEntry = entry;
     forgotten = entry;
-    ledger = nextLedger;
+    metadata = nextMetadata;
     id = nextId;
     clusterId = nextClusterId;
     isMoved = false;
@@ -186,12 +190,14 @@ final class SimRegister implements Register {
 
   /** Returns the register of a new cluster. */
   SimRegister created() {
-    return new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
+    return new SimRegister(nodes, random, wallClockNs, points, injector, onWritten, onMetadata);
   }
 
   @Override
   public int draw() {
-    return sabotage.breaks(Break.DRAW_THE_SAME_NUMBER_TWICE) ? 7 : chance.below(Integer.MAX_VALUE);
+    return injector.injects(InjectedBug.DRAW_THE_SAME_NUMBER_TWICE)
+        ? 7
+        : random.below(Integer.MAX_VALUE);
   }
 
   @Override
@@ -200,21 +206,21 @@ final class SimRegister implements Register {
   }
 
   @Override
-  public Ledger ledger() {
-    return ledger;
+  public ClusterMetadata metadata() {
+    return metadata;
   }
 
   @Override
-  public void keep(Ledger next) {
+  public void keep(ClusterMetadata next) {
     points.pass();
-    onLedger.on(ledger, next, null);
-    ledger = next;
+    onMetadata.on(metadata, next, null);
+    metadata = next;
     points.pass();
   }
 
   @Override
   public LastSeen lastSeen(int nodeId) {
-    return sabotage.breaks(Break.FORGET_WHAT_A_DIRECTORY_HAD)
+    return injector.injects(InjectedBug.FORGET_WHAT_A_DIRECTORY_HAD)
         ? LastSeen.NOTHING
         : seen.getOrDefault(nodeId, LastSeen.NOTHING);
   }

@@ -15,7 +15,7 @@ final class SimRepair {
   private static final long SEARCH_NS = 200_000_000;
   private static final int POLL_LIMIT = 64;
 
-  private final World world;
+  private final SimRun sim;
   private final SimNode node;
 
   /** The directory whose repair the last process has requested, or null. */
@@ -26,26 +26,25 @@ final class SimRepair {
 
   private record Search(SimDisk disk, RepairProbe probe, FrameReceiver receiver, long endNs) {}
 
-  SimRepair(World world, SimNode node) {
-    this.world = world;
+  SimRepair(SimRun sim, SimNode node) {
+    this.sim = sim;
     this.node = node;
   }
 
   /** Corrupts a record, an output or the only snapshot, unless another node is corrupt already. */
-  void corrupt(Chance chance) {
-    if (world.processes().stream().anyMatch(process -> process.disk().isCorrupt())) {
+  void corrupt(SimRandom random) {
+    if (sim.processes().stream().anyMatch(process -> process.disk().isCorrupt())) {
       return;
     }
     SimDisk disk = node.disk();
-    SimDisk log = chance.happens(0.3) ? disk.outputs() : disk;
-    if (disk.first() > 1 && chance.happens(0.2)) {
+    SimDisk log = random.happens(0.3) ? disk.outputs() : disk;
+    if (disk.first() > 1 && random.happens(0.2)) {
       disk.corruptSnapshot();
-      world.event(node.name(), "has a corrupt snapshot");
+      sim.event(node.name(), "has a corrupt snapshot");
     } else if (log.forced() >= log.first()) {
-      long sequence = log.first() + chance.below((int) (log.forced() - log.first() + 1));
-      log.corrupt(sequence, chance.happens(0.5));
-      world.event(
-          node.name(), "has a corrupt " + (log == disk ? "record #" : "output #"), sequence);
+      long sequence = log.first() + random.below((int) (log.forced() - log.first() + 1));
+      log.corrupt(sequence, random.happens(0.5));
+      sim.event(node.name(), "has a corrupt " + (log == disk ? "record #" : "output #"), sequence);
     }
   }
 
@@ -67,57 +66,55 @@ final class SimRepair {
     }
     FrameReceiver receiver = search.receiver();
     for (StreamType stream : new StreamType[] {StreamType.CONTROL, StreamType.ACKS}) {
-      world
-          .network()
+      sim.network()
           .poll(
               node.endpoint(),
               stream,
               POLL_LIMIT,
-              world.nowNs(),
+              sim.nowNs(),
               frame -> receiver.receive(frame.clusterId(), frame.buffer()));
     }
     RepairProbe.Finding finding = search.probe().finding();
-    if (finding == RepairProbe.Finding.NONE && world.nowNs() < search.endNs()) {
+    if (finding == RepairProbe.Finding.NONE && sim.nowNs() < search.endNs()) {
       return false;
     }
     boolean canRun = !disk.isUnopenable() && !isFatal;
     search = null;
     requested = null;
     if (finding == RepairProbe.Finding.PEER_SERVES
-        || world.sabotage().breaks(Break.REPAIR_WITHOUT_A_SERVING_PEER)) {
+        || sim.injector().injects(InjectedBug.REPAIR_WITHOUT_A_SERVING_PEER)) {
       setAside(disk);
       return true;
     }
-    world.event(node.name(), "finds no peer to repair from");
+    sim.event(node.name(), "finds no peer to repair from");
     restoreIfOnlyCopy();
     return canRun;
   }
 
   private void begin(SimDisk disk) {
-    world.network().restart(node.endpoint(), world.nowNs());
+    sim.network().restart(node.endpoint(), sim.nowNs());
     ClusterId cluster = new ClusterId((other, source) -> {});
     RepairProbe probe = new RepairProbe(node.id(), disk.registerId(), disk.ownVersion());
     if (disk.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(disk.clusterId());
     }
-    FrameReceiver receiver =
-        FrameReceiver.of(new ControlAdapter(probe, world.rejections(), cluster));
-    search = new Search(disk, probe, receiver, world.nowNs() + SEARCH_NS);
+    FrameReceiver receiver = FrameReceiver.of(new ControlAdapter(probe, sim.rejections(), cluster));
+    search = new Search(disk, probe, receiver, sim.nowNs() + SEARCH_NS);
   }
 
   private void setAside(SimDisk disk) {
-    long committed = Math.min(world.history().committed(), disk.last());
+    long committed = Math.min(sim.history().committed(), disk.last());
     boolean isElsewhere =
-        world.processes().stream()
+        sim.processes().stream()
             .flatMap(process -> process.past().disks().stream())
             .anyMatch(other -> other != disk && other.last() >= committed);
     if (!isElsewhere) {
       throw new Violation(
           "repair-keeps-a-copy", node.name() + " sets aside the only copy of record " + committed);
     }
-    world.event(node.name(), "sets its corrupt files aside");
-    world.count("repairs from the peer");
-    disk.giveUp();
+    sim.event(node.name(), "sets its corrupt files aside");
+    sim.count("repairs from the peer");
+    disk.setAside();
   }
 
   /**
@@ -125,8 +122,8 @@ final class SimRepair {
    * operator never does that while another member serves: the node must then repair itself.
    */
   void restoreIfOnlyCopy() {
-    if (world.faults().isHealed() && !isAnotherMemberServing()) {
-      world.event("operator", "restores the corrupt file of " + node.name());
+    if (sim.faults().isHealed() && !isAnotherMemberServing()) {
+      sim.event("operator", "restores the corrupt file of " + node.name());
       node.disk().undoCorruption();
       if (node.isUp()) {
         throw new SimulatedCrash(false); // the node must restart to read the restored file
@@ -135,9 +132,9 @@ final class SimRepair {
   }
 
   private boolean isAnotherMemberServing() {
-    View view = world.watchdog().view();
+    View view = sim.watchdog().view();
     for (Member member : view.members()) {
-      SimNode other = world.processOf(member);
+      SimNode other = sim.processOf(member);
       if (other != node && other.isUp() && other.incarnation() == member.incarnation()) {
         return true;
       }

@@ -3,8 +3,8 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.session.Session;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.EpochTable;
@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A complete snapshot: the bytes of its file and the decoded metadata. Equal states produce equal
  * bytes. Immutable.
  */
-final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
+final class SimSnapshot implements StateSnapshot, SnapshotTransfers.Served {
   private static final String NAME = "simulated";
 
   private final byte[] file;

@@ -24,7 +24,7 @@ final class SimSnapshots {
       return sequence == ofSequence && epoch == ofEpoch && bytes.length == totalLength;
     }
 
-    boolean isWhole() {
+    boolean isComplete() {
       return length == bytes.length;
     }
   }
@@ -70,7 +70,7 @@ final class SimSnapshots {
     partial = next;
   }
 
-  void putBack(SimSnapshots other) {
+  void restoreFrom(SimSnapshots other) {
     List<SimSnapshot> copied = List.copyOf(other.whole);
     whole.clear();
     whole.addAll(copied);
@@ -78,12 +78,12 @@ final class SimSnapshots {
   }
 
   /** Simulates a power failure, which may truncate the partial snapshot or zero its tail. */
-  void losePower(Chance chance) {
-    if (partial != null && chance.happens(0.5)) {
+  void losePower(SimRandom random) {
+    if (partial != null && random.happens(0.5)) {
       byte[] left = partial.bytes().clone();
-      int written = chance.below(partial.length() + 1);
+      int written = random.below(partial.length() + 1);
       Arrays.fill(left, written, left.length, (byte) 0);
-      int length = chance.happens(0.5) ? written : partial.length();
+      int length = random.happens(0.5) ? written : partial.length();
       partial = length == 0 ? null : new Partial(partial.sequence(), partial.epoch(), left, length);
     }
   }

@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * An upstream component whose output stream feeds the simulated cluster. Its outputs arrive late,
  * and at a different pace on each node. The transport of outputs is not simulated here, because
- * {@link SimFollower} covers it.
+ * {@link SimSubscriber} covers it.
  */
 final class SimSource {
   /** The name of the link, as the service sees it. */
@@ -24,25 +24,25 @@ final class SimSource {
   private static final int OUTPUTS_OF_AN_EPOCH = 40;
   private static final long MEAN_INTERVAL_NS = 400_000;
 
-  private final World world;
+  private final SimRun sim;
   private final SplittableRandom random;
   private long said;
   private long nextNs;
 
-  SimSource(World world, long seed) {
-    this.world = world;
+  SimSource(SimRun sim, long seed) {
+    this.sim = sim;
     random = new SplittableRandom(seed);
   }
 
   /** Returns the total number of outputs that this component publishes in the run. */
   long last() {
-    return world.isOfferingMore() ? OUTPUTS : said;
+    return sim.isOfferingMore() ? OUTPUTS : said;
   }
 
   private long said() {
-    while (said < OUTPUTS && world.nowNs() >= nextNs && world.offerOne()) {
+    while (said < OUTPUTS && sim.nowNs() >= nextNs && sim.offerOne()) {
       said++;
-      nextNs = world.nowNs() + random.nextLong(2 * MEAN_INTERVAL_NS);
+      nextNs = sim.nowNs() + random.nextLong(2 * MEAN_INTERVAL_NS);
     }
     return said;
   }
@@ -71,7 +71,7 @@ final class SimSource {
             "links-know-history", "output " + behind + " was taken with epoch " + epoch);
       }
       number = behind;
-      if (behind > 0 && world.sabotage().breaks(Break.LEAVE_AN_OUTPUT_OF_A_LINK_OUT)) {
+      if (behind > 0 && sim.injector().injects(InjectedBug.LEAVE_AN_OUTPUT_OF_A_LINK_OUT)) {
         number++;
       }
       taker = next;

@@ -29,7 +29,7 @@ import org.agrona.DirectBuffer;
 final class SimStreams implements NodeStreams {
   private static final long CONNECT_NS = 2_000_000;
 
-  private final World world;
+  private final SimRun sim;
   private final SimNode node;
   private final ClusterId cluster;
   private final ControlPublisher control;
@@ -40,15 +40,15 @@ final class SimStreams implements NodeStreams {
   private final Predicate<Frame> receiver = this::receive;
   private boolean isReceivingClients = true;
 
-  SimStreams(World world, SimNode node, ClusterId cluster, NodeHandlers handlers) {
-    this.world = world;
+  SimStreams(SimRun sim, SimNode node, ClusterId cluster, NodeHandlers handlers) {
+    this.sim = sim;
     this.node = node;
     this.cluster = cluster;
     control = new ControlPublisher(new SimSink(StreamType.CONTROL, cluster, this::sendControl));
     acks = new ControlPublisher(new SimSink(StreamType.ACKS, cluster, this::sendData));
     records = new RecordPublisher(new SimSink(StreamType.RECORDS, cluster, this::sendData));
     catchUps = new CatchUpPublisher(new SimSink(StreamType.CATCH_UP, cluster, this::sendData));
-    FrameRejections rejections = world.rejections();
+    FrameRejections rejections = sim.rejections();
     FrameReceiver ofControl =
         FrameReceiver.of(new ControlAdapter(handlers.control(), rejections, cluster));
     receivers.put(StreamType.CONTROL, ofControl);
@@ -66,7 +66,7 @@ final class SimStreams implements NodeStreams {
 
   /** Delivers at most {@code limit} frames that have arrived, and returns how many. */
   int poll(StreamType stream, int limit) {
-    return world.network().poll(node.endpoint(), stream, limit, node.localNs(), receiver);
+    return sim.network().poll(node.endpoint(), stream, limit, node.localNs(), receiver);
   }
 
   /** While the node does not receive from clients, their frames are lost. */
@@ -78,29 +78,29 @@ final class SimStreams implements NodeStreams {
     if (sent.stream() == StreamType.INGRESS && !isReceivingClients) {
       return true;
     }
-    Frame frame = world.sabotage().arriving(node, sent);
+    Frame frame = sim.injector().arriving(node, sent);
     return receivers.get(frame.stream()).receive(frame.clusterId(), frame.buffer());
   }
 
   private SendResult sendControl(Frame original) {
     node.points().pass();
-    Frame frame = world.sabotage().leaving(node, original);
+    Frame frame = sim.injector().leaving(node, original);
     if (frame != null) {
-      world.sendToNodes(node.station(), node.id(), frame, node.localNs());
-      world.sendToWatchdogs(node.station(), frame, node.localNs());
+      sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
+      sim.sendToWatchdogs(node.nic(), frame, node.localNs());
     }
     return SendResult.SENT;
   }
 
   private SendResult sendData(Frame frame) {
-    if (frame.stream() != StreamType.ACKS && !world.sabotage().isSending(node)) {
+    if (frame.stream() != StreamType.ACKS && !sim.injector().isSending(node)) {
       return SendResult.BACK_PRESSURED;
     }
     node.points().pass();
-    if (world.faults().isBackPressured(node.id())) {
+    if (sim.faults().isBackPressured(node.id())) {
       return SendResult.BACK_PRESSURED;
     }
-    world.sendToNodes(node.station(), node.id(), frame, node.localNs());
+    sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
     return SendResult.SENT;
   }
 
@@ -139,13 +139,13 @@ final class SimStreams implements NodeStreams {
   private final class Answers implements AnswerSender {
     private final String channel;
     private final SimClient client;
-    private final long connectedNs = world.nowNs() + CONNECT_NS;
+    private final long connectedNs = sim.nowNs() + CONNECT_NS;
     private final AnswerWriter writer =
         new AnswerWriter(node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send));
 
     Answers(String channel) {
       this.channel = channel;
-      client = world.client(channel);
+      client = sim.client(channel);
     }
 
     @Override
@@ -162,23 +162,23 @@ final class SimStreams implements NodeStreams {
       if (isAnswer || (status == AnswerStatus.NO_ANSWER && sequence > 0)) {
         byte[] bytes = new byte[length];
         payload.getBytes(offset, bytes);
-        world.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);
+        sim.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);
       }
       if (!client.channel().equals(channel)
           || node.localNs() < connectedNs
-          || world.network().isLosing(node.endpoint(), client.endpoint())) {
+          || sim.network().isLosing(node.endpoint(), client.endpoint())) {
         return SendResult.NOT_CONNECTED;
       }
-      if (world.faults().isBackPressured(node.id())) {
+      if (sim.faults().isBackPressured(node.id())) {
         return SendResult.BACK_PRESSURED;
       }
       return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
     }
 
     private SendResult send(Frame original) {
-      Frame frame = world.sabotage().leaving(node, original);
+      Frame frame = sim.injector().leaving(node, original);
       if (frame != null) {
-        world.network().send(node.station(), client.endpoint(), frame, node.localNs());
+        sim.network().send(node.nic(), client.endpoint(), frame, node.localNs());
       }
       return SendResult.SENT;
     }

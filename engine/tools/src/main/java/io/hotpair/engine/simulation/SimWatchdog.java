@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
@@ -18,13 +18,13 @@ import java.util.function.IntPredicate;
 final class SimWatchdog {
   private static final int LIMIT = 64;
 
-  private final World world;
+  private final SimRun sim;
   private final int turn;
   private final int endpoint;
   private final String name;
-  private final Chance chance;
+  private final SimRandom random;
   private final WatchdogTrace trace;
-  private final StepPoints points = new StepPoints();
+  private final CrashPoints points = new CrashPoints();
   private SimRegister register;
   private SimRegister newest;
   private SimRegister earlier;
@@ -36,7 +36,7 @@ final class SimWatchdog {
   private long nextNs;
   private Roster roster;
   private SimClock clock;
-  private Station station;
+  private SimInterface nic;
   private SimScheduler scheduler;
   private WatchdogWire wire;
 
@@ -45,38 +45,38 @@ final class SimWatchdog {
   private IntPredicate isListed = id -> true;
   private WatchdogProtocol protocol;
 
-  SimWatchdog(World world, int turn, int endpoint, Chance chance) {
+  SimWatchdog(SimRun sim, int turn, int endpoint, SimRandom random) {
     this.turn = turn;
     this.endpoint = endpoint;
     name = "watchdog" + (turn == 0 ? "" : "'" + turn);
-    this.world = world;
-    this.chance = chance;
-    trace = new WatchdogTrace(world, this);
+    this.sim = sim;
+    this.random = random;
+    trace = new WatchdogTrace(sim, this);
     register =
         new SimRegister(
-            world.swarm().nodes(),
-            chance,
-            () -> SimClock.trueNs(world.nowNs()),
+            sim.parameters().nodes(),
+            random,
+            () -> SimClock.trueNs(sim.nowNs()),
             points,
-            world.sabotage(),
-            view -> world.checks().onRegister(view),
-            this::onLedger);
+            sim.injector(),
+            view -> sim.checks().onRegister(view),
+            this::onMetadata);
     if (turn > 0) {
       register = register.lost();
     }
     newest = register;
   }
 
-  private void onLedger(Ledger before, Ledger next, View takenOver) {
+  private void onMetadata(ClusterMetadata before, ClusterMetadata next, View takenOver) {
     if (takenOver != null) {
       if (takenOver.version() == 0) {
         // A forced promotion that must first register its node writes no view. Keep the previous
         // view for the checks.
         newest = register().copy();
       }
-      world.builds().onTakeover(takenOver, next.wireVersion());
+      sim.builds().onTakeover(takenOver, next.wireVersion());
     } else if (next.wireVersion() != before.wireVersion()) {
-      world.builds().onWire(register.nodeIds(), before.wireVersion(), next.wireVersion());
+      sim.builds().onWire(register.nodeIds(), before.wireVersion(), next.wireVersion());
     }
   }
 
@@ -87,24 +87,24 @@ final class SimWatchdog {
     }
     points.beginStep();
     try {
-      world.network().poll(endpoint, StreamType.CONTROL, LIMIT, world.nowNs(), this::take);
+      sim.network().poll(endpoint, StreamType.CONTROL, LIMIT, sim.nowNs(), this::take);
       accept();
       protocol.onTick(monotonicNs());
       checkDeadline();
       if (turn == 0) {
-        world.lifelines().deliver(protocol, monotonicNs());
+        sim.liveness().deliver(protocol, monotonicNs());
       }
       if (scheduler != null) {
         scheduler.onTime(protocol.view(), monotonicNs());
       }
-      if (world.sabotage().afterStep(this)) {
+      if (sim.injector().afterStep(this)) {
         begin();
       }
     } catch (SimulatedCrash crash) {
-      crash(chance.about(world.swarm().meanDownNs()));
+      crash(random.about(sim.parameters().meanDownNs()));
       return;
     }
-    nextNs = world.nowNs() + chance.about(world.swarm().stepNs());
+    nextNs = sim.nowNs() + random.about(sim.parameters().stepNs());
   }
 
   /**
@@ -113,33 +113,33 @@ final class SimWatchdog {
    */
   private void checkDeadline() {
     if (protocol.state().hasDeadline()
-        && monotonicNs() - protocol.deadlineNs() > Swarm.TAKEOVER_TIMEOUT_NS) {
+        && monotonicNs() - protocol.deadlineNs() > RunParameters.TAKEOVER_TIMEOUT_NS) {
       throw new Violation(
           "no-silent-wait", name + " is " + protocol.state() + " after its deadline");
     }
   }
 
   private void start() {
-    clock = SimClock.random(chance, chance);
-    station = world.network().join(endpoint);
-    world.network().restart(endpoint, world.nowNs());
+    clock = SimClock.random(random, random);
+    nic = sim.network().join(endpoint);
+    sim.network().restart(endpoint, sim.nowNs());
     points.disarm();
     register.list(isListed);
-    roster = world.builds().roster(turn, world.builds().start(endpoint));
+    roster = sim.builds().roster(turn, sim.builds().start(endpoint));
     wire =
         new WatchdogWire(
-            world,
+            sim,
             register,
             roster,
             clock,
             frame -> {
               points.pass();
-              world.sendToNodes(station, World.NOBODY, frame, world.nowNs());
+              sim.sendToNodes(nic, SimRun.NOBODY, frame, sim.nowNs());
             });
     isUp = true;
-    world.event(name, "starts at version #", register.read().version());
+    sim.event(name, "starts at version #", register.read().version());
     begin();
-    nextNs = world.nowNs() + chance.about(world.swarm().stepNs());
+    nextNs = sim.nowNs() + random.about(sim.parameters().stepNs());
   }
 
   private void begin() {
@@ -148,10 +148,10 @@ final class SimWatchdog {
     isAccepted = !isOfCopy;
     protocol =
         new WatchdogProtocol(
-            register, roster, wire, trace, world.swarm().watchdogTimings(), monotonicNs());
+            register, roster, wire, trace, sim.parameters().watchdogTimings(), monotonicNs());
     wire.deliverTo(protocol);
     scheduler =
-        world.swarm().has(Fault.MOVE) ? new SimScheduler(this, world.swarm().nodes()) : null;
+        sim.parameters().has(Fault.MOVE) ? new SimScheduler(this, sim.parameters().nodes()) : null;
     if (scheduler != null) {
       protocol.prefer(scheduler.successors());
     }
@@ -160,24 +160,25 @@ final class SimWatchdog {
   /** Drains a node's host, as before a reboot. */
   void drain(int nodeId) {
     if (isUp) {
-      world.event(name, "drains the host of node #", nodeId);
+      sim.event(name, "drains the host of node #", nodeId);
       scheduler.drain(nodeId);
     }
   }
 
   void crash(long downNs) {
     isUp = false;
-    station.die(chance, world.nowNs());
+    nic.die(random, sim.nowNs());
     if (turn == 0) {
-      world.lifelines().onWatchdogCrash();
+      sim.liveness().onWatchdogCrash();
     }
     points.disarm();
-    register.onCrash(chance.happens(0.5));
-    if (world.sabotage().breaks(Break.TELL_A_VIEW_BEFORE_IT_IS_FORCED) && chance.happens(0.5)) {
+    register.onCrash(random.happens(0.5));
+    if (sim.injector().injects(InjectedBug.TELL_A_VIEW_BEFORE_IT_IS_FORCED)
+        && random.happens(0.5)) {
       register.loseLastWrite();
     }
-    world.event(name, "crashes");
-    nextNs = world.nowNs() + downNs;
+    sim.event(name, "crashes");
+    nextNs = sim.nowNs() + downNs;
   }
 
   /**
@@ -189,7 +190,7 @@ final class SimWatchdog {
     if (!isUp) {
       return;
     }
-    if (world.watchdogs().size() > 1) {
+    if (sim.watchdogs().size() > 1) {
       return;
     }
     if (second == null) {
@@ -198,9 +199,9 @@ final class SimWatchdog {
     }
     SimRegister copy = second.register();
     second = null;
-    if (copy.read().version() == register.read().version() && chance.happens(0.7)) {
-      world.event(name, "is replaced by the one with the copy");
-      crash(chance.about(world.swarm().stepNs()));
+    if (copy.read().version() == register.read().version() && random.happens(0.7)) {
+      sim.event(name, "is replaced by the one with the copy");
+      crash(random.about(sim.parameters().stepNs()));
       register = copy;
       isOfCopy = true;
     }
@@ -208,8 +209,8 @@ final class SimWatchdog {
 
   /** Starts a second watchdog with a copy of the register. */
   void startCopy() {
-    world.event(name, "has a second one beside it, with a copy");
-    second = new SecondWatchdog(world, register.copy(), roster, clock);
+    sim.event(name, "has a second one beside it, with a copy");
+    second = new SecondWatchdog(sim, register.copy(), roster, clock);
   }
 
   /**
@@ -232,7 +233,7 @@ final class SimWatchdog {
     if (earlier == null) {
       earlier = register.copy();
     } else {
-      restartWith(chance.happens(0.5) ? register.lost() : earlier);
+      restartWith(random.happens(0.5) ? register.lost() : earlier);
     }
   }
 
@@ -240,7 +241,7 @@ final class SimWatchdog {
   boolean isViewStoredByMembers() {
     return view().version() > 0
         && view().members().stream()
-            .allMatch(member -> world.processOf(member).disk().kept().isAnyForced());
+            .allMatch(member -> sim.processOf(member).disk().kept().isAnyForced());
   }
 
   /**
@@ -265,9 +266,9 @@ final class SimWatchdog {
     newest = register();
     register = other;
     dropCopy();
-    world.event(name, "continues with a register at version #", register.read().version());
+    sim.event(name, "continues with a register at version #", register.read().version());
     if (isUp) {
-      crash(chance.about(world.swarm().meanDownNs()));
+      crash(random.about(sim.parameters().meanDownNs()));
     }
   }
 
@@ -287,18 +288,17 @@ final class SimWatchdog {
   /**
    * Sends a view from another cluster's watchdog, whose primary has this node's id and incarnation.
    */
-  void speakAsOther(SimNode node) {
+  void sendForeignView(SimNode node) {
     Frame lastView = wire == null ? null : wire.lastViewTo(node.id());
     if (isUp && node.incarnation() != 0 && lastView != null) {
-      long version = register.read().version() + 1 + chance.below(5);
+      long version = register.read().version() + 1 + random.below(5);
       Member member = new Member(node.id(), node.incarnation());
       View view = new View(version, version, node.id(), List.of(member));
       Frame frame =
           FrameEdits.view(
               lastView, sent -> new FrameEdits.SentView(sent.kept().with(view), member));
-      world
-          .network()
-          .send(station, node.endpoint(), frame.from(Swarm.CLUSTER_ID + 1), world.nowNs());
+      sim.network()
+          .send(nic, node.endpoint(), frame.from(RunParameters.CLUSTER_ID + 1), sim.nowNs());
     }
   }
 
@@ -328,11 +328,11 @@ final class SimWatchdog {
     }
     try {
       protocol.move(-1, nodeId, monotonicNs());
-      world.event(name, "moved the primary to node #", nodeId);
+      sim.event(name, "moved the primary to node #", nodeId);
     } catch (IllegalArgumentException | IllegalStateException e) {
-      world.event(name, "moves nothing: " + e.getMessage());
+      sim.event(name, "moves nothing: " + e.getMessage());
     } catch (SimulatedCrash crash) {
-      crash(chance.about(world.swarm().meanDownNs()));
+      crash(random.about(sim.parameters().meanDownNs()));
     }
   }
 
@@ -344,18 +344,18 @@ final class SimWatchdog {
     try {
       protocol.raiseWire(protocol.wireVersion() + 1, without, monotonicNs());
     } catch (IllegalArgumentException | IllegalStateException e) {
-      world.event(name, "raises nothing");
+      sim.event(name, "raises nothing");
     } catch (SimulatedCrash crash) {
-      crash(chance.about(world.swarm().meanDownNs()));
+      crash(random.about(sim.parameters().meanDownNs()));
     }
   }
 
   /** Restarts the watchdog with a different node list. */
-  void startAnew(IntPredicate listed) {
+  void restartWithNodes(IntPredicate listed) {
     isListed = listed;
     if (isUp) {
-      world.event(name, "ends, for a start with other nodes");
-      crash(chance.about(world.swarm().stepNs()));
+      sim.event(name, "ends, for a start with other nodes");
+      crash(random.about(sim.parameters().stepNs()));
     }
   }
 
@@ -372,14 +372,14 @@ final class SimWatchdog {
 
   void stall(long forNs) {
     if (isUp) {
-      nextNs = Math.max(nextNs, world.nowNs()) + forNs;
-      world.event(name, "stalls for # us", forNs / 1000);
+      nextNs = Math.max(nextNs, sim.nowNs()) + forNs;
+      sim.event(name, "stalls for # us", forNs / 1000);
     }
   }
 
   /** Pauses the process, or keeps it down, until {@link #heal} is called. */
   void suspend() {
-    nextNs = World.FOREVER_NS;
+    nextNs = SimRun.FOREVER_NS;
   }
 
   /**
@@ -387,7 +387,7 @@ final class SimWatchdog {
    * version.
    */
   boolean isFullyConfigured() {
-    return register.nodeIds().size() == world.swarm().nodes() && !hasWrongBuild();
+    return register.nodeIds().size() == sim.parameters().nodes() && !hasWrongBuild();
   }
 
   String name() {
@@ -418,13 +418,13 @@ final class SimWatchdog {
 
   void heal() {
     points.disarm();
-    nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
+    nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
   }
 
   private boolean take(Frame sent) {
-    Frame frame = world.sabotage().arriving(this, sent);
+    Frame frame = sim.injector().arriving(this, sent);
     if (frame.is(AdmitRequestDecoder.TEMPLATE_ID)) {
-      world.checks().onAdmitRequest(frame);
+      sim.checks().onAdmitRequest(frame);
       lastAdmitRequest = frame;
     }
     wire.receive(frame);
@@ -436,7 +436,7 @@ final class SimWatchdog {
 
   /** Returns whether this build does not support the cluster's wire version. */
   boolean hasWrongBuild() {
-    return roster.objection(register.ledger().wireVersion()) != null
+    return roster.objection(register.metadata().wireVersion()) != null
         || roster.objection(protocol.wireVersion()) != null;
   }
 
@@ -445,8 +445,8 @@ final class SimWatchdog {
     return register().read();
   }
 
-  World world() {
-    return world;
+  SimRun sim() {
+    return sim;
   }
 
   /**
@@ -468,7 +468,7 @@ final class SimWatchdog {
 
   /** Returns whether all faults have been repaired. */
   boolean isHealed() {
-    return world.faults().isHealed();
+    return sim.faults().isHealed();
   }
 
   boolean isUp() {
@@ -480,6 +480,6 @@ final class SimWatchdog {
   }
 
   long monotonicNs() {
-    return clock.monotonicNs(world.nowNs());
+    return clock.monotonicNs(sim.nowNs());
   }
 }

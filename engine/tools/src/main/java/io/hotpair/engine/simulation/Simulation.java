@@ -79,19 +79,19 @@ public final class Simulation {
   public void run() {
     CheckedServiceFactory factory = new CheckedServiceFactory(services);
     factory.launch(null); // Otherwise a singleton would be reported as a failed simulation run.
-    Guest guest = new Guest(factory, operations);
+    UserService userService = new UserService(factory, operations);
     SimulationOptions options =
-        new SimulationOptions(from, seeds, nodes, Fault.all(), 1, false, guest);
+        new SimulationOptions(from, seeds, nodes, Fault.all(), 1, false, userService);
     for (long seed = from; seed < from + seeds; seed++) {
-      WorldResult result = Simulator.trace(seed, options, 0);
+      SimRunResult result = Simulator.trace(seed, options, 0);
       if (result.isFailed()) {
-        throw failure(LeastWorld.of(result, options, EVENTS));
+        throw failure(MinimizedRun.of(result, options, EVENTS));
       }
     }
   }
 
-  private static AssertionError failure(LeastWorld least) {
-    WorldResult result = least.result();
+  private static AssertionError failure(MinimizedRun least) {
+    SimRunResult result = least.result();
     return new AssertionError(
         "seed "
             + result.seed()

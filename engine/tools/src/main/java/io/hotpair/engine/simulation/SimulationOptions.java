@@ -11,7 +11,7 @@ import java.util.Set;
  * @param faults the allowed kinds of fault. Each run uses a random subset.
  * @param threads the number of runs that execute in parallel.
  * @param isTwice whether each seed runs twice, to check that both trace digests are equal.
- * @param guest the user's service, or {@link Guest#NONE}.
+ * @param userService the user's service, or {@link UserService#NONE}.
  * @param watchdogs the number of watchdogs, 1 to 3.
  * @param kind the kind of run.
  */
@@ -22,7 +22,7 @@ public record SimulationOptions(
     Set<Fault> faults,
     int threads,
     boolean isTwice,
-    Guest guest,
+    UserService userService,
     int watchdogs,
     RunKind kind) {
   /** Creates options for runs with transient faults. */
@@ -33,9 +33,9 @@ public record SimulationOptions(
       Set<Fault> faults,
       int threads,
       boolean isTwice,
-      Guest guest,
+      UserService userService,
       int watchdogs) {
-    this(from, seeds, nodes, faults, threads, isTwice, guest, watchdogs, RunKind.TRANSIENT);
+    this(from, seeds, nodes, faults, threads, isTwice, userService, watchdogs, RunKind.TRANSIENT);
   }
 
   /** Creates options for runs with transient faults and one watchdog. */
@@ -46,8 +46,8 @@ public record SimulationOptions(
       Set<Fault> faults,
       int threads,
       boolean isTwice,
-      Guest guest) {
-    this(from, seeds, nodes, faults, threads, isTwice, guest, 1);
+      UserService userService) {
+    this(from, seeds, nodes, faults, threads, isTwice, userService, 1);
   }
 
   /** Validates the options. */
@@ -68,7 +68,7 @@ public record SimulationOptions(
   /** Returns a copy with different faults. */
   SimulationOptions with(Set<Fault> otherFaults) {
     return new SimulationOptions(
-        from, seeds, nodes, otherFaults, threads, isTwice, guest, watchdogs, kind);
+        from, seeds, nodes, otherFaults, threads, isTwice, userService, watchdogs, kind);
   }
 
   /**

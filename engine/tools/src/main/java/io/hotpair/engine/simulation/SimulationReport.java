@@ -9,9 +9,9 @@ import java.util.TreeMap;
 
 /** The results of a range of seeds. Thread-safe. */
 public final class SimulationReport {
-  private final List<WorldResult> failures = new ArrayList<>();
+  private final List<SimRunResult> failures = new ArrayList<>();
   private final Map<String, Long> counts = new TreeMap<>();
-  private long worlds;
+  private long seeds;
   private long runs;
   private long simulatedNs;
   private long answered;
@@ -19,8 +19,8 @@ public final class SimulationReport {
   private long digest;
   private long tookNs;
 
-  synchronized void add(WorldResult result, int timesRun) {
-    worlds++;
+  synchronized void add(SimRunResult result, int timesRun) {
+    seeds++;
     runs += timesRun;
     simulatedNs += result.simulatedNs();
     answered += result.answered();
@@ -36,9 +36,9 @@ public final class SimulationReport {
   }
 
   /** Returns the runs that violated an invariant, in ascending order of seeds. */
-  public synchronized List<WorldResult> failures() {
-    List<WorldResult> sorted = new ArrayList<>(failures);
-    sorted.sort(Comparator.comparingLong(WorldResult::seed));
+  public synchronized List<SimRunResult> failures() {
+    List<SimRunResult> sorted = new ArrayList<>(failures);
+    sorted.sort(Comparator.comparingLong(SimRunResult::seed));
     return sorted;
   }
 
@@ -63,7 +63,7 @@ public final class SimulationReport {
     return String.format(
         Locale.ROOT,
         "%d runs, %d failed; %.0f simulated seconds, %d operations%s; %.1f runs/s; digest %016x",
-        worlds,
+        seeds,
         failures.size(),
         simulatedNs / 1e9,
         answered,

@@ -19,7 +19,7 @@ public final class Simulator {
    * @param onResult called after each run. It must be thread-safe if the options specify several
    *     threads.
    */
-  public static SimulationReport run(SimulationOptions options, Consumer<WorldResult> onResult) {
+  public static SimulationReport run(SimulationOptions options, Consumer<SimRunResult> onResult) {
     SimulationReport report = new SimulationReport();
     AtomicLong next = new AtomicLong(options.from());
     long begunNs = System.nanoTime();
@@ -50,12 +50,12 @@ public final class Simulator {
       SimulationOptions options,
       AtomicLong next,
       SimulationReport report,
-      Consumer<WorldResult> onResult) {
+      Consumer<SimRunResult> onResult) {
     long end = options.from() + options.seeds();
     for (long seed; (seed = next.getAndIncrement()) < end; ) {
-      WorldResult result = trace(seed, options, 0);
+      SimRunResult result = trace(seed, options, 0);
       if (options.isTwice()) {
-        WorldResult second = trace(seed, options, 0);
+        SimRunResult second = trace(seed, options, 0);
         result = same(result, second);
       }
       report.add(result, options.isTwice() ? 2 : 1);
@@ -63,11 +63,11 @@ public final class Simulator {
     }
   }
 
-  private static WorldResult same(WorldResult first, WorldResult second) {
+  private static SimRunResult same(SimRunResult first, SimRunResult second) {
     if (first.isFailed() || first.traceDigest() == second.traceDigest()) {
       return first;
     }
-    return new WorldResult(
+    return new SimRunResult(
         first.seed(),
         first.nodes(),
         new Violation(SAME_TRACE, "two runs of seed " + first.seed() + " differ"),
@@ -76,7 +76,7 @@ public final class Simulator {
         first.answered(),
         first.views(),
         first.mix(),
-        first.extent(),
+        first.limits(),
         first.happened(),
         first.counts(),
         first.trace());
@@ -87,61 +87,62 @@ public final class Simulator {
    *
    * @param events how many of the last events to keep in the trace.
    */
-  public static WorldResult trace(long seed, SimulationOptions options, int events) {
-    return trace(seed, options, Extent.ALL, events);
+  public static SimRunResult trace(long seed, SimulationOptions options, int events) {
+    return trace(seed, options, RunLimits.ALL, events);
   }
 
-  static WorldResult trace(long seed, SimulationOptions options, Extent extent, int events) {
-    return run(seed, options, extent, null, Sabotage.NONE, events);
+  static SimRunResult trace(long seed, SimulationOptions options, RunLimits limits, int events) {
+    return run(seed, options, limits, null, BugInjector.NONE, events);
   }
 
   /** Runs one seed with one watchdog and an optional injected bug. */
-  static WorldResult run(long seed, int nodes, Set<Fault> faults, Sabotage sabotage, int events) {
-    return run(seed, nodes, 1, faults, sabotage, events);
+  static SimRunResult run(
+      long seed, int nodes, Set<Fault> faults, BugInjector injector, int events) {
+    return run(seed, nodes, 1, faults, injector, events);
   }
 
-  static WorldResult run(
-      long seed, int nodes, int watchdogs, Set<Fault> faults, Sabotage sabotage, int events) {
+  static SimRunResult run(
+      long seed, int nodes, int watchdogs, Set<Fault> faults, BugInjector injector, int events) {
     SimulationOptions options =
-        new SimulationOptions(seed, 1, nodes, faults, 1, false, Guest.NONE, watchdogs);
-    return run(seed, options, Extent.ALL, null, sabotage, events);
+        new SimulationOptions(seed, 1, nodes, faults, 1, false, UserService.NONE, watchdogs);
+    return run(seed, options, RunLimits.ALL, null, injector, events);
   }
 
   /** Runs one seed of the runs that provoke an injected bug. */
-  static WorldResult run(long seed, Focus focus, Sabotage sabotage) {
-    return run(seed, focus.options(seed), Extent.ALL, focus, sabotage, 0);
+  static SimRunResult run(long seed, Focus focus, BugInjector injector) {
+    return run(seed, focus.options(seed), RunLimits.ALL, focus, injector, 0);
   }
 
-  private static WorldResult run(
+  private static SimRunResult run(
       long seed,
       SimulationOptions options,
-      Extent extent,
+      RunLimits limits,
       Focus focus,
-      Sabotage sabotage,
+      BugInjector injector,
       int events) {
     Trace trace = new Trace(events);
-    World world = new World(seed, options, extent, focus, sabotage, trace);
+    SimRun sim = new SimRun(seed, options, limits, focus, injector, trace);
     Violation violation = null;
     try {
-      world.run();
+      sim.run();
     } catch (Violation e) {
       violation = e;
     } catch (RuntimeException | AssertionError e) {
       violation = new Violation("nobody-fails", e + " at " + e.getStackTrace()[0], e);
     }
-    long version = world.watchdog().view().version();
-    return new WorldResult(
+    long version = sim.watchdog().view().version();
+    return new SimRunResult(
         seed,
         options.nodes(),
         violation,
         trace.digest(),
-        world.nowNs(),
-        world.history().answered(),
+        sim.nowNs(),
+        sim.history().answered(),
         version - Ballot.baseOf(version),
-        world.swarm().toString(),
-        world.took(),
-        world.faults().happened(),
-        world.counts(),
+        sim.parameters().toString(),
+        sim.took(),
+        sim.faults().happened(),
+        sim.counts(),
         trace.lines());
   }
 }

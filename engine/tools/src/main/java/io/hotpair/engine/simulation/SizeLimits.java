@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.watchdog.TableSize;
 import io.hotpair.engine.internal.session.ClosedSessions;
 import io.hotpair.engine.internal.wire.PromiseFrame;
@@ -54,19 +54,19 @@ final class SizeLimits {
   private static final int BYTES_PER_ROW = 16;
   private static final int SNAPSHOT_BASE_BYTES = 4096;
 
-  private final World world;
+  private final SimRun sim;
   private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
   /** Most arrays are allocated once, so their first length is their limit. */
   private final Map<String, Integer> firstArrayLengths = new HashMap<>();
 
-  SizeLimits(World world) {
-    this.world = world;
+  SizeLimits(SimRun sim) {
+    this.sim = sim;
   }
 
   /** Call this once the sessions and subscriptions of dead clients have expired. */
   void checkNodes() {
-    for (SimNode node : world.processes()) {
+    for (SimNode node : sim.processes()) {
       if (node.isUp()) {
         checkTables(node.name(), node.pipeline(), node.adapters(), node.journal().epochs());
         checkFiles(node);
@@ -75,23 +75,23 @@ final class SizeLimits {
   }
 
   void checkWatchdogs() {
-    for (SimWatchdog watchdog : world.watchdogs()) {
+    for (SimWatchdog watchdog : sim.watchdogs()) {
       if (watchdog.isUp()) {
         for (TableSize table : watchdog.protocol().tableSizes()) {
           require(watchdog.name(), table.name(), table.size(), table.limit());
         }
-        checkTables(watchdog.name(), watchdog.protocol(), watchdog.register().ledger());
+        checkTables(watchdog.name(), watchdog.protocol(), watchdog.register().metadata());
       }
     }
   }
 
   private void checkFiles(SimNode node) {
-    KeptView view = node.disk().kept().view();
+    StoredView view = node.disk().kept().view();
     int viewLength = PromiseFrame.encode(new ExpandableArrayBuffer(), view, new Member(0, 0));
     require(node.name(), "the file VIEW", viewLength, SimSink.MAX_PAYLOAD_LENGTH);
     for (SimSnapshot snapshot : node.disk().snapshots().newestFirst()) {
       MutableLong limit =
-          new MutableLong(SNAPSHOT_BASE_BYTES + world.swarm().snapshots().padding());
+          new MutableLong(SNAPSHOT_BASE_BYTES + sim.parameters().snapshots().padding());
       limit.addAndGet((long) snapshot.header().epochs().size() * BYTES_PER_ROW);
       snapshot.forEachClosedSession(sessionId -> limit.addAndGet(BYTES_PER_ROW));
       snapshot.forEachSession((sessionId, last) -> limit.addAndGet(BYTES_PER_SESSION));

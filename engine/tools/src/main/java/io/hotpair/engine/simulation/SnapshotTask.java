@@ -5,8 +5,8 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.session.AnswerOutput;
 import io.hotpair.engine.internal.session.RecordPlayer;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
@@ -18,25 +18,25 @@ import java.util.List;
 /**
  * Simulates the snapshot thread of one process. It takes snapshots by replaying the journal into a
  * second instance of the state, prunes the journal, and acts as the pipeline's {@link
- * SnapshotDepot}. Work that is slow in production completes a few steps after it is requested.
+ * SnapshotTransfers}. Work that is slow in production completes a few steps after it is requested.
  */
-final class SnapshotTask implements SnapshotDepot {
+final class SnapshotTask implements SnapshotTransfers {
   private static final long NO_GOAL = 0;
   private static final long NOT_WANTED = -1;
 
-  private final World world;
+  private final SimRun sim;
   private final SimNode node;
-  private final Chance chance;
+  private final SimRandom random;
   private final SimSnapshots snapshots;
   private long goal;
   private long wanted = NOT_WANTED;
   private SimSnapshot served;
   private SimSnapshot received;
 
-  SnapshotTask(World world, SimNode node, Chance chance) {
-    this.world = world;
+  SnapshotTask(SimRun sim, SimNode node, SimRandom random) {
+    this.sim = sim;
     this.node = node;
-    this.chance = chance;
+    this.random = random;
     snapshots = node.disk().snapshots();
   }
 
@@ -65,7 +65,7 @@ final class SnapshotTask implements SnapshotDepot {
 
   /** Requests a snapshot of the currently applied state. */
   void begin() {
-    long interval = world.swarm().pipelineSettings().terms().digestInterval();
+    long interval = sim.parameters().pipelineSettings().configuration().digestInterval();
     goal = node.pipeline().applied() / interval * interval;
   }
 
@@ -75,7 +75,7 @@ final class SnapshotTask implements SnapshotDepot {
   }
 
   void onDuty() {
-    if (!chance.happens(0.2)) {
+    if (!random.happens(0.2)) {
       return;
     }
     if (isComplete()) {
@@ -122,21 +122,21 @@ final class SnapshotTask implements SnapshotDepot {
       throw new Violation(
           "digests-agree", node.name() + " replays to another state at sequence " + sequence);
     }
-    if (!world.sabotage().breaks(Break.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT)) {
+    if (!sim.injector().injects(InjectedBug.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT)) {
       journal.forceUpTo(sequence);
     }
-    if (!world.sabotage().breaks(Break.FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT)) {
+    if (!sim.injector().injects(InjectedBug.FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT)) {
       node.pipeline().outputs().force();
     }
     node.points().pass();
     snapshots.add(taken);
     node.points().pass();
-    world.event(node.name(), "has a snapshot of #", sequence);
+    sim.event(node.name(), "has a snapshot of #", sequence);
   }
 
   private SimSnapshot replay(Journal journal, SimSnapshot base, long sequence) {
     ReplicatedState state =
-        new ReplicatedState(node.newService(), AnswerOutput.NONE, Swarm.SESSION_WINDOW);
+        new ReplicatedState(node.newService(), AnswerOutput.NONE, RunParameters.SESSION_WINDOW);
     long at = 0;
     if (base != null) {
       base.restore(state);
@@ -163,24 +163,26 @@ final class SnapshotTask implements SnapshotDepot {
   private void prune() {
     Node pipeline = node.pipeline();
     Journal journal = node.journal();
-    SimSnapshot oldest = snapshots.keep(world.swarm().snapshots().kept(), journal.lastSequence());
+    SimSnapshot oldest =
+        snapshots.keep(sim.parameters().snapshots().kept(), journal.lastSequence());
     if (oldest == null) {
       return;
     }
     long held =
         Math.max(
-            pipeline.heldFrom(), journal.lastSequence() - world.swarm().snapshots().heldRecords());
+            pipeline.heldFrom(),
+            journal.lastSequence() - sim.parameters().snapshots().heldRecords());
     long upTo = Math.min(oldest.sequence(), held - 1);
     if (upTo >= journal.firstSequence()) {
       journal.prune(upTo);
-      world.event(node.name(), "prunes up to #", upTo);
+      sim.event(node.name(), "prunes up to #", upTo);
     }
   }
 
   @Override
   public long shortcut(long lastSequence) {
     long newest = snapshots.newestFirst().isEmpty() ? 0 : snapshots.newestFirst().get(0).sequence();
-    return newest - lastSequence >= world.swarm().snapshots().heldRecords() ? newest : 0;
+    return newest - lastSequence >= sim.parameters().snapshots().heldRecords() ? newest : 0;
   }
 
   @Override
@@ -200,29 +202,29 @@ final class SnapshotTask implements SnapshotDepot {
   }
 
   private boolean isComplete() {
-    return snapshots.partial() != null && snapshots.partial().isWhole();
+    return snapshots.partial() != null && snapshots.partial().isComplete();
   }
 
   @Override
-  public boolean isTakingPieces() {
+  public boolean isAcceptingChunks() {
     return !isComplete() && received == null;
   }
 
   @Override
-  public void onPiece(SnapshotPiece piece) {
+  public void onChunk(SnapshotChunk chunk) {
     SimSnapshots.Partial partial = snapshots.partial();
     boolean isOther =
-        partial == null || !partial.isOf(piece.sequence(), piece.epoch(), piece.totalLength());
-    if (!isTakingPieces() || piece.offset() != (isOther ? 0 : partial.length())) {
+        partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength());
+    if (!isAcceptingChunks() || chunk.offset() != (isOther ? 0 : partial.length())) {
       return;
     }
     if (isOther) {
       partial =
           new SimSnapshots.Partial(
-              piece.sequence(), piece.epoch(), new byte[(int) piece.totalLength()], 0);
+              chunk.sequence(), chunk.epoch(), new byte[(int) chunk.totalLength()], 0);
     }
-    byte[] bytes = new byte[piece.bytes().capacity()];
-    piece.bytes().getBytes(0, bytes);
+    byte[] bytes = new byte[chunk.bytes().capacity()];
+    chunk.bytes().getBytes(0, bytes);
     snapshots.partial(partial.with(bytes));
   }
 

@@ -12,13 +12,13 @@ import java.util.Map;
 
 /** Traces a watchdog's events, and fails the run if it is blocked without cause. */
 final class WatchdogTrace implements WatchdogEvents {
-  private final World world;
+  private final SimRun sim;
   private final SimWatchdog watchdog;
   private final String name;
   private final Map<Integer, Long> suspectedAtNs = new HashMap<>();
 
-  WatchdogTrace(World world, SimWatchdog watchdog) {
-    this.world = world;
+  WatchdogTrace(SimRun sim, SimWatchdog watchdog) {
+    this.sim = sim;
     this.watchdog = watchdog;
     name = watchdog.name();
   }
@@ -30,32 +30,32 @@ final class WatchdogTrace implements WatchdogEvents {
 
   @Override
   public void suspected(int nodeId, long incarnation, long silentNs, long patienceNs, long atNs) {
-    suspectedAtNs.put(nodeId, world.nowNs());
-    world.event(
+    suspectedAtNs.put(nodeId, sim.nowNs());
+    sim.event(
         name, "suspects node-#, incarnation #, silent for # ns", nodeId, incarnation, silentNs);
   }
 
   @Override
-  public void turnedAway(int nodeId, String why, long atNs) {
-    world.line(name, "rejects a process: " + why);
+  public void registrationRefused(int nodeId, String why, long atNs) {
+    sim.line(name, "rejects a process: " + why);
   }
 
   @Override
   public void granted(View view, GrantReason why, int nodeId, long atNs) {
-    world.event(name, "grants version # epoch #", view.version(), view.epoch(), nodeId);
-    world.line(name, "  " + why + " " + view);
+    sim.event(name, "grants version # epoch #", view.version(), view.epoch(), nodeId);
+    sim.line(name, "  " + why + " " + view);
   }
 
   @Override
   public void blocked(Blocker blocker, long atNs) {
-    world.line(name, "is blocked: " + blocker);
+    sim.line(name, "is blocked: " + blocker);
     // Crashes, restarts and partitions alone never need more than the return of a node (I7).
     Reason reason = blocker.reason();
     boolean isJustified =
         !reason.awaitedNodeIds().isEmpty()
             || watchdog.hasMoved()
-            || (reason instanceof Reason.RegisterSuperseded && world.watchdogs().size() > 1)
-            || world.faults().mixUps().isDestroyed()
+            || (reason instanceof Reason.RegisterSuperseded && sim.watchdogs().size() > 1)
+            || sim.faults().mistakes().isDestroyed()
             || watchdog.hasWrongBuild();
     if (!isJustified) {
       throw new Violation(
@@ -65,6 +65,6 @@ final class WatchdogTrace implements WatchdogEvents {
 
   @Override
   public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
-    world.line(name, "  is " + to);
+    sim.line(name, "  is " + to);
   }
 }

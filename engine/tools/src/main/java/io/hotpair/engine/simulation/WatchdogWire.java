@@ -2,8 +2,8 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
@@ -24,7 +24,7 @@ import org.agrona.concurrent.NanoClock;
 
 /** The production encoder and decoder of one simulated watchdog process. */
 final class WatchdogWire implements ViewSender {
-  private final World world;
+  private final SimRun sim;
   private final Register register;
   private final Map<Integer, Frame> lastViews = new HashMap<>();
   private final WatchdogInbox inbox;
@@ -35,20 +35,25 @@ final class WatchdogWire implements ViewSender {
 
   /** Creates the encoder and decoder. The frames that the watchdog sends go to {@code network}. */
   WatchdogWire(
-      World world, Register register, Roster roster, SimClock clock, Consumer<Frame> network) {
-    this.world = world;
+      SimRun sim, Register register, Roster roster, SimClock clock, Consumer<Frame> network) {
+    this.sim = sim;
     this.register = register;
-    NanoClock monotonic = () -> clock.monotonicNs(world.nowNs());
+    NanoClock monotonic = () -> clock.monotonicNs(sim.nowNs());
     HostClocks clocks =
-        new HostClocks(Topology.WATCHDOG_ID, () -> clock.wallNs(world.nowNs()), monotonic);
+        new HostClocks(Topology.WATCHDOG_ID, () -> clock.wallNs(sim.nowNs()), monotonic);
     ClusterId cluster = new ClusterId((other, source) -> {});
     if (register.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(register.clusterId());
     }
     inbox =
         new WatchdogInbox(
-            register.cluster(), cluster, new Notices(), Swarm.DISCOVERY_NS, clocks, monotonic);
-    receiver = FrameReceiver.of(new ControlAdapter(inbox, world.rejections(), cluster));
+            register.cluster(),
+            cluster,
+            new Notices(),
+            RunParameters.DISCOVERY_NS,
+            clocks,
+            monotonic);
+    receiver = FrameReceiver.of(new ControlAdapter(inbox, sim.rejections(), cluster));
     SimSink sink =
         new SimSink(
             StreamType.CONTROL,
@@ -78,16 +83,16 @@ final class WatchdogWire implements ViewSender {
 
   @Override
   public void ask(long registerId) {
-    world.checks().onBallot(registerId);
+    sim.checks().onBallot(registerId);
     writer.ask(registerId);
   }
 
   @Override
-  public void answer(Claim claim, Welcome answer) {
-    if (answer.isLetIn() && claim.incarnation() == 0) {
-      world.builds().onLetIn(claim, register.ledger().wireVersion());
+  public void answer(RegistrationRequest request, RegistrationResponse answer) {
+    if (answer.isAccepted() && request.incarnation() == 0) {
+      sim.builds().onRegistered(request, register.metadata().wireVersion());
     }
-    writer.answer(claim, answer);
+    writer.answer(request, answer);
   }
 
   /** Returns the last view that this process sent to a node, or null. */

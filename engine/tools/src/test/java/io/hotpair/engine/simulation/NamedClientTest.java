@@ -24,15 +24,16 @@ class NamedClientTest {
   @Test
   void shouldApplyEachRequestOnceAcrossRestarts() {
     for (long run = 0; run < RUNS; run++) {
-      long seed = run * World.ONE_WITH_A_NAME + World.SEED_WITH_A_NAME;
-      WorldResult result = Simulator.run(seed, 2, FAULTS, Sabotage.NONE, 0);
+      long seed = run * SimRun.ONE_WITH_A_NAME + SimRun.SEED_WITH_A_NAME;
+      SimRunResult result = Simulator.run(seed, 2, FAULTS, BugInjector.NONE, 0);
       assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
     }
   }
 
   @Test
   void shouldNoticeWhenALateOpenEvictsTheLiveClient() {
-    BreakResult result = BreakResult.search(Break.SKIP_THE_GENERATION_CHECK, 1, 500);
+    InjectedBugResult result =
+        InjectedBugResult.search(InjectedBug.SKIP_THE_GENERATION_CHECK, 1, 500);
     assertTrue(result.toString().contains("live-clients-keep-their-name"), result::toString);
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SimDiskTest {
   private final SimHost host = new SimHost(1, 0);
-  private final SimDisk disk = new SimDisk(host, new Chance(1));
+  private final SimDisk disk = new SimDisk(host, new SimRandom(1));
 
   private void append(SimDisk to) {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
@@ -22,7 +22,7 @@ class SimDiskTest {
   }
 
   @Test
-  void shouldCopyEverythingIntoAnotherDirectoryThatGoesItsOwnWay() {
+  void shouldMakeAnIndependentCopy() {
     append(disk);
     SimHost otherHost = new SimHost(2, 0);
     SimDisk copy = disk.copy(otherHost);
@@ -35,12 +35,12 @@ class SimDiskTest {
   }
 
   @Test
-  void shouldKeepItsLockFileWhenAnEarlierCopyIsPutBack() {
+  void shouldKeepItsLockFileWhenRestoredFromACopy() {
     append(disk);
     SimDisk backup = disk.copy(host);
     append(disk);
     long lockFile = disk.lockFile();
-    disk.putBack(backup);
+    disk.restoreFrom(backup);
     assertEquals(1, disk.last());
     assertEquals(lockFile, disk.lockFile());
   }

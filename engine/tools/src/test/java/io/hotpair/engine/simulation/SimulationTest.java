@@ -25,31 +25,38 @@ class SimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldKeepEveryPromiseAndRepeatTheFirstRuns(int nodes) {
+  void shouldPassAndReproduceTheFirstRuns(int nodes) {
     run(range(0, QUICK_SEEDS, nodes, true));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")
-  void shouldKeepEveryPromiseAndRepeatEveryWorldWhenItsSeedIsTheSame(int nodes) {
+  void shouldPassAndReproduceFurtherRuns(int nodes) {
     run(range(QUICK_SEEDS, REPEATED_SEEDS - QUICK_SEEDS, nodes, true));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")
-  void shouldKeepEveryPromiseInFurtherRuns(int nodes) {
+  void shouldPassFurtherRuns(int nodes) {
     run(range(REPEATED_SEEDS, FURTHER_SEEDS, nodes, false));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")
-  void shouldKeepEveryPromiseWithSeveralWatchdogs(int count) {
+  void shouldPassWithSeveralWatchdogs(int count) {
     run(
         new SimulationOptions(
-            FIRST_SEED, REPEATED_SEEDS, count, Fault.all(), THREADS, false, Guest.NONE, count));
+            FIRST_SEED,
+            REPEATED_SEEDS,
+            count,
+            Fault.all(),
+            THREADS,
+            false,
+            UserService.NONE,
+            count));
   }
 
   @Test
@@ -75,25 +82,25 @@ class SimulationTest {
   private static SimulationOptions of(RunKind kind, int seeds, int watchdogs) {
     int nodes = Math.max(2, watchdogs);
     return new SimulationOptions(
-        FIRST_SEED, seeds, nodes, Fault.all(), THREADS, false, Guest.NONE, watchdogs, kind);
+        FIRST_SEED, seeds, nodes, Fault.all(), THREADS, false, UserService.NONE, watchdogs, kind);
   }
 
   private static SimulationOptions range(int offset, int seeds, int nodes, boolean isTwice) {
     return new SimulationOptions(
-        FIRST_SEED + offset, seeds, nodes, Fault.all(), THREADS, isTwice, Guest.NONE);
+        FIRST_SEED + offset, seeds, nodes, Fault.all(), THREADS, isTwice, UserService.NONE);
   }
 
   private static SimulationReport run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.label() + ": " + report.summary());
-    List<WorldResult> failures = report.failures();
+    List<SimRunResult> failures = report.failures();
     assertTrue(failures.isEmpty(), () -> describe(failures, options));
     return report;
   }
 
-  private static String describe(List<WorldResult> failures, SimulationOptions options) {
-    WorldResult first = failures.get(0);
-    WorldResult traced = Simulator.trace(first.seed(), options, EVENTS);
+  private static String describe(List<SimRunResult> failures, SimulationOptions options) {
+    SimRunResult first = failures.get(0);
+    SimRunResult traced = Simulator.trace(first.seed(), options, EVENTS);
     return String.format(
         Locale.ROOT,
         "%d runs failed; seed %d with %d nodes: %s%n%s%n%s",
@@ -106,40 +113,43 @@ class SimulationTest {
   }
 
   @Test
-  void shouldBlameTheWorldInWhichTheWatchdogThrows() {
-    Sabotage thrower =
-        new Sabotage() {
+  void shouldFailTheRunIfTheWatchdogThrows() {
+    BugInjector thrower =
+        new BugInjector() {
           @Override
           public boolean afterStep(SimWatchdog watchdog) {
             throw new IllegalStateException("a fault of the watchdog");
           }
         };
-    WorldResult result = Simulator.run(7, 3, Fault.all(), thrower, 0);
+    SimRunResult result = Simulator.run(7, 3, Fault.all(), thrower, 0);
     assertEquals("nobody-fails", result.violation().invariant());
     assertTrue(result.violation().getMessage().contains("a fault of the watchdog at "));
   }
 
   @Test
-  void shouldGiveTheSameTraceWhetherItIsKeptForPeopleOrNot() {
-    WorldResult kept = Simulator.run(7, 3, Fault.all(), Sabotage.NONE, EVENTS);
-    SimulationOptions options = new SimulationOptions(7, 1, 3, Fault.all(), 1, true, Guest.NONE);
+  void shouldGiveTheSameDigestWithAndWithoutATextTrace() {
+    SimRunResult kept = Simulator.run(7, 3, Fault.all(), BugInjector.NONE, EVENTS);
+    SimulationOptions options =
+        new SimulationOptions(7, 1, 3, Fault.all(), 1, true, UserService.NONE);
     SimulationReport report = Simulator.run(options, result -> {});
     assertEquals(EVENTS, kept.trace().size());
     assertEquals(Mix.of(7, kept.traceDigest()), report.digest());
   }
 
   @Test
-  void shouldMakeAnotherWorldOfAnotherSeed() {
+  void shouldGiveDifferentTracesForDifferentSeeds() {
     assertNotEquals(
-        Simulator.run(1, 2, Fault.all(), Sabotage.NONE, 0).traceDigest(),
-        Simulator.run(2, 2, Fault.all(), Sabotage.NONE, 0).traceDigest());
+        Simulator.run(1, 2, Fault.all(), BugInjector.NONE, 0).traceDigest(),
+        Simulator.run(2, 2, Fault.all(), BugInjector.NONE, 0).traceDigest());
   }
 
   @Test
   @Tag("slow")
   void shouldDoTheSameWhateverTheNumberOfThreads() {
-    SimulationOptions one = new SimulationOptions(1, 40, 2, Fault.all(), 1, false, Guest.NONE);
-    SimulationOptions two = new SimulationOptions(1, 40, 2, Fault.all(), 2, false, Guest.NONE);
+    SimulationOptions one =
+        new SimulationOptions(1, 40, 2, Fault.all(), 1, false, UserService.NONE);
+    SimulationOptions two =
+        new SimulationOptions(1, 40, 2, Fault.all(), 2, false, UserService.NONE);
     assertEquals(
         Simulator.run(one, result -> {}).digest(), Simulator.run(two, result -> {}).digest());
   }

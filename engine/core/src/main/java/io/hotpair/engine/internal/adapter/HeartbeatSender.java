@@ -75,7 +75,7 @@ public final class HeartbeatSender {
             .role(WIRE_ROLES.get(protocol.role()))
             .incarnation(protocol.incarnation())
             .version(protocol.view().version())
-            .epoch(node.isHolding() ? protocol.view().epoch() : 0)
+            .epoch(node.hasValidAppendPosition() ? protocol.view().epoch() : 0)
             .lastEpoch(epochs.lastEpoch())
             .held(journal.lastSequence())
             .committed(committed)

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.node.FollowedRegister;
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.transport.ClusterId;
 
 /**
@@ -43,7 +43,7 @@ public final class MembershipKeeper {
   /** Stores what has changed. It may block on the disk. */
   public void flush() {
     long version = node.sharedRole().version();
-    KeptRegister kept = node.keptRegister();
+    StoredRegister kept = node.keptRegister();
     if (kept != null) {
       kept.flush();
     }

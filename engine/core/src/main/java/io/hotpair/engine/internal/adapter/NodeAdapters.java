@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.NodeHandlers;
 import org.agrona.CloseHelper;
@@ -22,19 +22,19 @@ public final class NodeAdapters implements AutoCloseable {
   /**
    * Wires the adapters of a node that already has its {@link Node#keptRegister}.
    *
-   * @param claim the identity with which this process registers.
+   * @param request the identity with which this process registers.
    */
   public NodeAdapters(
       AdapterSettings settings,
-      Claim claim,
+      RegistrationRequest request,
       AdapterParts parts,
       PeerAdapter.DivergenceHandler onDivergence) {
     node = parts.node();
-    registration = new Registration(settings, claim, parts);
-    heartbeats = new HeartbeatSender(claim.nodeId(), settings, parts);
+    registration = new Registration(settings, request, parts);
+    heartbeats = new HeartbeatSender(request.nodeId(), settings, parts);
     PeerAdapter peers =
         new PeerAdapter(
-            claim.nodeId(),
+            request.nodeId(),
             node,
             parts.keeper().register(),
             registration::onWelcome,
@@ -42,11 +42,11 @@ public final class NodeAdapters implements AutoCloseable {
             parts.hostClocks(),
             parts.clock());
     unserved =
-        claim.isObserver()
+        request.isObserver()
             ? null
             : new UnservedClients(settings.clusterName(), parts.output()::openAnswers, parts.log());
     IngressHandler clients =
-        claim.isObserver()
+        request.isObserver()
             ? new ObserverIngress(node)
             : new ClientAdapter(node, unserved, parts.clock());
     peers.passRelayedTo(clients);

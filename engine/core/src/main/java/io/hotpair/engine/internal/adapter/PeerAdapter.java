@@ -2,13 +2,13 @@ package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.node.FollowedRegister;
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.PeerTable;
+import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.transport.CatchUpHandler;
@@ -70,12 +70,12 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onView(ViewDecoder view) {
-    if (!register.hears(view.registerId())) {
+    if (!register.onRegisterId(view.registerId())) {
       return;
     }
     int targetId = view.targetId();
     long targetIncarnation = view.targetIncarnation();
-    if (view.edition() == ViewFrame.PASSED_ON) {
+    if (view.edition() == ViewFrame.RELAYED) {
       if (isForThis(targetId, targetIncarnation)) {
         node.onRelayedView(ViewFrame.decodeKept(view));
       }
@@ -91,10 +91,10 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       node.protocol().onWatchdogEnd();
       return;
     }
-    KeptRegister kept = node.keptRegister();
+    StoredRegister kept = node.keptRegister();
     if (isNewer || (kept != null && kept.isOutdated(view.version(), view.edition()))) {
       int edition = view.edition();
-      KeptView received = ViewFrame.decodeKept(view);
+      StoredView received = ViewFrame.decodeKept(view);
       if (kept != null && isForThis(targetId, targetIncarnation)) {
         kept.onView(received, edition);
       }
@@ -106,10 +106,10 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onPrepare(PrepareDecoder prepare) {
-    KeptRegister kept = node.keptRegister();
+    StoredRegister kept = node.keptRegister();
     if (kept != null) {
       kept.onPrepareRequest(
-          new KeptRegister.PrepareRequest(
+          new StoredRegister.PrepareRequest(
               prepare.registerId(),
               prepare.clusterId(),
               prepare.clusterName(),
@@ -175,7 +175,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     if (isForThis(targetId, targetIncarnation)) {
       node.onSnapshotPiece(
           epoch,
-          new SnapshotPiece(
+          new SnapshotChunk(
               snapshotSequence,
               snapshotEpoch,
               totalLength,

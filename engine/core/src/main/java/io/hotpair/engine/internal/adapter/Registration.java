@@ -2,17 +2,17 @@ package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.node.FollowedRegister;
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
+import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
-import io.hotpair.engine.internal.wire.ClaimFrame;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
+import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
-import io.hotpair.engine.internal.wire.WelcomeFrame;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -34,7 +34,7 @@ import java.util.TreeMap;
 public final class Registration {
   private static final String NOTICE = "letIn";
 
-  private final ClaimFrame claim;
+  private final RegistrationRequestFrame request;
   private final MembershipKeeper keeper;
   private final MembershipKeeper.Store membership;
   private final FollowedRegister register;
@@ -42,8 +42,8 @@ public final class Registration {
   private final Node node;
   private final AdapterLog log;
   private final RegistrationTimings timings;
-  private final KeptRegister kept;
-  private final Map<Long, Welcome> open = new TreeMap<>();
+  private final StoredRegister kept;
+  private final Map<Long, RegistrationResponse> open = new TreeMap<>();
   private long openSinceNs;
   private long nextNs;
   private long versionsSentAtNs;
@@ -52,7 +52,7 @@ public final class Registration {
   private long knownTo;
   private String outageReason = "";
 
-  Registration(AdapterSettings settings, Claim own, AdapterParts parts) {
+  Registration(AdapterSettings settings, RegistrationRequest own, AdapterParts parts) {
     keeper = parts.keeper();
     membership = keeper.stored();
     register = keeper.register();
@@ -61,14 +61,14 @@ public final class Registration {
     kept = node.keptRegister();
     log = parts.log();
     timings = settings.registration();
-    claim = new ClaimFrame(settings.clusterName(), own);
+    request = new RegistrationRequestFrame(settings.clusterName(), own);
     if (membership.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(membership.clusterId());
     }
     versionsSentAtNs = own.startedNs();
   }
 
-  public boolean isPassed() {
+  public boolean isRegistered() {
     return node.protocol().incarnation() != 0;
   }
 
@@ -84,23 +84,23 @@ public final class Registration {
 
   public int onDuty(ControlPublisher publisher, long nowNs) {
     answer(publisher, nowNs);
-    if (nowNs - versionsSentAtNs >= timings.versionsNs() && isPassed()) {
+    if (nowNs - versionsSentAtNs >= timings.versionsNs() && isRegistered()) {
       versionsSentAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
     }
     if (knownTo == register.id() && node.protocol().isWatchedMember(nowNs)) {
       return 0;
     }
-    if (!isPassed()) {
+    if (!isRegistered()) {
       tryJoin(nowNs);
     }
     if (isAsked && nowNs - nextNs < 0) {
       return 0;
     }
     isAsked = true;
-    nextNs = nowNs + (isPassed() ? timings.reminderNs() : timings.retryNs());
-    new ClaimFrame(
-            claim.clusterName(), now(mustRegisterAgain() ? 0 : node.protocol().incarnation()))
+    nextNs = nowNs + (isRegistered() ? timings.reminderNs() : timings.retryNs());
+    new RegistrationRequestFrame(
+            request.clusterName(), now(mustRegisterAgain() ? 0 : node.protocol().incarnation()))
         .encode(publisher.beginJoin(), publisher.maxBodyLength());
     return publisher.send() ? 1 : 0;
   }
@@ -110,29 +110,29 @@ public final class Registration {
    * the followed register.
    */
   private void answer(ControlPublisher publisher, long nowNs) {
-    KeptRegister.PrepareRequest request = kept.takePrepareRequest();
+    StoredRegister.PrepareRequest prepare = kept.takePrepareRequest();
     boolean isForThisCluster =
-        request != null
+        prepare != null
             && membership.clusterId() != ClusterId.UNKNOWN
-            && (request.clusterId() == ClusterId.UNKNOWN
-                ? claim.isFor(request.clusterName())
-                : request.clusterId() == membership.clusterId());
+            && (prepare.clusterId() == ClusterId.UNKNOWN
+                ? request.isFor(prepare.clusterName())
+                : prepare.clusterId() == membership.clusterId());
     if (!isForThisCluster || own().isObserver()) {
       return;
     }
-    if (request.clusterId() != ClusterId.UNKNOWN) {
-      register.hears(request.registerId());
+    if (prepare.clusterId() != ClusterId.UNKNOWN) {
+      register.onRegisterId(prepare.registerId());
     }
     long ageNs = nowNs - own().startedNs();
-    Claim self = now(node.protocol().incarnation());
+    RegistrationRequest self = now(node.protocol().incarnation());
     Promise promise = kept.promise(self, Math.min(ageNs, node.protocol().watchdogSilentNs(nowNs)));
     PromiseFrame.encode(publisher.beginPromise(), publisher.maxBodyLength(), promise);
     publisher.send();
     // Relay the watchdog's wire versions, because watchdogs do not receive each other's messages.
-    SpeaksFrame.send(publisher, request.speakerId(), 0, request.wire());
+    SpeaksFrame.send(publisher, prepare.speakerId(), 0, prepare.wire());
   }
 
-  private Claim now(long incarnation) {
+  private RegistrationRequest now(long incarnation) {
     return own().as(incarnation).following(membership.clusterId(), register.id());
   }
 
@@ -154,22 +154,22 @@ public final class Registration {
     if (!isOwn || frame.registerId() < register.id()) {
       return;
     }
-    if (isPassed() && !mustRegisterAgain()) {
+    if (isRegistered() && !mustRegisterAgain()) {
       if (frame.incarnation() == 0) {
-        throw new ReplacedProcessException(WelcomeFrame.decode(frame).reason());
+        throw new ReplacedProcessException(RegistrationResponseFrame.decode(frame).reason());
       }
       knownTo = frame.registerId();
-      outageReason = WelcomeFrame.decode(frame).reason();
+      outageReason = RegistrationResponseFrame.decode(frame).reason();
       return;
     }
-    Welcome answer = WelcomeFrame.decode(frame);
-    if (isPassed()) {
+    RegistrationResponse answer = RegistrationResponseFrame.decode(frame);
+    if (isRegistered()) {
       if (answer.incarnation() > node.protocol().incarnation()) {
         knownTo = answer.registerId();
         log.event("letIn", "incarnation", answer.incarnation(), "again", true);
         node.onRegistered(answer.incarnation());
       }
-    } else if (answer.isLetIn()) {
+    } else if (answer.isAccepted()) {
       open.put(answer.clusterId(), answer);
     } else if (open.isEmpty()) {
       isRefused = true;
@@ -199,14 +199,14 @@ public final class Registration {
               NoticeCode.CLUSTER_AMBIGUOUS,
               NOTICE,
               "Two clusters named "
-                  + claim.clusterName()
+                  + request.clusterName()
                   + " are on this network ("
                   + String.join(", ", open.keySet().stream().map(ClusterId::text).toList())
                   + "). This new node joins neither. Give each cluster its own hotpair.cluster.");
       open.clear();
       return;
     }
-    Welcome answer = open.values().iterator().next();
+    RegistrationResponse answer = open.values().iterator().next();
     // The directory's cluster id must be on disk before the node takes part.
     keeper.join(answer.clusterId(), answer.registerId());
     cluster.set(answer.clusterId());
@@ -219,7 +219,7 @@ public final class Registration {
     node.onRegistered(answer.incarnation());
   }
 
-  private Claim own() {
-    return claim.claim();
+  private RegistrationRequest own() {
+    return request.request();
   }
 }

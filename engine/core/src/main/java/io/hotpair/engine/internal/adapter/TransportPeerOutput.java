@@ -3,10 +3,10 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.internal.node.PeerOutput;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerChannel.Result;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
@@ -88,9 +88,9 @@ public final class TransportPeerOutput implements PeerOutput {
   }
 
   @Override
-  public void passOn(KeptView view, Member to) {
-    KeptView relayed = ViewFrame.fit(view, transport.control().maxBodyLength());
-    ViewFrame.encode(transport.control().beginView(), relayed, to, ViewFrame.PASSED_ON, 0, 0);
+  public void passOn(StoredView view, Member to) {
+    StoredView relayed = ViewFrame.fit(view, transport.control().maxBodyLength());
+    ViewFrame.encode(transport.control().beginView(), relayed, to, ViewFrame.RELAYED, 0, 0);
     transport.control().send();
   }
 
@@ -100,7 +100,7 @@ public final class TransportPeerOutput implements PeerOutput {
   }
 
   @Override
-  public boolean snapshotPiece(Member follower, long epoch, SnapshotPiece piece) {
+  public boolean snapshotPiece(Member follower, long epoch, SnapshotChunk chunk) {
     return transport
             .catchUps()
             .offerChunk(
@@ -108,12 +108,12 @@ public final class TransportPeerOutput implements PeerOutput {
                 follower.nodeId(),
                 follower.incarnation(),
                 epoch,
-                piece.sequence(),
-                piece.epoch(),
-                piece.totalLength(),
-                piece.offset(),
-                piece.bytes(),
-                piece.bytes().capacity())
+                chunk.sequence(),
+                chunk.epoch(),
+                chunk.totalLength(),
+                chunk.offset(),
+                chunk.bytes(),
+                chunk.bytes().capacity())
         == SendResult.SENT;
   }
 

@@ -3,8 +3,8 @@ package io.hotpair.engine.internal.catchup;
 import io.hotpair.engine.internal.output.OutputLog;
 import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
@@ -50,7 +50,7 @@ public final class CatchUp {
    */
   public CatchUp(
       Journal journal,
-      SnapshotDepot depot,
+      SnapshotTransfers transfers,
       AdoptedView protocol,
       CatchUpOutput output,
       BooleanSupplier isTurnOver,
@@ -63,8 +63,8 @@ public final class CatchUp {
     this.isTurnOver = isTurnOver;
     this.clock = clock;
     records = new CatchUpServer(journal, protocol, output, isTurnOver, onUnreadable);
-    snapshots = new SnapshotServer(records, holds, protocol, depot, output);
-    receiver = new SnapshotReceiver(depot, output);
+    snapshots = new SnapshotServer(records, holds, protocol, transfers, output);
+    receiver = new SnapshotReceiver(transfers, output);
   }
 
   /**
@@ -162,9 +162,9 @@ public final class CatchUp {
   }
 
   /** Handles a chunk of the snapshot that the primary is sending to this node. */
-  public void onSnapshotPiece(long epoch, SnapshotPiece piece) {
+  public void onSnapshotPiece(long epoch, SnapshotChunk chunk) {
     if (epoch == protocol.view().epoch() && protocol.isOutside()) {
-      receiver.onPiece(piece);
+      receiver.onChunk(chunk);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.catchup;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
 
@@ -17,7 +17,7 @@ public interface CatchUpOutput {
   boolean catchUp(int followerId, long followerIncarnation, long epoch, JournalCursor record);
 
   /** Sends a snapshot chunk to one joining replica. Returns false on back pressure. */
-  default boolean snapshotPiece(Member follower, long epoch, SnapshotPiece piece) {
+  default boolean snapshotPiece(Member follower, long epoch, SnapshotChunk chunk) {
     return false;
   }
 }

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.catchup;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
@@ -14,24 +14,24 @@ final class SnapshotReceiver {
   private static final long WINDOW = 256 << 10;
   private static final long TIMEOUT_NS = 20_000_000;
 
-  private final SnapshotDepot depot;
+  private final SnapshotTransfers transfers;
   private final CatchUpOutput output;
   private long askedTo;
   private long askedAtNs;
   private long movedTo;
   private boolean isAsked;
 
-  SnapshotReceiver(SnapshotDepot depot, CatchUpOutput output) {
-    this.depot = depot;
+  SnapshotReceiver(SnapshotTransfers transfers, CatchUpOutput output) {
+    this.transfers = transfers;
     this.output = output;
   }
 
   /** Requests the next chunks if the previous window is complete or has timed out. */
   void ask(Member self, View view, long nowNs) {
-    if (!depot.isTakingPieces()) {
+    if (!transfers.isAcceptingChunks()) {
       return;
     }
-    long length = depot.partialLength();
+    long length = transfers.partialLength();
     if (length != movedTo) {
       movedTo = length;
       askedAtNs = nowNs;
@@ -43,14 +43,14 @@ final class SnapshotReceiver {
       askedTo = length + WINDOW;
       output.send(
           new PeerMessage.SnapshotRequest(
-              self, view.primaryId(), view.epoch(), depot.partialSequence(), length, askedTo));
+              self, view.primaryId(), view.epoch(), transfers.partialSequence(), length, askedTo));
     }
   }
 
-  void onPiece(SnapshotPiece piece) {
-    if (piece.sequence() != depot.partialSequence() && piece.offset() == 0) {
+  void onChunk(SnapshotChunk chunk) {
+    if (chunk.sequence() != transfers.partialSequence() && chunk.offset() == 0) {
       askedTo = WINDOW;
     }
-    depot.onPiece(piece);
+    transfers.onChunk(chunk);
   }
 }

@@ -3,8 +3,8 @@ package io.hotpair.engine.internal.catchup;
 import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -30,15 +30,15 @@ final class SnapshotServer {
   private final CatchUpServer records;
   private final CatchUpHolds holds;
   private final AdoptedView protocol;
-  private final SnapshotDepot depot;
+  private final SnapshotTransfers snapshotTransfers;
   private final CatchUpOutput output;
-  private final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
+  private final UnsafeBuffer chunk = new UnsafeBuffer(new byte[PIECE_LENGTH]);
   private final Transfer[] transfers = new Transfer[NodeIds.MAX];
   private int active;
 
   private static final class Transfer {
     private Member follower;
-    private SnapshotDepot.Served snapshot;
+    private SnapshotTransfers.Served snapshot;
     private long next;
     private long end;
     private long servedAtNs;
@@ -50,12 +50,12 @@ final class SnapshotServer {
       CatchUpServer records,
       CatchUpHolds holds,
       AdoptedView protocol,
-      SnapshotDepot depot,
+      SnapshotTransfers snapshotTransfers,
       CatchUpOutput output) {
     this.records = records;
     this.holds = holds;
     this.protocol = protocol;
-    this.depot = depot;
+    this.snapshotTransfers = snapshotTransfers;
     this.output = output;
   }
 
@@ -71,7 +71,7 @@ final class SnapshotServer {
     }
     boolean isMember = protocol.view().names(followerId, request.from().incarnation());
     Transfer transfer = transferTo(followerId);
-    transfer.shortcut = isMember ? 0 : depot.shortcut(request.lastSequence());
+    transfer.shortcut = isMember ? 0 : snapshotTransfers.shortcut(request.lastSequence());
     transfer.failedRequests = 0;
     return Math.max(records.firstFor(request.from()), transfer.shortcut + 1);
   }
@@ -96,14 +96,14 @@ final class SnapshotServer {
     long sequence = request.snapshotSequence();
     Transfer transfer = transferTo(followerId);
     long least = Math.max(records.firstFor(request.from()) - 1, transfer.shortcut);
-    SnapshotDepot.Served snapshot = transfer.snapshot;
+    SnapshotTransfers.Served snapshot = transfer.snapshot;
     boolean isSame =
         snapshot != null
             && request.from().equals(transfer.follower)
             && snapshot.sequence() == sequence;
     if (!isSame || snapshot.sequence() < least) {
       end(transfer);
-      snapshot = depot.served(least, sequence < least ? 0 : sequence);
+      snapshot = snapshotTransfers.served(least, sequence < least ? 0 : sequence);
       if (snapshot == null) {
         fallBackToRecords(transfer, request);
         return;
@@ -166,8 +166,8 @@ final class SnapshotServer {
     int count = 0;
     while (count < PIECES_PER_DUTY && transfer.next < transfer.end) {
       int wanted = (int) Math.min(PIECE_LENGTH, transfer.end - transfer.next);
-      SnapshotDepot.Served snapshot = transfer.snapshot;
-      int length = snapshot.read(transfer.next, piece, wanted);
+      SnapshotTransfers.Served snapshot = transfer.snapshot;
+      int length = snapshot.read(transfer.next, chunk, wanted);
       if (length <= 0) {
         return end(transfer);
       }
@@ -175,12 +175,12 @@ final class SnapshotServer {
           output.snapshotPiece(
               transfer.follower,
               protocol.view().epoch(),
-              new SnapshotPiece(
+              new SnapshotChunk(
                   snapshot.sequence(),
                   snapshot.epoch(),
                   snapshot.length(),
                   transfer.next,
-                  new UnsafeBuffer(piece, 0, length)));
+                  new UnsafeBuffer(chunk, 0, length)));
       if (!isSent) {
         break;
       }

@@ -81,7 +81,7 @@ final class AckSender {
    * Resets the acked position after the journal was truncated or replaced, so that new records are
    * acked again.
    */
-  void onCut() {
+  void onJournalTruncated() {
     ackedSequence = 0;
   }
 }

@@ -31,7 +31,7 @@ final class Admission {
     admits.removeIf(admit -> admit.isOf(newcomerId, newcomerIncarnation));
   }
 
-  void onCut(long lastSequence) {
+  void onJournalTruncated(long lastSequence) {
     admits.removeIf(admit -> admit.sequence() > lastSequence);
   }
 
@@ -55,7 +55,7 @@ final class Admission {
    * Admit record for this process sets no limit. An Admit record for a later incarnation of this
    * node does, because that process has its own append position.
    */
-  long limit(int nodeId, View view, HoldTable holds, long held) {
+  long limit(int nodeId, View view, AppendPositions holds, long held) {
     long limit = held;
     for (int i = 0; i < admits.size(); i++) {
       Admit admit = admits.get(i);

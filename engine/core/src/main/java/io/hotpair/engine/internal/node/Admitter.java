@@ -5,14 +5,14 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * Adds a joining replica to the view, on the primary. {@link NewcomerAdmission} decides on the next
+ * Adds a joining replica to the view, on the primary. {@link ReplicaAdmission} decides on the next
  * step, and this class writes the record or sends the request (P8 b and c). Used on the sequencing
  * thread.
  */
 final class Admitter {
   private final ReplicaProtocol protocol;
   private final SlotPublisher publisher;
-  private final RulesInForce rules;
+  private final RulesVersionTracker rules;
   private final PeerOutput output;
 
   Admitter(NodeParts parts) {
@@ -23,7 +23,7 @@ final class Admitter {
   }
 
   void onTick(long nowNs) {
-    NewcomerAdmission newcomers = protocol.newcomers();
+    ReplicaAdmission newcomers = protocol.newcomers();
     long version = protocol.view().version();
     switch (protocol.nextForNewcomer(nowNs)) {
       case NOTHING -> {

@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.node;
 
 import com.lmax.disruptor.Sequence;
-import io.hotpair.engine.internal.query.QueryDesk;
+import io.hotpair.engine.internal.query.QueryHandler;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.sbe.RecordKind;
@@ -23,8 +23,8 @@ final class ApplyStage {
   private final LatencyMeter waits;
   private final StageObserver observer;
   private final CycleBudget turn;
-  private final SnapshotDepot depot;
-  private final QueryDesk queries;
+  private final SnapshotTransfers transfers;
+  private final QueryHandler queries;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private final Sequence appliedRecord = new Sequence(0);
   private volatile StateSnapshot installing;
@@ -40,11 +40,11 @@ final class ApplyStage {
       StageTools tools,
       ReplicatedState state,
       Egress egress,
-      QueryDesk queries,
+      QueryHandler queries,
       SharedRole sharedRole,
       DigestLog digests,
       LatencyMeter waits,
-      SnapshotDepot depot) {
+      SnapshotTransfers transfers) {
     ring = tools.ring();
     observer = tools.observer();
     turn = tools.turn();
@@ -53,7 +53,7 @@ final class ApplyStage {
     this.sharedRole = sharedRole;
     this.digests = digests;
     this.waits = waits;
-    this.depot = depot;
+    this.transfers = transfers;
     this.queries = queries;
     position = ring.applied().get();
   }
@@ -84,7 +84,7 @@ final class ApplyStage {
         StateSnapshot next = installing;
         restoring = next;
         isRestored = false;
-        depot.restore(
+        transfers.restore(
             () -> {
               next.restore(state);
               isRestored = true;

@@ -12,10 +12,10 @@ import java.util.List;
  */
 final class CommitRule {
   private final int nodeId;
-  private final HoldTable holds;
+  private final AppendPositions holds;
   private final Admission admission;
 
-  CommitRule(int nodeId, HoldTable holds, Admission admission) {
+  CommitRule(int nodeId, AppendPositions holds, Admission admission) {
     this.nodeId = nodeId;
     this.holds = holds;
     this.admission = admission;

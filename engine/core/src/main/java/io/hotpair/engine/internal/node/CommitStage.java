@@ -12,7 +12,7 @@ final class CommitStage {
   private final ReplicaProtocol protocol;
   private final Journal journal;
   private final ClientSequences clientSequences;
-  private final RulesInForce rules;
+  private final RulesVersionTracker rules;
   private final StageObserver observer;
   private final CycleBudget turn;
   private long position;
@@ -22,7 +22,7 @@ final class CommitStage {
       ReplicaProtocol protocol,
       Journal journal,
       ClientSequences clientSequences,
-      RulesInForce rules) {
+      RulesVersionTracker rules) {
     ring = tools.ring();
     observer = tools.observer();
     turn = tools.turn();
@@ -61,14 +61,14 @@ final class CommitStage {
    * <p>Every slot that this thread has published must be journaled before the call.
    *
    * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
-   * @throws OtherHistoryException if a node outside the view would lose a committed record.
+   * @throws DivergentHistoryException if a node outside the view would lose a committed record.
    *     Application state is never rolled back, so the node must re-initialize.
    * @throws IllegalStateException if a member would lose a committed record.
    */
   long cut(long lastSequence) {
     if (lastSequence < protocol.committed()) {
       if (protocol.isOutside()) {
-        throw new OtherHistoryException(lastSequence, protocol.committed());
+        throw new DivergentHistoryException(lastSequence, protocol.committed());
       }
       throw new IllegalStateException(
           "invariant: truncating after "
@@ -78,7 +78,7 @@ final class CommitStage {
     }
     journal.cut(lastSequence);
     long firstMoved = discardAfter(protocol.committed(), lastSequence);
-    protocol.onCut(lastSequence);
+    protocol.onJournalTruncated(lastSequence);
     return firstMoved;
   }
 

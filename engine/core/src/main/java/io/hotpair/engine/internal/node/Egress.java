@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.output.OutputSender;
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.query.QueryDesk;
+import io.hotpair.engine.internal.query.QueryHandler;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerOutput;
 import io.hotpair.engine.internal.session.NameReply;
@@ -18,15 +18,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Sends answers to remote clients over their channels, and to in-process clients through their
  * callbacks. Runs on the apply thread.
  */
-public final class Egress implements AnswerOutput, QueryDesk.Clients {
+public final class Egress implements AnswerOutput, QueryHandler.Clients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
-  private final UnsafeBuffer terms = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
+  private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
   private final IntakePauseNotifier pauseNotifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
   private final InProcessClients inProcess;
   private final RefusedClients refused;
-  private final SecondAnswers delayedAnswers;
+  private final DelayedAnswers delayedAnswers;
   private final NanoClock clock;
   private OutputSender outputs;
   private boolean isActive;
@@ -46,16 +46,16 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     this.sharedRole = sharedRole;
     this.inProcess = inProcess;
     this.clock = clock;
-    terms.putInt(0, settings.terms().sessionWindow());
-    terms.putInt(Integer.BYTES, settings.terms().operationMaxLength());
-    terms.putInt(
+    configuration.putInt(0, settings.configuration().sessionWindow());
+    configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
+    configuration.putInt(
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
-    terms.putInt(
+    configuration.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
     pauseNotifier = new IntakePauseNotifier(opener, sharedRole);
     refused = new RefusedClients(opener, sharedRole, clock);
     delayedAnswers =
-        new SecondAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
+        new DelayedAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
   }
 
   /**
@@ -90,7 +90,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     SessionEgress egress = egresses.get(session.id());
     if (egress == null && session.id() > 0) {
       AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
-      egress = new SessionEgress(session, channel, terms);
+      egress = new SessionEgress(session, channel, configuration);
       egresses.put(session.id(), egress);
     }
     return egress;
@@ -163,7 +163,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   @Override
   public void onRules(int hotpairRules) {
-    terms.putInt(4 * Integer.BYTES, hotpairRules);
+    configuration.putInt(4 * Integer.BYTES, hotpairRules);
     inProcess.supportNames(hotpairRules >= ReplicatedState.SESSIONS_HAVE_NAMES);
   }
 

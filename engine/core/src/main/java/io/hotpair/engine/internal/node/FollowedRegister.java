@@ -24,7 +24,7 @@ public final class FollowedRegister {
   /**
    * Notes the register id in a received message. Returns whether the node follows that register.
    */
-  public boolean hears(long registerId) {
+  public boolean onRegisterId(long registerId) {
     if (registerId > wanted.get()) {
       wanted.accumulateAndGet(registerId, Math::max);
     }

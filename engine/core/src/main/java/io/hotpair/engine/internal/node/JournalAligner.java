@@ -7,7 +7,7 @@ import io.hotpair.journal.Journal;
 
 /**
  * Makes a standby's journal match the primary's: finds the common prefix, truncates the rest, and
- * requests what is missing (P6, P8 a). {@link FollowerAlignment} decides on the next step. Used on
+ * requests what is missing (P6, P8 a). {@link StandbyAlignment} decides on the next step. Used on
  * the sequencing thread.
  */
 final class JournalAligner {
@@ -41,7 +41,7 @@ final class JournalAligner {
   /** On a standby: sends the next request to the primary, if one is due. */
   void onTick(long nowNs) {
     View view = protocol.view();
-    FollowerAlignment alignment = protocol.alignment();
+    StandbyAlignment alignment = protocol.alignment();
     switch (alignment.wanted(nowNs)) {
       case NOTHING -> {
         // Nothing is missing, or it has been requested.
@@ -87,9 +87,9 @@ final class JournalAligner {
     long lastShared = protocol.onAlignReply(reply);
     if (lastShared < journal.epochs().lastSequence()) {
       long formerLast = journal.lastSequence();
-      replay.onCut(lastShared, commitStage.cut(lastShared));
-      acks.onCut();
-      events.onCut(lastShared, formerLast);
+      replay.onJournalTruncated(lastShared, commitStage.cut(lastShared));
+      acks.onJournalTruncated();
+      events.onJournalTruncated(lastShared, formerLast);
     }
   }
 }

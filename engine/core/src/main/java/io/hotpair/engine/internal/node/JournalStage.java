@@ -19,7 +19,7 @@ final class JournalStage {
   private final ClientSequences clientSequences;
   private final Durability durability;
   private final ReplicatedClock clock;
-  private final RulesInForce rules;
+  private final RulesVersionTracker rules;
   private final StageObserver observer;
   private final CycleBudget turn;
   private final RecordWriter writer = new RecordWriter();
@@ -34,7 +34,7 @@ final class JournalStage {
       ClientSequences clientSequences,
       Durability durability,
       ReplicatedClock clock,
-      RulesInForce rules) {
+      RulesVersionTracker rules) {
     ring = tools.ring();
     observer = tools.observer();
     turn = tools.turn();

@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.catchup.CatchUp;
 import io.hotpair.engine.internal.link.LinkStream;
-import io.hotpair.engine.internal.output.LateFeeds;
+import io.hotpair.engine.internal.output.LaggingFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.output.OutputLog;
 import io.hotpair.engine.internal.output.OutputSender;
@@ -10,11 +10,11 @@ import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
@@ -62,7 +62,7 @@ public final class Node implements AutoCloseable {
   private final SnapshotInstaller snapshots;
   private final RelayInbox relayInbox;
   private OutputSender outputs;
-  private KeptRegister register;
+  private StoredRegister register;
   private ViewRelay viewRelay;
   private long nextTickNs;
   private long nextExpiryNs;
@@ -72,17 +72,17 @@ public final class Node implements AutoCloseable {
   /**
    * Creates a node.
    *
-   * @param depot the node's snapshot store, or {@link SnapshotDepot#NONE} if it has none.
+   * @param transfers the node's snapshot store, or {@link SnapshotTransfers#NONE} if it has none.
    */
   public Node(
       NodeSettings settings,
       Journal journal,
-      SnapshotDepot depot,
+      SnapshotTransfers transfers,
       ReplicatedService service,
       PeerOutput output,
       NodeEvents events,
       NodeClocks clocks) {
-    parts = new NodeParts(settings, journal, depot, service, output, events, clocks);
+    parts = new NodeParts(settings, journal, transfers, service, output, events, clocks);
     this.journal = journal;
     this.output = output;
     protocol = parts.protocol;
@@ -109,7 +109,7 @@ public final class Node implements AutoCloseable {
    * @param log the output log, or null if the service publishes no outputs.
    * @param late serves lagging subscribers on a separate thread.
    */
-  public void keepOutputs(Journal log, LateFeeds late, LinkHolds holds) {
+  public void enableOutputs(Journal log, LaggingFeeds late, LinkHolds holds) {
     OutputLog kept = log == null ? null : new OutputLog(log);
     outputs =
         new OutputSender(
@@ -143,16 +143,16 @@ public final class Node implements AutoCloseable {
   }
 
   /** Sets the node's copy of the register, which a standby watchdog needs to take over. */
-  public void keep(KeptRegister kept) {
+  public void keep(StoredRegister kept) {
     register = kept;
     views.syncWith(kept);
     viewRelay = new ViewRelay(kept, output::passOn);
     protocol.newcomers().noteIn(kept);
-    protocol.peers().registrationTest(kept::isHomeKnown);
+    protocol.peers().registrationTest(kept::isStorageKnown);
   }
 
   /** Returns the node's copy of the register, or null during warm-up. */
-  public KeptRegister keptRegister() {
+  public StoredRegister keptRegister() {
     return register;
   }
 
@@ -187,7 +187,7 @@ public final class Node implements AutoCloseable {
     }
     turn.begin();
     work += parts.replicateStage.poll();
-    if (isHolding()) {
+    if (hasValidAppendPosition()) {
       parts.acks.onDuty(nowNs);
     }
     turn.begin();
@@ -263,7 +263,7 @@ public final class Node implements AutoCloseable {
    * Handles a view that another member has relayed from the followed register. It does not count as
    * a heartbeat of the watchdog.
    */
-  public void onRelayedView(KeptView passed) {
+  public void onRelayedView(StoredView passed) {
     if (register.onRelayedView(passed)) {
       onView(passed.view());
     }
@@ -317,17 +317,17 @@ public final class Node implements AutoCloseable {
     } else if (message instanceof PeerMessage.AlignReply reply) {
       aligner.onReply(reply);
     } else if (message instanceof PeerMessage.Ready ready) {
-      views.handover().onReady(ready);
+      views.switchoverDelay().onReady(ready);
     } else if (message instanceof PeerMessage.Stopped stopped) {
-      views.handover().onStopped(stopped);
+      views.switchoverDelay().onStopped(stopped);
     } else {
       catchUp.on(message);
     }
   }
 
   /** Handles a chunk of the snapshot that the primary is sending to this node. */
-  public void onSnapshotPiece(long epoch, SnapshotPiece piece) {
-    catchUp.onSnapshotPiece(epoch, piece);
+  public void onSnapshotPiece(long epoch, SnapshotChunk chunk) {
+    catchUp.onSnapshotPiece(epoch, chunk);
   }
 
   /**
@@ -416,7 +416,7 @@ public final class Node implements AutoCloseable {
   public NamedIngress namedIngress(
       long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
     return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake)
-        .named(name, parts.settings.terms().sessionWindow(), answers);
+        .named(name, parts.settings.configuration().sessionWindow(), answers);
   }
 
   /** Returns whether an in-process operation is still waiting for its callback. Thread-safe. */
@@ -436,7 +436,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** Returns whether this node's append position is valid in the view's epoch (P6). */
-  public boolean isHolding() {
+  public boolean hasValidAppendPosition() {
     return replay.isDone() && protocol.isAligned();
   }
 
@@ -446,8 +446,8 @@ public final class Node implements AutoCloseable {
    * can then process acks a little later, unless it has an in-process client.
    */
   public boolean isAwaitingPeers() {
-    boolean isCaughtUpPair = isHolding() && protocol.view().members().size() == 2;
-    return !isCaughtUpPair || views.handover().isWaiting() || parts.inProcess.isAnyLive();
+    boolean isCaughtUpPair = hasValidAppendPosition() && protocol.view().members().size() == 2;
+    return !isCaughtUpPair || views.switchoverDelay().isWaiting() || parts.inProcess.isAnyLive();
   }
 
   /**
@@ -456,10 +456,10 @@ public final class Node implements AutoCloseable {
    */
   public boolean isIdle() {
     return sharedRole.isAnswering()
-        && isHolding()
+        && hasValidAppendPosition()
         && applied() == journal.lastSequence()
         && !protocol.isAdmitting()
-        && !views.handover().isWaiting()
+        && !views.switchoverDelay().isWaiting()
         && replicated().timers().size() == 0;
   }
 
@@ -493,7 +493,9 @@ public final class Node implements AutoCloseable {
     return parts.digests;
   }
 
-  /** Returns the sender of the service's outputs, or null before {@link #keepOutputs} is called. */
+  /**
+   * Returns the sender of the service's outputs, or null before {@link #enableOutputs} is called.
+   */
   public OutputSender outputs() {
     return outputs;
   }

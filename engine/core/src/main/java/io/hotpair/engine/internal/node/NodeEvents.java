@@ -48,7 +48,7 @@ public interface NodeEvents {
   default void onReplayed(long lastSequence) {}
 
   /** Called when records that the new primary does not have were truncated from the journal. */
-  default void onCut(long lastSequence, long formerLastSequence) {}
+  default void onJournalTruncated(long lastSequence, long formerLastSequence) {}
 
   /** Called when a snapshot from the primary has replaced this node's state and journal. */
   default void onSnapshotInstalled(long sequence) {}

@@ -3,10 +3,10 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.catchup.CatchUp;
 import io.hotpair.engine.internal.link.LinkFeeds;
 import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.protocol.identity.Terms;
-import io.hotpair.engine.internal.query.QueryDesk;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.query.QueryHandler;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import org.agrona.concurrent.NanoClock;
@@ -19,7 +19,7 @@ final class NodeParts {
   final int nodeId;
   final PipelineSettings settings;
   final Journal journal;
-  final SnapshotDepot depot;
+  final SnapshotTransfers transfers;
   final PeerOutput output;
   final NodeEvents events;
   final NanoClock nanoClock;
@@ -29,7 +29,7 @@ final class NodeParts {
   final ClientSequences clientSequences = new ClientSequences();
   final InProcessClients inProcess = new InProcessClients();
   final ReplicaProtocol protocol;
-  final RulesInForce rules;
+  final RulesVersionTracker rules;
   final ReplicatedClock clock;
   final CycleBudget turn;
   final OperationRing ring;
@@ -55,7 +55,7 @@ final class NodeParts {
   NodeParts(
       NodeSettings nodeSettings,
       Journal journal,
-      SnapshotDepot depot,
+      SnapshotTransfers transfers,
       ReplicatedService service,
       PeerOutput output,
       NodeEvents events,
@@ -63,20 +63,20 @@ final class NodeParts {
     nodeId = nodeSettings.nodeId();
     settings = nodeSettings.pipeline();
     this.journal = journal;
-    this.depot = depot;
+    this.transfers = transfers;
     this.output = output;
     this.events = events;
     nanoClock = clocks.monotonic();
     applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
-    Terms terms = settings.terms();
+    ClusterConfiguration configuration = settings.configuration();
     PipelineSettings.Waits waits = settings.waits();
     StageObserver observer = events.stages();
 
     turn = new CycleBudget(nanoClock, waits.turnNs());
-    ring = new OperationRing(settings.ringSize(), terms.operationMaxLength());
+    ring = new OperationRing(settings.ringSize(), configuration.operationMaxLength());
     publisher = new SlotPublisher(ring);
     protocol = new ReplicaProtocol(nodeId, journal.epochs(), nodeSettings.protocol());
-    rules = new RulesInForce(nodeId, applicable, protocol, publisher, events);
+    rules = new RulesVersionTracker(nodeId, applicable, protocol, publisher, events);
     clock = new ReplicatedClock(clocks.wall(), nanoClock.nanoTime());
 
     ingress =
@@ -89,7 +89,7 @@ final class NodeParts {
             output,
             settings,
             observer);
-    links = new LinkFeeds(ingress, events::onLinkStopped, terms.operationMaxLength());
+    links = new LinkFeeds(ingress, events::onLinkStopped, configuration.operationMaxLength());
     records = new RecordFeed(ring, protocol, observer);
     replay = new ReplayFeed(ring, journal, turn);
 
@@ -101,17 +101,17 @@ final class NodeParts {
     commitStage = new CommitStage(tools, protocol, journal, clientSequences, rules);
 
     egress = new Egress(output::openAnswers, sharedRole, inProcess, settings, nanoClock);
-    ReplicatedState state = new ReplicatedState(service, egress, terms.sessionWindow());
+    ReplicatedState state = new ReplicatedState(service, egress, configuration.sessionWindow());
     egress.sessions(state.sessions());
-    digests = new DigestLog(terms.digestInterval());
+    digests = new DigestLog(configuration.digestInterval());
     comparison = new DigestComparison(digests, protocol, events);
     // The apply stage may run on another thread, so it has its own time limit.
     StageTools applyTools =
         new StageTools(ring, observer, new CycleBudget(nanoClock, waits.turnNs()));
     LatencyMeter meter = new LatencyMeter(sharedRole, clocks.wall(), events.waits());
-    QueryDesk queries = new QueryDesk(state, egress, events::onQueryFailed);
+    QueryHandler queries = new QueryHandler(state, egress, events::onQueryFailed);
     applyStage =
-        new ApplyStage(applyTools, state, egress, queries, sharedRole, digests, meter, depot);
+        new ApplyStage(applyTools, state, egress, queries, sharedRole, digests, meter, transfers);
     timers = new TimerFeed(ring, state, sharedRole, clocks);
 
     acks =
@@ -119,6 +119,12 @@ final class NodeParts {
             journal, protocol, output, observer, records::inProcessSequence, waits.ackHoldNs());
     catchUp =
         new CatchUp(
-            journal, depot, protocol, output, turn::isOver, events::onUnreadableRecord, nanoClock);
+            journal,
+            transfers,
+            protocol,
+            output,
+            turn::isOver,
+            events::onUnreadableRecord,
+            nanoClock);
   }
 }

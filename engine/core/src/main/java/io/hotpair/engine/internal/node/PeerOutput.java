@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.catchup.CatchUpOutput;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
 import org.agrona.DirectBuffer;
@@ -22,7 +22,7 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
   boolean record(DirectBuffer buffer, int offset, int length);
 
   /** Relays the watchdog's view to another member. */
-  default void passOn(KeptView view, Member to) {}
+  default void passOn(StoredView view, Member to) {}
 
   /** Transmits buffered messages immediately. */
   default void flush() {}

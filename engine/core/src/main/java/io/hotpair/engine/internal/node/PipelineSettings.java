@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.node;
 
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import org.agrona.BitUtil;
 
 /**
@@ -9,15 +9,15 @@ import org.agrona.BitUtil;
  * @param ringSize the number of slots, a power of two.
  * @param pendingCapacity the size in bytes of a standby's queue of unsequenced operations, a power
  *     of two.
- * @param terms the cluster configuration, which must be the same on all nodes. Its session window
- *     must be a power of two.
+ * @param configuration the cluster configuration, which must be the same on all nodes. Its session
+ *     window must be a power of two.
  * @param sessionTimeoutNs the time after which a silent client loses its session.
  * @param durability when the journal is fsynced.
  */
 public record PipelineSettings(
     int ringSize,
     int pendingCapacity,
-    Terms terms,
+    ClusterConfiguration configuration,
     int maxSessions,
     long sessionTimeoutNs,
     Durability durability,
@@ -27,7 +27,7 @@ public record PipelineSettings(
       new PipelineSettings(
           8192,
           1 << 23,
-          new Terms(2048, 4096, 4096),
+          new ClusterConfiguration(2048, 4096, 4096),
           256,
           30_000_000_000L,
           Durability.MAPPED,
@@ -58,14 +58,14 @@ public record PipelineSettings(
   /** Validates the settings. */
   public PipelineSettings {
     requirePowerOfTwo("ringSize", ringSize, 64);
-    requirePowerOfTwo("sessionWindow", terms.sessionWindow(), 1);
+    requirePowerOfTwo("sessionWindow", configuration.sessionWindow(), 1);
     requirePowerOfTwo("pendingCapacity", pendingCapacity, 1 << 16);
-    int longest = terms.operationMaxLength();
+    int longest = configuration.operationMaxLength();
     if (longest < 512 || longest > pendingCapacity / 16) {
       throw new IllegalArgumentException(
           "operationMaxLength " + longest + " must be 512 to " + pendingCapacity / 16);
     }
-    if (maxSessions < 1 || sessionTimeoutNs < 1 || terms.digestInterval() < 1) {
+    if (maxSessions < 1 || sessionTimeoutNs < 1 || configuration.digestInterval() < 1) {
       throw new IllegalArgumentException(
           "maxSessions, sessionTimeoutNs and digestInterval must be positive");
     }
@@ -75,7 +75,7 @@ public record PipelineSettings(
   public PipelineSettings withAckHoldNs(long value) {
     Waits other = new Waits(waits.sendPatienceNs(), value, waits.secondAnswerNs(), waits.turnNs());
     return new PipelineSettings(
-        ringSize, pendingCapacity, terms, maxSessions, sessionTimeoutNs, durability, other);
+        ringSize, pendingCapacity, configuration, maxSessions, sessionTimeoutNs, durability, other);
   }
 
   private static void requirePowerOfTwo(String name, int value, int least) {

@@ -90,7 +90,7 @@ public final class ReplayFeed {
    * @param firstMoved the first record that was removed from the ring but remains in the journal,
    *     or {@code lastSequence + 1} if there is none.
    */
-  public void onCut(long lastSequence, long firstMoved) {
+  public void onJournalTruncated(long lastSequence, long firstMoved) {
     close();
     next = isDone() ? firstMoved : Math.min(next, firstMoved);
     end = lastSequence;

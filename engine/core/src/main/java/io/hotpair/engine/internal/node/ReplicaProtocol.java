@@ -19,13 +19,13 @@ import io.hotpair.journal.EpochTable;
 public final class ReplicaProtocol implements AdoptedView {
   private final EpochTable epochs;
   private final long watchdogSilenceNs;
-  private final HoldTable holds = new HoldTable();
+  private final AppendPositions holds = new AppendPositions();
   private final PeerTable peers = new PeerTable();
   private final Admission admission = new Admission();
   private final LogTail tail = new LogTail();
   private final CommitRule commitRule;
-  private final FollowerAlignment alignment;
-  private final NewcomerAdmission newcomers;
+  private final StandbyAlignment alignment;
+  private final ReplicaAdmission newcomers;
   private Member self;
   private View view = View.NONE;
   private NodeRole role = NodeRole.RECOVERING;
@@ -41,8 +41,8 @@ public final class ReplicaProtocol implements AdoptedView {
     self = new Member(nodeId, 0);
     watchdogSilenceNs = settings.watchdogSilenceNs();
     commitRule = new CommitRule(nodeId, holds, admission);
-    alignment = new FollowerAlignment(epochs, tail, settings);
-    newcomers = new NewcomerAdmission(nodeId, holds, peers, admission, settings);
+    alignment = new StandbyAlignment(epochs, tail, settings);
+    newcomers = new ReplicaAdmission(nodeId, holds, peers, admission, settings);
     tail.moveTo(epochs.lastEpoch(), epochs.lastSequence());
   }
 
@@ -237,22 +237,22 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /** Handles a truncation of the journal after the given sequence. */
-  void onCut(long lastSequence) {
+  void onJournalTruncated(long lastSequence) {
     tail.moveTo(epochs.lastEpoch(), lastSequence);
-    admission.onCut(lastSequence);
+    admission.onJournalTruncated(lastSequence);
   }
 
   /** Returns the primary's next action for a joining replica. */
-  NewcomerAdmission.Step nextForNewcomer(long nowNs) {
+  ReplicaAdmission.Step nextForNewcomer(long nowNs) {
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
   }
 
-  NewcomerAdmission newcomers() {
+  ReplicaAdmission newcomers() {
     return newcomers;
   }
 
   /** Returns the state of this standby's alignment with the primary. */
-  FollowerAlignment alignment() {
+  StandbyAlignment alignment() {
     return alignment;
   }
 

@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.catchup.CatchUp;
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.Journal;
 
@@ -12,11 +12,11 @@ import io.hotpair.journal.Journal;
  */
 final class SnapshotInstaller {
   private final Journal journal;
-  private final SnapshotDepot depot;
+  private final SnapshotTransfers transfers;
   private final ReplicaProtocol protocol;
   private final NodeEvents events;
   private final ClientSequences clientSequences;
-  private final RulesInForce rules;
+  private final RulesVersionTracker rules;
   private final ReplicatedClock clock;
   private final SlotPublisher publisher;
   private final ReplayFeed replay;
@@ -28,7 +28,7 @@ final class SnapshotInstaller {
 
   SnapshotInstaller(NodeParts parts) {
     journal = parts.journal;
-    depot = parts.depot;
+    transfers = parts.transfers;
     protocol = parts.protocol;
     events = parts.events;
     clientSequences = parts.clientSequences;
@@ -58,14 +58,14 @@ final class SnapshotInstaller {
    * records, and because no commit depends on a node outside the view.
    */
   void installReceived() {
-    StateSnapshot snapshot = depot.received();
+    StateSnapshot snapshot = transfers.received();
     if (snapshot == null) {
       return;
     }
     long sequence = snapshot.header().sequence();
     if (!protocol.isOutside() || sequence <= journal.lastSequence()) {
       if (protocol.role() != NodeRole.RECOVERING) {
-        depot.onReceivedUsed();
+        transfers.onReceivedUsed();
       }
       return;
     }
@@ -85,8 +85,8 @@ final class SnapshotInstaller {
     replay.startAfter(sequence);
     applyStage.install(snapshot);
     publisher.snapshot(position, sequence);
-    depot.onReceivedUsed();
-    acks.onCut();
+    transfers.onReceivedUsed();
+    acks.onJournalTruncated();
     events.onSnapshotInstalled(sequence);
   }
 

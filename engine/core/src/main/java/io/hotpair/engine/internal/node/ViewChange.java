@@ -21,14 +21,14 @@ final class ViewChange {
   private final NanoClock nanoClock;
   private final SharedRole sharedRole;
   private final SlotPublisher publisher;
-  private final RulesInForce rules;
+  private final RulesVersionTracker rules;
   private final IngressFeed ingress;
   private final ReplayFeed replay;
   private final JournalStage journalStage;
   private final ReplicateStage replicateStage;
   private final Durability durability;
   private final RolePublisher role;
-  private final Handover handover = new Handover();
+  private final SwitchoverDelay switchoverDelay = new SwitchoverDelay();
   private Runnable syncStoredView = () -> {};
   private long installedNs;
 
@@ -51,14 +51,14 @@ final class ViewChange {
   }
 
   /** Sets the node's stored copy of the view, which is fsynced together with the journal. */
-  void syncWith(KeptRegister register) {
+  void syncWith(StoredRegister register) {
     syncStoredView = register::force;
   }
 
   /** Installs a newer view now, or in {@link #onDuty} if it is a switchover of this node (P11). */
   void onView(View view) {
     View current = protocol.view();
-    if (!handover.mustDelay(view, current, protocol.self(), nanoClock.nanoTime())) {
+    if (!switchoverDelay.mustDelay(view, current, protocol.self(), nanoClock.nanoTime())) {
       install(view);
     } else if (view.primaryId() == nodeId) {
       output.send(new PeerMessage.Ready(nodeId, current.primaryId(), view.epoch()));
@@ -68,15 +68,15 @@ final class ViewChange {
 
   /** Installs a delayed view that is due. Returns 1 while a new epoch is about to start. */
   int onDuty(long nowNs) {
-    View delayed = handover.due(journal.lastSequence(), nowNs);
+    View delayed = switchoverDelay.due(journal.lastSequence(), nowNs);
     if (delayed != null) {
       install(delayed);
     }
     return !protocol.isAligned() && nowNs - installedNs < STAY_AWAKE_NS ? 1 : 0;
   }
 
-  Handover handover() {
-    return handover;
+  SwitchoverDelay switchoverDelay() {
+    return switchoverDelay;
   }
 
   private void install(View view) {

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.NodeIds;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.function.BiConsumer;
@@ -15,12 +15,12 @@ final class ViewRelay {
   /** The delay before a view is relayed. A running watchdog reaches all members much sooner. */
   static final long INTERVAL_NS = 10_000_000;
 
-  private final KeptRegister register;
-  private final BiConsumer<KeptView, Member> sender;
+  private final StoredRegister register;
+  private final BiConsumer<StoredView, Member> sender;
   private final long[] missedVersions = new long[NodeIds.MAX];
   private final long[] dueNs = new long[NodeIds.MAX];
 
-  ViewRelay(KeptRegister register, BiConsumer<KeptView, Member> sender) {
+  ViewRelay(StoredRegister register, BiConsumer<StoredView, Member> sender) {
     this.register = register;
     this.sender = sender;
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 /**
  * Passes a request from {@code hotpair wire} to a watchdog on the same host, to raise the wire
  * version without waiting for absent processes. A set of processes is a bit mask of {@code
- * SpeakerIds}.
+ * ProcessIds}.
  */
 public final class WireRequests extends OperatorRequests {
   /** Raises the cluster's wire version. */

@@ -15,7 +15,7 @@ final class AheadCheck {
 
   /**
    * Returns whether the subscriber's last output is missing from this node's history. Returns false
-   * for a subscriber that is behind, which {@link LateFeed} checks against the log.
+   * for a subscriber that is behind, which {@link LaggingFeed} checks against the log.
    */
   boolean isDiverged(Feed feed, OutputStreams streams) {
     long taken = feed.next() - 1;

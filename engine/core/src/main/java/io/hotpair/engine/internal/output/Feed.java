@@ -7,8 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * This node's send state for one subscriber. One thread owns it at a time. The {@link OutputSender}
- * thread owns it while the subscriber is caught up, and the {@link LateFeeds} thread owns it while
- * the subscriber is behind.
+ * thread owns it while the subscriber is caught up, and the {@link LaggingFeeds} thread owns it
+ * while the subscriber is behind.
  */
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);

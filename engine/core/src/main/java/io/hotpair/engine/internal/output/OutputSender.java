@@ -68,7 +68,7 @@ public final class OutputSender {
   private final OutputStreams streams;
   private final OutputLog log;
   private final AnswerChannel.Opener opener;
-  private final LateFeeds late;
+  private final LaggingFeeds late;
   private final LinkHolds holds;
 
   /** Each subscriber costs memory, so any beyond this number is refused. */
@@ -97,7 +97,7 @@ public final class OutputSender {
       OutputStreams streams,
       OutputLog log,
       AnswerChannel.Opener opener,
-      LateFeeds late,
+      LaggingFeeds late,
       LinkHolds holds,
       int maxFollowers) {
     this.maxFollowers = maxFollowers;
@@ -208,7 +208,7 @@ public final class OutputSender {
     long streamId = follower.feed.streamId();
     follower.isLate = true;
     late.take(
-        new LateFeed(
+        new LaggingFeed(
             follower.feed,
             log,
             streams.lastNumber(streamId),

@@ -6,7 +6,7 @@
  *                               │ ▲
  *                  falls behind │ │ has caught up
  *                               ▼ │
- *  other thread:             LateFeeds ◀─ OutputLog      subscriber: OutputMerge, from all nodes
+ *  other thread:             LaggingFeeds ◀─ OutputLog      subscriber: OutputMerge, from all nodes
  * </pre>
  *
  * <p>A subscriber periodically reports the last output number that it has. Every node that answers

@@ -46,7 +46,7 @@ public final class RepairProbe implements ControlHandler {
 
   @Override
   public void onView(ViewDecoder frame) {
-    if (frame.edition() != ViewFrame.PASSED_ON
+    if (frame.edition() != ViewFrame.RELAYED
         && frame.registerId() >= registerId
         && frame.version() >= version
         && frame.version() > view.version()) {

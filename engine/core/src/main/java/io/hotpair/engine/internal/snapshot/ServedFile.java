@@ -11,7 +11,7 @@ import org.agrona.MutableDirectBuffer;
 /**
  * A verified snapshot file that is open for sending. It stays readable after it has been deleted.
  */
-final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
+final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
   private static final int RETIRED = -1;
 
   private final AtomicInteger users = new AtomicInteger();

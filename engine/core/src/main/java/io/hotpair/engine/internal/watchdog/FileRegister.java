@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.host.HomeReader;
+import io.hotpair.engine.internal.host.StorageIdentityReader;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
-import io.hotpair.engine.internal.watchdog.RegisterFile.HomeFinder;
+import io.hotpair.engine.internal.watchdog.RegisterFile.StorageIdentityFinder;
 import io.hotpair.engine.internal.watchdog.RegisterLayout.Header;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -36,7 +36,7 @@ import org.agrona.IoUtil;
  */
 public final class FileRegister implements Register, AutoCloseable {
   private final Path file;
-  private final HomeFinder finder;
+  private final StorageIdentityFinder finder;
   private LockFile lock;
   private RegisterFile stored;
   private SyncPageWriter pages;
@@ -50,7 +50,7 @@ public final class FileRegister implements Register, AutoCloseable {
   private long lastForceNs;
   private long maxForceNs;
 
-  private FileRegister(Path file, HomeFinder finder) {
+  private FileRegister(Path file, StorageIdentityFinder finder) {
     this.file = file;
     this.finder = finder;
   }
@@ -66,7 +66,8 @@ public final class FileRegister implements Register, AutoCloseable {
    * @param cluster the cluster's name, 1 to 64 bytes in UTF-8
    * @throws RegisterException if the file exists or cannot be written
    */
-  static void create(Path file, String cluster, SortedSet<Integer> nodeIds, HomeFinder finder) {
+  static void create(
+      Path file, String cluster, SortedSet<Integer> nodeIds, StorageIdentityFinder finder) {
     Header header = RegisterLayout.header(cluster, nodeIds, RegisterLayout.newClusterId());
     create(file, header, RegisterSlot.ofNew(RegisterLayout.newRegisterId()), finder);
   }
@@ -79,11 +80,16 @@ public final class FileRegister implements Register, AutoCloseable {
    * @throws RegisterException if the file exists or cannot be written
    */
   static void replaceLost(
-      Path file, String cluster, long clusterId, SortedSet<Integer> nodeIds, HomeFinder finder) {
+      Path file,
+      String cluster,
+      long clusterId,
+      SortedSet<Integer> nodeIds,
+      StorageIdentityFinder finder) {
     create(file, RegisterLayout.header(cluster, nodeIds, clusterId), RegisterSlot.ofNew(0), finder);
   }
 
-  private static void create(Path file, Header header, RegisterSlot slot, HomeFinder finder) {
+  private static void create(
+      Path file, Header header, RegisterSlot slot, StorageIdentityFinder finder) {
     Path absolute = file.toAbsolutePath();
     try {
       refuseToReplace(absolute);
@@ -109,7 +115,7 @@ public final class FileRegister implements Register, AutoCloseable {
 
   private static boolean isEmpty(Path file) throws IOException {
     try (RegisterFile stored = RegisterFile.open(file)) {
-      KeptLedger kept = stored.newest().kept();
+      SlotMetadata kept = stored.newest().kept();
       return kept != null && kept.registerId() == 0;
     } catch (RegisterException e) {
       return false; // The file is in use or unreadable.
@@ -129,7 +135,7 @@ public final class FileRegister implements Register, AutoCloseable {
    * @throws RegisterException if the register is corrupt, is in use, or belongs to another cluster
    */
   static FileRegister open(
-      Path file, String cluster, SortedSet<Integer> nodeIds, HomeFinder finder) {
+      Path file, String cluster, SortedSet<Integer> nodeIds, StorageIdentityFinder finder) {
     Path absolute = file.toAbsolutePath();
     if (!Files.exists(absolute)) {
       // This watchdog is a standby, or the register was lost. The nodes have its content.
@@ -176,8 +182,8 @@ public final class FileRegister implements Register, AutoCloseable {
    * @param isVolumeSingle whether the platform guarantees that the volume is attached to one host
    *     at a time
    */
-  static HomeFinder finder(String address, boolean isVolumeSingle) {
-    return (path, id) -> HomeReader.read(path, address, id, isVolumeSingle);
+  static StorageIdentityFinder finder(String address, boolean isVolumeSingle) {
+    return (path, id) -> StorageIdentityReader.read(path, address, id, isVolumeSingle);
   }
 
   /**
@@ -197,9 +203,9 @@ public final class FileRegister implements Register, AutoCloseable {
     if (stored.header().format() != RegisterLayout.FORMAT) {
       stored = stored.migrate(finder);
     }
-    KeptLedger kept = stored.newest().kept();
+    SlotMetadata kept = stored.newest().kept();
     boolean isEmpty = kept.registerId() == 0;
-    isMoved = isEmpty || !kept.home().isTakenOverBy(finder.find(file, kept.registerId()));
+    isMoved = isEmpty || !kept.storage().isSameDirectoryAs(finder.find(file, kept.registerId()));
     if (!stored.header().nodeIds().equals(nodeIds)) {
       stored = stored.list(nodeIds, isMoved, finder);
     }
@@ -208,7 +214,7 @@ public final class FileRegister implements Register, AutoCloseable {
     notes = LastSeenFile.open(seen, clusterId(), nodeIds);
     // Write even if nothing changed. After a failed write, the page cache may hold data that is not
     // on disk.
-    KeptLedger now = current.kept();
+    SlotMetadata now = current.kept();
     write(current.view(), former, isMoved ? now : now.at(finder.find(file, id())));
   }
 
@@ -309,10 +315,10 @@ public final class FileRegister implements Register, AutoCloseable {
 
   @Override
   public void takeOver(
-      long nextId, long clusterId, View view, List<Member> nextFormer, Ledger ledger) {
+      long nextId, long clusterId, View view, List<Member> nextFormer, ClusterMetadata metadata) {
     checkNodes(view.members());
     checkNodes(nextFormer);
-    KeptLedger kept = new KeptLedger(nextId, finder.find(file, nextId), ledger);
+    SlotMetadata kept = new SlotMetadata(nextId, finder.find(file, nextId), metadata);
     if (clusterId == clusterId()) {
       write(view, nextFormer, kept);
     } else {
@@ -348,12 +354,12 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   @Override
-  public Ledger ledger() {
-    return current.kept().ledger();
+  public ClusterMetadata metadata() {
+    return current.kept().metadata();
   }
 
   @Override
-  public void keep(Ledger next) {
+  public void keep(ClusterMetadata next) {
     write(current.view(), former, current.kept().with(next));
   }
 
@@ -394,7 +400,7 @@ public final class FileRegister implements Register, AutoCloseable {
         && current.former().equals(former);
   }
 
-  private void write(View view, List<Member> besideIt, KeptLedger kept) {
+  private void write(View view, List<Member> besideIt, SlotMetadata kept) {
     if (isBroken) {
       throw new RegisterException("register " + file + " failed earlier and must be reopened");
     }

@@ -118,7 +118,7 @@ final class LoggedEvents implements WatchdogEvents {
 
   /** Logs each reason once, although the process asks a hundred times a second. */
   @Override
-  public void turnedAway(int nodeId, String why, long atNs) {
+  public void registrationRefused(int nodeId, String why, long atNs) {
     Refusal before = refusals.put(nodeId, new Refusal(why, atNs));
     if (before == null || !before.why.equals(why)) {
       log.event("turnedAway", "node", nodeId, "why", why);

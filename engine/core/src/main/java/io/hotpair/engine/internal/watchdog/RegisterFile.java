@@ -1,12 +1,12 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
-import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.watchdog.NodeListRule;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
-import io.hotpair.engine.internal.watchdog.RegisterFile.HomeFinder;
+import io.hotpair.engine.internal.watchdog.RegisterFile.StorageIdentityFinder;
 import io.hotpair.engine.internal.watchdog.RegisterLayout.Header;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.DurableFiles;
@@ -41,8 +41,8 @@ final class RegisterFile implements AutoCloseable {
 
   /** Determines a register's storage identity from its file and its id. */
   @FunctionalInterface
-  interface HomeFinder {
-    Home find(Path file, long registerId);
+  interface StorageIdentityFinder {
+    StorageIdentity find(Path file, long registerId);
   }
 
   /**
@@ -167,17 +167,18 @@ final class RegisterFile implements AutoCloseable {
    *
    * @throws IOException if the migration fails; either the old or the new file is left intact
    */
-  RegisterFile migrate(HomeFinder finder) throws IOException {
+  RegisterFile migrate(StorageIdentityFinder finder) throws IOException {
     RegisterSlot newest = newest();
     long lastIncarnation =
         Stream.concat(newest.view().members().stream(), newest.former().stream())
             .mapToLong(Member::incarnation)
             .max()
             .orElse(0);
-    Ledger ledger = new Ledger(lastIncarnation, null, List.of(), 0, -1, 0);
+    ClusterMetadata metadata = new ClusterMetadata(lastIncarnation, null, List.of(), 0, -1, 0);
     Header next =
         RegisterLayout.header(header.cluster(), header.nodeIds(), RegisterLayout.newClusterId());
-    RegisterSlot content = newest.with(KeptLedger.ofNew(RegisterLayout.newRegisterId(), ledger));
+    RegisterSlot content =
+        newest.with(SlotMetadata.ofNew(RegisterLayout.newRegisterId(), metadata));
     return replace(next, content, finder);
   }
 
@@ -188,7 +189,7 @@ final class RegisterFile implements AutoCloseable {
    *
    * @throws RegisterException if the register has been moved, or a required node would be removed
    */
-  RegisterFile list(SortedSet<Integer> nodeIds, boolean isMoved, HomeFinder finder)
+  RegisterFile list(SortedSet<Integer> nodeIds, boolean isMoved, StorageIdentityFinder finder)
       throws IOException {
     String lists = "register " + path + " lists nodes " + header.nodeIds() + ", not " + nodeIds;
     if (isMoved) {
@@ -210,9 +211,10 @@ final class RegisterFile implements AutoCloseable {
     Header next = RegisterLayout.header(header.cluster(), nodeIds, header.clusterId());
     Set<Integer> leftOut = new HashSet<>(header.nodeIds());
     leftOut.removeAll(nodeIds);
-    List<Seat> seats = new ArrayList<>(newest.kept().ledger().seats());
-    seats.removeIf(seat -> leftOut.contains(seat.member().nodeId()));
-    KeptLedger kept = newest.kept().with(newest.kept().ledger().with(seats));
+    List<ProcessRegistration> registrations =
+        new ArrayList<>(newest.kept().metadata().registrations());
+    registrations.removeIf(registration -> leftOut.contains(registration.member().nodeId()));
+    SlotMetadata kept = newest.kept().with(newest.kept().metadata().with(registrations));
     return replace(next, newest.with(kept), finder);
   }
 
@@ -221,7 +223,8 @@ final class RegisterFile implements AutoCloseable {
    *
    * @throws IOException if that fails; either the old or the new file is left intact
    */
-  RegisterFile replace(Header next, RegisterSlot content, HomeFinder finder) throws IOException {
+  RegisterFile replace(Header next, RegisterSlot content, StorageIdentityFinder finder)
+      throws IOException {
     make(path, next, content, finder);
     // Overwrite the old header, in case a watchdog of an old release has just opened the old file.
     writeFully(channel, next.toPage(), 0);
@@ -235,11 +238,11 @@ final class RegisterFile implements AutoCloseable {
    *
    * @throws IOException if that fails; an existing file is left unchanged
    */
-  static void make(Path path, Header header, RegisterSlot content, HomeFinder finder)
+  static void make(Path path, Header header, RegisterSlot content, StorageIdentityFinder finder)
       throws IOException {
     Path draft = path.resolveSibling(path.getFileName() + ".new");
     try (FileChannel channel = DurableFiles.create(draft)) {
-      KeptLedger kept = content.kept();
+      SlotMetadata kept = content.kept();
       write(channel, header, content.with(kept.at(finder.find(draft, kept.registerId()))));
       channel.force(true);
     }

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.nio.ByteBuffer;
@@ -14,10 +14,11 @@ import java.util.List;
  * @param former the former members that may be needed in addition to the view's members
  * @param kept the content other than the view, or null in the old format
  */
-record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger kept) {
+record RegisterSlot(long sequence, View view, List<Member> former, SlotMetadata kept) {
   /** Returns the slot for a new register whose storage identity is not known yet. */
   static RegisterSlot ofNew(long registerId) {
-    return new RegisterSlot(0, View.NONE, List.of(), KeptLedger.ofNew(registerId, Ledger.NEW));
+    return new RegisterSlot(
+        0, View.NONE, List.of(), SlotMetadata.ofNew(registerId, ClusterMetadata.NEW));
   }
 
   ByteBuffer toPage() {
@@ -26,7 +27,7 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     page.putInt(view.primaryId()).put((byte) (view.isForced() ? 1 : 0));
     put(page, view.members());
     put(page, former);
-    kept.putInto(page.position(LedgerCodec.OFFSET));
+    kept.putInto(page.position(SlotMetadataCodec.OFFSET));
     return RegisterLayout.seal(page);
   }
 
@@ -50,7 +51,7 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     View view = new View(version, epoch, primaryId, members(page), isForced);
     List<Member> former = members(page);
     boolean isOld = format == RegisterLayout.OLD_FORMAT;
-    KeptLedger kept = isOld ? null : LedgerCodec.read(page);
+    SlotMetadata kept = isOld ? null : SlotMetadataCodec.read(page);
     return new RegisterSlot(sequence, view, former, kept);
   }
 
@@ -62,7 +63,7 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     return members;
   }
 
-  RegisterSlot with(KeptLedger next) {
+  RegisterSlot with(SlotMetadata next) {
     return new RegisterSlot(sequence, view, former, next);
   }
 

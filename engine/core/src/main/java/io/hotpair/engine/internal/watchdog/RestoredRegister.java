@@ -2,8 +2,8 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -65,6 +65,6 @@ public final class RestoredRegister {
         0,
         new View(first, first, nodeIds.first(), members),
         List.of(),
-        KeptLedger.ofNew(registerId, Ledger.NEW.with(first, null)));
+        SlotMetadata.ofNew(registerId, ClusterMetadata.NEW.with(first, null)));
   }
 }

@@ -142,7 +142,8 @@ public final class RunningWatchdog implements AutoCloseable {
     String cluster = settings.all().get(Setting.CLUSTER);
     SortedSet<Integer> nodeIds = settings.host().topology().nodeIds();
     String address = settings.host().topology().host(Topology.WATCHDOG_ID);
-    RegisterFile.HomeFinder finder = FileRegister.finder(address, settings.isVolumeSingle());
+    RegisterFile.StorageIdentityFinder finder =
+        FileRegister.finder(address, settings.isVolumeSingle());
     if (settings.lostClusterId() != 0) {
       FileRegister.replaceLost(file, cluster, settings.lostClusterId(), nodeIds, finder);
     } else if (settings.isRegisterNew()) {
@@ -155,7 +156,7 @@ public final class RunningWatchdog implements AutoCloseable {
     try {
       // The register is locked, so no other watchdog can be using the warm-up file.
       Path register = settings.directory().resolve(REGISTER).toAbsolutePath();
-      WatchdogRehearsal.run(register, settings.timings(), LONGEST_REHEARSAL_NS);
+      WatchdogWarmUp.run(register, settings.timings(), LONGEST_REHEARSAL_NS);
     } catch (RegisterException e) {
       // The register itself never grows, so the watchdog can still work on a full disk.
       log.event("notRehearsed", "why", e.getMessage());

@@ -1,15 +1,15 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
+import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
-import io.hotpair.engine.internal.wire.WelcomeFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ClusterId;
@@ -30,8 +30,8 @@ public final class ViewWriter implements ViewSender {
   private final HostClocks clocks;
   private final NanoClock clock;
   private final Int2ObjectHashMap<Member> told = new Int2ObjectHashMap<>();
-  private KeptView kept;
-  private Ledger ledger;
+  private StoredView kept;
+  private ClusterMetadata metadata;
   private int edition;
 
   /**
@@ -81,17 +81,17 @@ public final class ViewWriter implements ViewSender {
     }
   }
 
-  /** Rebuilds the {@link KeptView} for the nodes, but only if its content has changed. */
+  /** Rebuilds the {@link StoredView} for the nodes, but only if its content has changed. */
   private void update(View view) {
     if (kept == null
         || kept.view() != view
         || kept.registerId() != register.id()
         || kept.former() != register.former()
-        || ledger != register.ledger()) {
-      ledger = register.ledger();
+        || metadata != register.metadata()) {
+      metadata = register.metadata();
       kept = ViewFrame.fit(register.kept(view), control.maxBodyLength());
       edition =
-          Objects.hash(kept.former(), kept.seats(), kept.forcedNodeId(), kept.wireVersion())
+          Objects.hash(kept.former(), kept.registrations(), kept.forcedNodeId(), kept.wireVersion())
               & Integer.MAX_VALUE;
     }
   }
@@ -115,8 +115,9 @@ public final class ViewWriter implements ViewSender {
   }
 
   @Override
-  public void answer(Claim claim, Welcome answer) {
-    WelcomeFrame.encode(control.beginWelcome(), control.maxBodyLength(), claim, answer);
+  public void answer(RegistrationRequest request, RegistrationResponse answer) {
+    RegistrationResponseFrame.encode(
+        control.beginWelcome(), control.maxBodyLength(), request, answer);
     send();
   }
 

@@ -6,8 +6,8 @@ import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
-import io.hotpair.engine.internal.lifeline.LifelineHandler;
-import io.hotpair.engine.internal.lifeline.Lifelines;
+import io.hotpair.engine.internal.liveness.LivenessHandler;
+import io.hotpair.engine.internal.liveness.LivenessServer;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
@@ -34,7 +34,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * The watchdog's duty cycle: receives messages, detects failures and sends views. Allocates nothing
  * in the steady state.
  */
-final class WatchdogAgent implements Agent, LifelineHandler {
+final class WatchdogAgent implements Agent, LivenessHandler {
   private static final int POLL_LIMIT = 256;
 
   /**
@@ -64,7 +64,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   private final WatchdogProtocol protocol;
   private final ClusterId cluster;
 
-  private Lifelines lifelines;
+  private LivenessServer lifelines;
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
   private final ClockNotices clockNotices;
 
@@ -166,14 +166,14 @@ final class WatchdogAgent implements Agent, LifelineHandler {
    * Listens for liveness connections. Returns null if that is impossible, in which case failures
    * are detected by timeout only.
    */
-  private Lifelines listen() {
+  private LivenessServer listen() {
     if (topology.mode() == Topology.Mode.IPC) {
       return null;
     }
     InetSocketAddress own = topology.ownWatchdog();
     InetSocketAddress address = new InetSocketAddress(own.getHostString(), own.getPort());
     try {
-      return Lifelines.listen(address, cluster.get(), driver.keys(), this);
+      return LivenessServer.listen(address, cluster.get(), driver.keys(), this);
     } catch (IOException | UnresolvedAddressException e) {
       log.event("noLifelines", "address", address, "why", e.getMessage());
       log.notices()

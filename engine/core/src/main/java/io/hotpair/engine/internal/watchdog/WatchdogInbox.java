@@ -5,9 +5,9 @@ import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
-import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlHandler;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
@@ -60,9 +60,9 @@ public final class WatchdogInbox implements ControlHandler {
 
   @Override
   public void onJoin(JoinDecoder join) {
-    ClaimFrame frame = ClaimFrame.decode(join);
+    RegistrationRequestFrame frame = RegistrationRequestFrame.decode(join);
     if (frame.isFor(clusterName)) {
-      protocol.onClaim(frame.claim(), clock.nanoTime());
+      protocol.onClaim(frame.request(), clock.nanoTime());
     }
   }
 

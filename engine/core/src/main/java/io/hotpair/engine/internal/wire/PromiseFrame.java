@@ -1,12 +1,12 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Seat;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
@@ -32,32 +32,32 @@ public final class PromiseFrame {
    * the list. The sender's own registration is always kept.
    */
   public static void encode(PromiseEncoder encoder, int maxBodyLength, Promise promise) {
-    Claim claim = promise.claim();
+    RegistrationRequest request = promise.request();
     Member newcomer = promise.newcomer();
     encoder
-        .nodeId(claim.nodeId())
+        .nodeId(request.nodeId())
         .newcomerId(newcomer == null ? NOBODY : newcomer.nodeId())
         .newcomerIncarnation(newcomer == null ? 0 : newcomer.incarnation())
-        .processId(claim.processId())
-        .startedNs(claim.startedNs())
-        .incarnation(claim.incarnation())
-        .clusterId(claim.clusterId())
+        .processId(request.processId())
+        .startedNs(request.startedNs())
+        .incarnation(request.incarnation())
+        .clusterId(request.clusterId())
         .registerId(promise.registerId())
         .silentNs(promise.silentNs())
-        .opening(claim.opening())
-        .operationMaxLength(claim.terms().operationMaxLength())
-        .sessionWindow(claim.terms().sessionWindow())
-        .digestInterval(claim.terms().digestInterval());
+        .opening(request.opening())
+        .operationMaxLength(request.configuration().operationMaxLength())
+        .sessionWindow(request.configuration().sessionWindow())
+        .digestInterval(request.configuration().digestInterval());
     int room = maxBodyLength - PromiseEncoder.BLOCK_LENGTH - PromiseEncoder.keptHeaderLength();
-    Member own = ownSeat(claim);
-    List<Seat> seats = new ArrayList<>(promise.kept().seats());
-    seats.removeIf(seat -> seat.member().equals(own));
-    seats.add(0, new Seat(own, claim.home()));
+    Member own = ownRegistration(request);
+    List<ProcessRegistration> registrations = new ArrayList<>(promise.kept().registrations());
+    registrations.removeIf(registration -> registration.member().equals(own));
+    registrations.add(0, new ProcessRegistration(own, request.storage()));
     MutableDirectBuffer kept = new ExpandableArrayBuffer();
-    int length = encode(kept, promise.kept().with(seats), own);
-    while (length > room && seats.size() > 1) {
-      seats.remove(seats.size() - 1);
-      length = encode(kept, promise.kept().with(seats), own);
+    int length = encode(kept, promise.kept().with(registrations), own);
+    while (length > room && registrations.size() > 1) {
+      registrations.remove(registrations.size() - 1);
+      length = encode(kept, promise.kept().with(registrations), own);
     }
     encoder.putKept(kept, 0, length);
   }
@@ -66,12 +66,13 @@ public final class PromiseFrame {
    * Returns the key of the sender's own registration. An unregistered process uses an incarnation
    * that is never assigned.
    */
-  private static Member ownSeat(Claim claim) {
-    return new Member(claim.nodeId(), claim.incarnation() == 0 ? NOBODY : claim.incarnation());
+  private static Member ownRegistration(RegistrationRequest request) {
+    return new Member(
+        request.nodeId(), request.incarnation() == 0 ? NOBODY : request.incarnation());
   }
 
   /** Encodes a stored view as a View frame with its header, and returns the frame's length. */
-  public static int encode(MutableDirectBuffer buffer, KeptView kept, Member target) {
+  public static int encode(MutableDirectBuffer buffer, StoredView kept, Member target) {
     ViewEncoder view = new ViewEncoder();
     view.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     ViewFrame.encode(view, kept, target, 0, 0, 0);
@@ -80,8 +81,8 @@ public final class PromiseFrame {
     return length;
   }
 
-  /** Decodes a view written by {@link #encode(MutableDirectBuffer, KeptView, Member)}. */
-  public static KeptView decode(byte[] kept) {
+  /** Decodes a view written by {@link #encode(MutableDirectBuffer, StoredView, Member)}. */
+  public static StoredView decode(byte[] kept) {
     ViewDecoder view = new ViewDecoder();
     view.wrapAndApplyHeader(new UnsafeBuffer(kept), 0, new MessageHeaderDecoder());
     return ViewFrame.decodeKept(view);
@@ -102,9 +103,9 @@ public final class PromiseFrame {
   private static Promise read(PromiseDecoder decoder) {
     byte[] bytes = new byte[decoder.keptLength()];
     decoder.getKept(bytes, 0, bytes.length);
-    KeptView kept = decode(bytes);
-    Claim claim =
-        new Claim(
+    StoredView kept = decode(bytes);
+    RegistrationRequest request =
+        new RegistrationRequest(
             decoder.nodeId(),
             decoder.processId(),
             decoder.startedNs(),
@@ -114,23 +115,23 @@ public final class PromiseFrame {
             decoder.opening(),
             kept.view().version(),
             Position.START,
-            new Terms(
+            new ClusterConfiguration(
                 decoder.operationMaxLength(), decoder.sessionWindow(), decoder.digestInterval()),
             WireVersions.UNKNOWN,
             null,
             false);
-    Member own = ownSeat(claim);
-    Home home = kept.home(own);
-    if (home == null) {
+    Member own = ownRegistration(request);
+    StorageIdentity storage = kept.storage(own);
+    if (storage == null) {
       return null;
     }
-    List<Seat> seats = new ArrayList<>(kept.seats());
-    seats.removeIf(seat -> seat.member().incarnation() == NOBODY);
+    List<ProcessRegistration> registrations = new ArrayList<>(kept.registrations());
+    registrations.removeIf(registration -> registration.member().incarnation() == NOBODY);
     return new Promise(
-        claim.at(home),
+        request.at(storage),
         decoder.registerId(),
         decoder.silentNs(),
-        kept.with(seats),
+        kept.with(registrations),
         decoder.newcomerId() == NOBODY
             ? null
             : new Member(decoder.newcomerId(), decoder.newcomerIncarnation()));

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.wire;
 
 import io.hotpair.engine.internal.protocol.identity.Digest;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.ViewDecoder;
@@ -17,7 +17,7 @@ public final class ViewFrame {
   public static final int SHUTDOWN = Integer.MIN_VALUE;
 
   /** A special edition value: the view was relayed by a member, not sent by the watchdog. */
-  public static final int PASSED_ON = SHUTDOWN + 1;
+  public static final int RELAYED = SHUTDOWN + 1;
 
   private static final int MEMBER = 0;
   private static final int FORMER = 1;
@@ -37,7 +37,7 @@ public final class ViewFrame {
    */
   public static void encode(
       ViewEncoder encoder,
-      KeptView kept,
+      StoredView kept,
       Member target,
       int edition,
       long timestampNs,
@@ -58,22 +58,22 @@ public final class ViewFrame {
         .wireVersion(kept.wireVersion());
     List<Member> members = view.members();
     List<Member> former = kept.former();
-    List<Seat> seats = kept.seats();
+    List<ProcessRegistration> registrations = kept.registrations();
     int others = 0;
-    for (int i = 0; i < seats.size(); i++) {
-      others += kept.needs(seats.get(i).member()) ? 0 : 1;
+    for (int i = 0; i < registrations.size(); i++) {
+      others += kept.needs(registrations.get(i).member()) ? 0 : 1;
     }
     ViewEncoder.MembersEncoder group =
         encoder.membersCount(members.size() + former.size() + others);
     for (int i = 0; i < members.size(); i++) {
-      put(group.next(), members.get(i), MEMBER, kept.home(members.get(i)));
+      put(group.next(), members.get(i), MEMBER, kept.storage(members.get(i)));
     }
     for (int i = 0; i < former.size(); i++) {
-      put(group.next(), former.get(i), FORMER, kept.home(former.get(i)));
+      put(group.next(), former.get(i), FORMER, kept.storage(former.get(i)));
     }
-    for (int i = 0; i < seats.size(); i++) {
-      if (!kept.needs(seats.get(i).member())) {
-        put(group.next(), seats.get(i).member(), LET_IN, seats.get(i).home());
+    for (int i = 0; i < registrations.size(); i++) {
+      if (!kept.needs(registrations.get(i).member())) {
+        put(group.next(), registrations.get(i).member(), LET_IN, registrations.get(i).storage());
       }
     }
   }
@@ -82,33 +82,39 @@ public final class ViewFrame {
    * Returns the view with only as many registrations as fit in one frame. Members and former
    * members are always kept.
    */
-  public static KeptView fit(KeptView kept, int maxBodyLength) {
+  public static StoredView fit(StoredView kept, int maxBodyLength) {
     int room = maxBodyLength - ViewEncoder.BLOCK_LENGTH - ViewEncoder.MembersEncoder.HEADER_SIZE;
     // Leave one entry free: a node of an earlier release adds a registration and relays the view
     // unchecked.
     int entries = room / ViewEncoder.MembersEncoder.sbeBlockLength() - 1;
     int others = Math.max(0, entries - kept.view().members().size() - kept.former().size());
-    if (kept.seats().size() <= others) {
+    if (kept.registrations().size() <= others) {
       return kept; // The common case, which must not slow a failover.
     }
-    int needed = (int) kept.seats().stream().filter(seat -> kept.needs(seat.member())).count();
-    return kept.with(Seat.atMost(needed + others, kept.seats(), kept::needs));
+    int needed =
+        (int)
+            kept.registrations().stream()
+                .filter(registration -> kept.needs(registration.member()))
+                .count();
+    return kept.with(
+        ProcessRegistration.atMost(needed + others, kept.registrations(), kept::needs));
   }
 
-  private static void put(ViewEncoder.MembersEncoder entry, Member member, int as, Home home) {
+  private static void put(
+      ViewEncoder.MembersEncoder entry, Member member, int as, StorageIdentity storage) {
     entry.memberId(member.nodeId()).incarnation(member.incarnation());
-    if (home == null) {
+    if (storage == null) {
       entry.place((short) as).machine(0).boot(0).address(0).fileSystem(0).inode(0).volumeId(0);
       return;
     }
     entry
-        .place((short) (as + (home.isVolumeSingle() ? VOLUME_SINGLE : 0) + KNOWN))
-        .machine(Digest.of(home.machineId()))
-        .boot(Digest.of(home.bootId()))
-        .address(Digest.of(home.address()))
-        .fileSystem(home.fileSystem())
-        .inode(home.inode())
-        .volumeId(home.volumeId());
+        .place((short) (as + (storage.isVolumeSingle() ? VOLUME_SINGLE : 0) + KNOWN))
+        .machine(Digest.of(storage.machineId()))
+        .boot(Digest.of(storage.bootId()))
+        .address(Digest.of(storage.address()))
+        .fileSystem(storage.fileSystem())
+        .inode(storage.inode())
+        .volumeId(storage.volumeId());
   }
 
   /** Decodes the view from a frame whose members have not been read yet. */
@@ -117,10 +123,10 @@ public final class ViewFrame {
   }
 
   /** Decodes the view and its related content from a frame whose members have not been read yet. */
-  public static KeptView decodeKept(ViewDecoder decoder) {
+  public static StoredView decodeKept(ViewDecoder decoder) {
     List<Member> members = new ArrayList<>();
     List<Member> former = new ArrayList<>();
-    List<Seat> seats = new ArrayList<>();
+    List<ProcessRegistration> registrations = new ArrayList<>();
     for (ViewDecoder.MembersDecoder entry : decoder.members()) {
       Member member = new Member(entry.memberId(), entry.incarnation());
       int as = entry.place() & AS;
@@ -130,7 +136,7 @@ public final class ViewFrame {
         former.add(member);
       }
       if ((entry.place() & KNOWN) != 0) {
-        seats.add(new Seat(member, home(entry)));
+        registrations.add(new ProcessRegistration(member, storage(entry)));
       }
     }
     View view =
@@ -140,17 +146,17 @@ public final class ViewFrame {
             decoder.primaryId(),
             members,
             decoder.isForced() == 1);
-    return new KeptView(
+    return new StoredView(
         decoder.registerId(),
         view,
         List.copyOf(former),
-        List.copyOf(seats),
+        List.copyOf(registrations),
         decoder.forcedNodeId(),
         decoder.wireVersion());
   }
 
-  private static Home home(ViewDecoder.MembersDecoder entry) {
-    return new Home(
+  private static StorageIdentity storage(ViewDecoder.MembersDecoder entry) {
+    return new StorageIdentity(
         Digest.text(entry.machine()),
         Digest.text(entry.boot()),
         Digest.text(entry.address()),

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.SnapshotChunk;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.EpochTable;
@@ -106,7 +106,7 @@ class PrimaryCatchUpTest {
   }
 
   private final class Surroundings
-      implements AdoptedView, CatchUpOutput, SnapshotDepot, SnapshotDepot.Served {
+      implements AdoptedView, CatchUpOutput, SnapshotTransfers, SnapshotTransfers.Served {
     @Override
     public Member self() {
       return PRIMARY;
@@ -138,7 +138,7 @@ class PrimaryCatchUpTest {
     }
 
     @Override
-    public boolean snapshotPiece(Member replica, long epoch, SnapshotPiece piece) {
+    public boolean snapshotPiece(Member replica, long epoch, SnapshotChunk chunk) {
       return true;
     }
 

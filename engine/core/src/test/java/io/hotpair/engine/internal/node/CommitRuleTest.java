@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class CommitRuleTest {
   private static final View THREE = view(5, 2, 0, 0, 10, 1, 11, 2, 12);
 
-  private final HoldTable holds = new HoldTable();
+  private final AppendPositions holds = new AppendPositions();
   private final Admission admission = new Admission();
 
   private long committed(int self, View view, long held) {
@@ -107,7 +107,7 @@ class CommitRuleTest {
     admission.onCancel(1, 11);
     assertEquals(9, committed(0, alone, 9));
     admission.onAdmit(1, 11, 6, 5);
-    admission.onCut(4);
+    admission.onJournalTruncated(4);
     assertEquals(9, committed(0, alone, 9));
   }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.Member;
@@ -112,7 +112,8 @@ class CycleBudgetTest {
     List<Member> alone = List.of(new Member(0, LonePrimary.INCARNATION));
     long readingNs = LonePrimary.TURN_NS / 16;
     try (LonePrimary again =
-        new LonePrimary(directory, new ScriptedService(), SnapshotDepot.NONE, alone, readingNs)) {
+        new LonePrimary(
+            directory, new ScriptedService(), SnapshotTransfers.NONE, alone, readingNs)) {
       int turns = 0;
       while (again.node.applied() < MANY) {
         again.node.onDuty(again.nowNs);

@@ -16,10 +16,10 @@ class FollowedRegisterTest {
   @Test
   void shouldKeepItsPromiseWhenAnOlderRegistrationCompletesLate() {
     FollowedRegister register = new FollowedRegister(3);
-    register.hears(7);
+    register.onRegisterId(7);
     register.onStored(7);
     register.onStored(3);
     assertEquals(7, register.id());
-    assertFalse(register.hears(3));
+    assertFalse(register.onRegisterId(3));
   }
 }

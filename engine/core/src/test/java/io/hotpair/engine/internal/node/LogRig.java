@@ -55,7 +55,7 @@ final class LogRig {
 
   void cut(long lastSequence) {
     epochs.cut(lastSequence);
-    protocol.onCut(lastSequence);
+    protocol.onJournalTruncated(lastSequence);
   }
 
   void view(View view) {
@@ -83,25 +83,25 @@ final class LogRig {
   }
 
   private void admit() {
-    NewcomerAdmission.Step step = protocol.nextForNewcomer(nowNs);
-    if (step == NewcomerAdmission.Step.NOTHING) {
+    ReplicaAdmission.Step step = protocol.nextForNewcomer(nowNs);
+    if (step == ReplicaAdmission.Step.NOTHING) {
       return;
     }
     Member newcomer = protocol.newcomers().newcomer();
     String who =
         "v" + protocol.view().version() + " " + newcomer.nodeId() + "." + newcomer.incarnation();
-    if (step == NewcomerAdmission.Step.ASK) {
+    if (step == ReplicaAdmission.Step.ASK) {
       output.said.add("admit? " + who);
-    } else if (step == NewcomerAdmission.Step.ADMIT && output.sequence("admit " + who)) {
+    } else if (step == ReplicaAdmission.Step.ADMIT && output.sequence("admit " + who)) {
       protocol.newcomers().onAdmitted(nowNs);
-    } else if (step == NewcomerAdmission.Step.CANCEL && output.sequence("cancel " + who)) {
+    } else if (step == ReplicaAdmission.Step.CANCEL && output.sequence("cancel " + who)) {
       protocol.newcomers().onCancelled();
     }
   }
 
   private void follow() {
     View view = protocol.view();
-    FollowerAlignment alignment = protocol.alignment();
+    StandbyAlignment alignment = protocol.alignment();
     switch (alignment.wanted(nowNs)) {
       case PREFIX ->
           output.said.add(

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.session.AnswerChannel;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
@@ -37,7 +37,7 @@ final class LonePrimary implements AutoCloseable {
       new PipelineSettings(
           RING_SIZE,
           1 << 16,
-          new Terms(512, 16, 64),
+          new ClusterConfiguration(512, 16, 64),
           MAX_SESSIONS,
           SESSION_TIMEOUT_NS,
           Durability.MAPPED,
@@ -68,24 +68,27 @@ final class LonePrimary implements AutoCloseable {
   private View view;
 
   LonePrimary(Path directory, ReplicatedService service) {
-    this(directory, service, SnapshotDepot.NONE);
+    this(directory, service, SnapshotTransfers.NONE);
   }
 
-  LonePrimary(Path directory, ReplicatedService service, SnapshotDepot depot) {
-    this(directory, service, depot, List.of(new Member(0, INCARNATION)));
+  LonePrimary(Path directory, ReplicatedService service, SnapshotTransfers transfers) {
+    this(directory, service, transfers, List.of(new Member(0, INCARNATION)));
   }
 
   /** Starts with a view that has the given members. */
   LonePrimary(
-      Path directory, ReplicatedService service, SnapshotDepot depot, List<Member> members) {
-    this(directory, service, depot, members, 0);
+      Path directory,
+      ReplicatedService service,
+      SnapshotTransfers transfers,
+      List<Member> members) {
+    this(directory, service, transfers, members, 0);
   }
 
   /** Starts with a clock that advances by {@code readingNs} on every read. */
   LonePrimary(
       Path directory,
       ReplicatedService service,
-      SnapshotDepot depot,
+      SnapshotTransfers transfers,
       List<Member> members,
       long readingNs) {
     journal =
@@ -99,7 +102,7 @@ final class LonePrimary implements AutoCloseable {
         new Node(
             new NodeSettings(0, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
             journal,
-            depot,
+            transfers,
             service,
             Silent.except(PeerOutput.class, this::send),
             Silent.except(NodeEvents.class, this::onEvent),

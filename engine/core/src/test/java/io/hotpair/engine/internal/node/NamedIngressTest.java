@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
@@ -199,7 +199,8 @@ class NamedIngressTest implements InProcessAnswers {
   void shouldSequenceNoNameWhileAMemberRunsAnOlderRelease() {
     List<Member> members = List.of(new Member(0, LonePrimary.INCARNATION), OTHER);
     DirectBuffer request = new NameRequest(NameAction.OPEN, "remote", 0, 5, 0).encode();
-    try (LonePrimary primary = new LonePrimary(directory, service, SnapshotDepot.NONE, members)) {
+    try (LonePrimary primary =
+        new LonePrimary(directory, service, SnapshotTransfers.NONE, members)) {
       NamedIngress ingress = ingress(primary, GATEWAY);
       primary.node.protocol().peers().expect(List.of(0, 1));
       primary.open(5);

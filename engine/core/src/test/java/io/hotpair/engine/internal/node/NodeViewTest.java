@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class NodeViewTest {
   void shouldFlushPendingOperationsOnPromotion() {
     try (LonePrimary node =
         new LonePrimary(
-            directory, new ScriptedService(), SnapshotDepot.NONE, List.of(SELF, OTHER))) {
+            directory, new ScriptedService(), SnapshotTransfers.NONE, List.of(SELF, OTHER))) {
       node.open(5);
       node.pass(LonePrimary.TURN_NS);
       node.follow(OTHER);
@@ -46,7 +46,7 @@ class NodeViewTest {
   void shouldNotIdleWhileANewPrimaryIsAboutToStart() {
     try (LonePrimary node =
         new LonePrimary(
-            directory, new ScriptedService(), SnapshotDepot.NONE, List.of(SELF, OTHER))) {
+            directory, new ScriptedService(), SnapshotTransfers.NONE, List.of(SELF, OTHER))) {
       assertTrue(node.mayRest(), "it is primary itself");
 
       node.follow(OTHER);

@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.ChronicleJournal;
@@ -34,7 +34,7 @@ final class RelayPair implements AutoCloseable {
       new PipelineSettings(
           RING_SIZE,
           1 << 16,
-          new Terms(512, 16, 64),
+          new ClusterConfiguration(512, 16, 64),
           MAX_SESSIONS,
           SESSION_TIMEOUT_NS,
           Durability.MAPPED,
@@ -94,7 +94,7 @@ final class RelayPair implements AutoCloseable {
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
             journal,
-            SnapshotDepot.NONE,
+            SnapshotTransfers.NONE,
             ownService,
             Silent.except(PeerOutput.class, id == 0 ? this::fromPrimary : this::fromStandby),
             Silent.except(NodeEvents.class, this::onEvent),
@@ -241,7 +241,7 @@ final class RelayPair implements AutoCloseable {
   void step() {
     nowNs += STEP_NS;
     if (!isPrimaryStalled) {
-      if (standby.isHolding()) {
+      if (standby.hasValidAppendPosition()) {
         primary.onAck(1, 1, 1, journals.get(1).lastSequence(), 0, nowNs);
       }
       cycle(primary, relayStream);

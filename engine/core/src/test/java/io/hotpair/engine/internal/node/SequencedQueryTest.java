@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
@@ -48,7 +48,8 @@ class SequencedQueryTest {
   @Test
   void shouldBeRefusedWhileAMemberDoesNotKnowThem() {
     List<Member> members = List.of(OWN, OTHER);
-    try (LonePrimary primary = new LonePrimary(directory, service, SnapshotDepot.NONE, members)) {
+    try (LonePrimary primary =
+        new LonePrimary(directory, service, SnapshotTransfers.NONE, members)) {
       primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);

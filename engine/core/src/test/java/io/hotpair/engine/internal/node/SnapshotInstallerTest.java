@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -26,9 +26,10 @@ class SnapshotInstallerTest {
   private int restored;
   private boolean isRestoringLater;
   private Runnable later;
-  private final SnapshotDepot depot = Silent.except(SnapshotDepot.class, this::onDepot);
+  private final SnapshotTransfers transfers =
+      Silent.except(SnapshotTransfers.class, this::onTransfers);
 
-  private Object onDepot(String methodName, Object... arguments) {
+  private Object onTransfers(String methodName, Object... arguments) {
     StateSnapshot snapshot = received;
     if (methodName.equals("onReceivedUsed")) {
       received = null;
@@ -45,7 +46,7 @@ class SnapshotInstallerTest {
   /** Other nodes' commits depend on a member's journal. */
   @Test
   void shouldNotReplaceTheJournalOfAMember() {
-    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), depot)) {
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       node.pass(LonePrimary.TURN_NS);
       assertNull(received, "it is not kept for later either");
       assertEquals(0, restored);
@@ -57,7 +58,7 @@ class SnapshotInstallerTest {
   void shouldReplaceJournalAndStateOfANodeThatIsCatchingUp() {
     StateSnapshot snapshot = received;
     received = null;
-    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), depot)) {
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
       received = snapshot;
       node.pass(4 * LonePrimary.TURN_NS);
@@ -74,7 +75,7 @@ class SnapshotInstallerTest {
     StateSnapshot snapshot = received;
     received = null;
     isRestoringLater = true;
-    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), depot)) {
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       long before = node.node.applied();
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
       received = snapshot;

@@ -40,7 +40,7 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServ
 
   private int sent;
   private ChronicleJournal journal;
-  private final LateFeeds late = new LateFeeds(() -> {}, why -> {});
+  private final LaggingFeeds late = new LaggingFeeds(() -> {}, why -> {});
   private ReplicatedState state;
   private Outputs outputs;
   private OutputSender sender;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -313,7 +313,7 @@ class FileRegisterTest {
       assertTrue(register.isMoved());
       assertEquals(0, register.id());
       assertEquals(0, register.clusterId());
-      register.takeOver(9, 77, view, List.of(), Ledger.NEW);
+      register.takeOver(9, 77, view, List.of(), ClusterMetadata.NEW);
       assertFalse(register.isMoved());
     }
     try (FileRegister register = FileRegister.open(file, "demo", NODES)) {

@@ -119,9 +119,9 @@ class LoggedEventsTest {
   @Test
   void shouldRaiseANoticeWhileARefusedProcessRetries() {
     LoggedEvents watchdog = startWith(WHOLE);
-    watchdog.turnedAway(0, "it has another directory", 0);
-    watchdog.turnedAway(1, "it has another directory", 0);
-    watchdog.turnedAway(1, "it has another directory", 2_000_000_000L);
+    watchdog.registrationRefused(0, "it has another directory", 0);
+    watchdog.registrationRefused(1, "it has another directory", 0);
+    watchdog.registrationRefused(1, "it has another directory", 2_000_000_000L);
     assertEquals(List.of("letIn.0", "letIn.1"), keysAfter(0));
     watchdog.onTime(0, 3_000_000_000L);
     assertEquals(List.of("letIn.1"), keysAfter(0));

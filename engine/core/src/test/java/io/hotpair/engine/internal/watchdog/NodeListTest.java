@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -61,12 +61,12 @@ class NodeListTest {
     try (FileRegister register = open(file, 0, 1, 2, 3, 9)) {
       assertEquals(new TreeSet<>(List.of(0, 1, 2, 3, 9)), register.nodeIds());
       assertEquals(seen, register.lastSeen(1));
-      Ledger ledger = register.ledger();
-      register.keep(ledger.with(List.of(seat(2), seat(9))));
+      ClusterMetadata metadata = register.metadata();
+      register.keep(metadata.with(List.of(registration(2), registration(9))));
     }
     try (FileRegister register = open(file, 1, 2, 3)) {
       assertEquals(new TreeSet<>(List.of(1, 2, 3)), register.nodeIds());
-      assertEquals(List.of(seat(2)), register.ledger().seats());
+      assertEquals(List.of(registration(2)), register.metadata().registrations());
       assertEquals(seen, register.lastSeen(1));
       assertEquals(VIEW, register.read());
       assertEquals(List.of(FORMER), register.former());
@@ -76,9 +76,10 @@ class NodeListTest {
     }
   }
 
-  private static Seat seat(int nodeId) {
-    Home home = new Home("machine", "boot", "10.0.0.1", 1, nodeId, 1, false, "here");
-    return new Seat(new Member(nodeId, 1), home);
+  private static ProcessRegistration registration(int nodeId) {
+    StorageIdentity storage =
+        new StorageIdentity("machine", "boot", "10.0.0.1", 1, nodeId, 1, false, "here");
+    return new ProcessRegistration(new Member(nodeId, 1), storage);
   }
 
   @Test
@@ -100,7 +101,7 @@ class NodeListTest {
           register.clusterId(),
           register.read(),
           register.former(),
-          register.ledger());
+          register.metadata());
     }
     try (FileRegister register = open(copy, 1, 2, 3, 4)) {
       assertFalse(register.isMoved());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
@@ -77,7 +77,8 @@ class OperatorQueueTest {
   @Test
   void shouldReportAFailedRegisterWriteToTheCallerAndToTheWatchdog() {
     register.close();
-    CompletableFuture<View> answer = queue.ask((watchdog, nowNs) -> register.keep(Ledger.NEW));
+    CompletableFuture<View> answer =
+        queue.ask((watchdog, nowNs) -> register.keep(ClusterMetadata.NEW));
     RegisterException thrown =
         assertThrows(RegisterException.class, () -> queue.serve(protocol, 0));
     assertSame(thrown, failureOf(answer));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -72,7 +72,9 @@ class RegisterMigrationTest {
     try (FileRegister register = open()) {
       assertEquals(VIEW, register.read());
       assertEquals(List.of(), register.former());
-      assertEquals(new Ledger(NODE_0.incarnation(), null, List.of(), 0, -1, 0), register.ledger());
+      assertEquals(
+          new ClusterMetadata(NODE_0.incarnation(), null, List.of(), 0, -1, 0),
+          register.metadata());
       assertFalse(register.isMoved());
       clusterId = register.clusterId();
       id = register.id();
@@ -98,7 +100,7 @@ class RegisterMigrationTest {
     try (FileRegister register = open()) {
       assertEquals(new View(7, 4, 0, List.of(new Member(0, 5)), true), register.read());
       assertEquals(List.of(new Member(1, 8)), register.former());
-      assertEquals(8, register.ledger().lastIncarnation());
+      assertEquals(8, register.metadata().lastIncarnation());
     }
   }
 

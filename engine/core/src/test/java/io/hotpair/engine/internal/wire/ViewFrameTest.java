@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class ViewFrameTest {
   private static final int MAX_BODY_LENGTH = 1_300;
-  private static final Home HOME = new Home("machine", "boot", "address", 1, 2, 3, false, "");
+  private static final StorageIdentity HOME =
+      new StorageIdentity("machine", "boot", "address", 1, 2, 3, false, "");
 
   /** As in a register that an earlier release wrote at a takeover. */
   @Test
@@ -24,23 +25,24 @@ class ViewFrameTest {
     Member primary = new Member(0, 1);
     Member former = new Member(1, 2);
     Member joining = new Member(2, 3);
-    List<Seat> seats = new ArrayList<>();
+    List<ProcessRegistration> registrations = new ArrayList<>();
     for (Member process : List.of(primary, former, joining)) {
-      seats.add(new Seat(process, HOME));
+      registrations.add(new ProcessRegistration(process, HOME));
     }
     for (int incarnation = 4; incarnation <= 60; incarnation++) {
-      seats.add(new Seat(new Member(1, incarnation), HOME));
+      registrations.add(new ProcessRegistration(new Member(1, incarnation), HOME));
     }
     View view = new View(5, 2, 0, List.of(primary));
 
-    KeptView fitted =
-        ViewFrame.fit(new KeptView(1, view, List.of(former), seats, -1, 4), MAX_BODY_LENGTH);
+    StoredView fitted =
+        ViewFrame.fit(
+            new StoredView(1, view, List.of(former), registrations, -1, 4), MAX_BODY_LENGTH);
 
     assertTrue(
         PromiseFrame.encode(new ExpandableArrayBuffer(), fitted, primary) <= MAX_BODY_LENGTH);
     assertEquals(view, fitted.view());
     for (Member process : List.of(primary, former, joining, new Member(1, 60))) {
-      assertNotNull(fitted.home(process), process.toString());
+      assertNotNull(fitted.storage(process), process.toString());
     }
   }
 }

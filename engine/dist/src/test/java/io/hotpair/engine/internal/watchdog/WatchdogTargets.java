@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.fuzz.MessageTargets;
 import io.hotpair.fuzz.Target;
@@ -56,11 +56,13 @@ public final class WatchdogTargets {
   }
 
   private static byte[] register(int format) {
-    KeptView kept = MessageTargets.KEPT;
-    Ledger ledger = new Ledger(9, new Terms(512, 8, 100), kept.seats(), 0, -1, 4);
+    StoredView kept = MessageTargets.KEPT;
+    ClusterMetadata metadata =
+        new ClusterMetadata(
+            9, new ClusterConfiguration(512, 8, 100), kept.registrations(), 0, -1, 4);
     RegisterSlot slot =
         new RegisterSlot(
-            1, kept.view(), kept.former(), new KeptLedger(5, MessageTargets.HOME, ledger));
+            1, kept.view(), kept.former(), new SlotMetadata(5, MessageTargets.HOME, metadata));
     ByteBuffer header = new RegisterLayout.Header(format, "pair", NODES, CLUSTER_ID).toPage();
     return Target.join(List.of(body(header), body(slot.toPage())));
   }

@@ -27,7 +27,7 @@ public final class NodeWatch {
   private final int nodeId;
   private final WatchdogTimings timings;
   private final NodeReport report = new NodeReport();
-  private final PatienceEstimator estimator;
+  private final TimeoutEstimator estimator;
   private final Penalty penalty;
   private long incarnationHeardAtNs;
   private long heardAtNs;
@@ -43,7 +43,7 @@ public final class NodeWatch {
   public NodeWatch(int nodeId, WatchdogTimings timings, long nowNs) {
     this.nodeId = nodeId;
     this.timings = timings;
-    estimator = new PatienceEstimator(timings);
+    estimator = new TimeoutEstimator(timings);
     penalty = new Penalty(MAX_PENALTY, timings.penaltyDecayNs());
     heardAtNs = nowNs;
   }

@@ -8,7 +8,7 @@ final class StallTimer {
 
   /**
    * Updates the two-part position, and returns how long it has been behind without changing. Pass
-   * the time from {@link AudibleClock}.
+   * the time from {@link SilenceClock}.
    */
   long look(boolean isBehind, long newHigh, long newLow, long nowNs) {
     if (!isBehind || newHigh != high || newLow != low) {

@@ -12,7 +12,7 @@ public final class Suspicion {
   private final NodeTable nodes;
   private final WatchdogTimings timings;
   private final SuspicionEvents events;
-  private final AudibleClock clock;
+  private final SilenceClock clock;
   private long tickedAtNs;
   private long unsettledAtNs;
   private long admittedAtNs = NodeWatch.NEVER;
@@ -23,7 +23,7 @@ public final class Suspicion {
     this.nodes = nodes;
     this.timings = timings;
     this.events = events;
-    clock = new AudibleClock(timings.ownStallNs(), nowNs);
+    clock = new SilenceClock(timings.ownStallNs(), nowNs);
     tickedAtNs = nowNs;
     unsettledAtNs = nowNs;
   }
@@ -210,7 +210,7 @@ public final class Suspicion {
     return isTickSkipped && !isCalm(nowNs);
   }
 
-  /** Returns the time on the {@link AudibleClock}, by which stalls are measured. */
+  /** Returns the time on the {@link SilenceClock}, by which stalls are measured. */
   public long audibleNs(long nowNs) {
     return clock.at(nowNs);
   }

@@ -4,11 +4,11 @@
  * <ul>
  *   <li>A node is suspected when it has been silent for longer than its timeout ({@code
  *       Suspicion}). The timeout is learned from the gaps between its heartbeats, with a margin,
- *       between a floor and a ceiling ({@code PatienceEstimator}). False suspicions increase it
+ *       between a floor and a ceiling ({@code TimeoutEstimator}). False suspicions increase it
  *       ({@code Penalty}).
  *   <li>The timeout is extended while a peer still receives the node's heartbeats. A node whose
  *       process is known to have exited is suspected immediately.
- *   <li>Time in which the watchdog received nothing at all does not count ({@code AudibleClock}).
+ *   <li>Time in which the watchdog received nothing at all does not count ({@code SilenceClock}).
  *   <li>A member that sends heartbeats but makes no progress while others do is also treated as
  *       suspected ({@code Progress}).
  * </ul>

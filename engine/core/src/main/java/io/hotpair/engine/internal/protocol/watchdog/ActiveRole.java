@@ -2,11 +2,11 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -52,7 +52,7 @@ final class ActiveRole implements Role {
   private boolean needsReview = true;
 
   /** The process that is being promoted. Meaningful in {@link WatchdogState#FORCING} only. */
-  private Claim beingForced;
+  private RegistrationRequest beingForced;
 
   ActiveRole(SharedParts parts, Roles roles, long nowNs) {
     this.parts = parts;
@@ -102,25 +102,26 @@ final class ActiveRole implements Role {
   }
 
   @Override
-  public void onClaim(Claim claim, long nowNs) {
-    if (isExcludedByForce(claim)) {
+  public void onClaim(RegistrationRequest request, long nowNs) {
+    if (isExcludedByForce(request)) {
       return;
     }
-    Welcome answer;
-    if (claim.isObserver()) {
-      answer = observers.answer(claim, view.get(), nowNs);
-    } else if (parts.nodes().find(claim.nodeId()) == null) {
-      parts.registerCheck().onUnlisted(claim.nodeId(), 0, nowNs);
+    RegistrationResponse answer;
+    if (request.isObserver()) {
+      answer = observers.answer(request, view.get(), nowNs);
+    } else if (parts.nodes().find(request.nodeId()) == null) {
+      parts.registerCheck().onUnlisted(request.nodeId(), 0, nowNs);
       // A process that is registered already may be right, and this watchdog's list wrong.
-      answer = claim.incarnation() == 0 ? registrar.rejectUnlisted(claim, view.get(), nowNs) : null;
-    } else if (claim.incarnation() == 0) {
-      answer = registrar.register(claim, view.get(), nowNs);
+      answer =
+          request.incarnation() == 0 ? registrar.rejectUnlisted(request, view.get(), nowNs) : null;
+    } else if (request.incarnation() == 0) {
+      answer = registrar.register(request, view.get(), nowNs);
     } else {
-      answer = registrar.confirm(claim, view.get(), nowNs);
+      answer = registrar.confirm(request, view.get(), nowNs);
       answer = answer == null ? null : answer.whileWaiting(machine.blockerText());
     }
     if (answer != null) {
-      parts.sender().answer(claim, answer);
+      parts.sender().answer(request, answer);
     }
   }
 
@@ -128,11 +129,11 @@ final class ActiveRole implements Role {
    * A forced promotion by a standby leaves the register without a view until the node registers, so
    * the registrar cannot tell the chosen directory from any other.
    */
-  private boolean isExcludedByForce(Claim claim) {
+  private boolean isExcludedByForce(RegistrationRequest request) {
     return machine.is(WatchdogState.FORCING)
         && view.get().version() == 0
-        && claim.processId() != beingForced.processId()
-        && !beingForced.home().isTakenOverBy(claim.home());
+        && request.processId() != beingForced.processId()
+        && !beingForced.storage().isSameDirectoryAs(request.storage());
   }
 
   @Override
@@ -324,8 +325,8 @@ final class ActiveRole implements Role {
   }
 
   /** Begins the forced promotion of a process that has yet to register. */
-  void beginForcing(Claim claim, long nowNs) {
-    beingForced = claim;
+  void beginForcing(RegistrationRequest request, long nowNs) {
+    beingForced = request;
     machine.await(WatchdogState.FORCING, FORCING_TIMEOUTS * timeoutNs, nowNs);
   }
 
@@ -350,17 +351,17 @@ final class ActiveRole implements Role {
 
   @Override
   public int wireVersion() {
-    return register.ledger().wireVersion();
+    return register.metadata().wireVersion();
   }
 
   @Override
   public int forcedNodeId() {
-    return register.ledger().forcedNodeId();
+    return register.metadata().forcedNodeId();
   }
 
   @Override
-  public Claim waitingClaim(int nodeId, long nowNs) {
-    return registrar.waitingClaim(nodeId, nowNs);
+  public RegistrationRequest waitingRequest(int nodeId, long nowNs) {
+    return registrar.waitingRequest(nodeId, nowNs);
   }
 
   @Override
@@ -380,10 +381,15 @@ final class ActiveRole implements Role {
 
   @Override
   public RegisterContent forcedContent(long ballot, View forced, long nowNs) {
-    Ledger ledger =
-        RegisterContent.rebuildLedger(
-            register, ballot, KeptView.NONE, register.ledger().seats(), List.of(), wireVersion());
-    return new RegisterContent(ballot, register.clusterId(), forced, List.of(), ledger);
+    ClusterMetadata metadata =
+        RegisterContent.rebuildMetadata(
+            register,
+            ballot,
+            StoredView.NONE,
+            register.metadata().registrations(),
+            List.of(),
+            wireVersion());
+    return new RegisterContent(ballot, register.clusterId(), forced, List.of(), metadata);
   }
 
   @Override

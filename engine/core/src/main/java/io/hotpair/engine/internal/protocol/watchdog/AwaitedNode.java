@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import java.util.List;
 
 /**
@@ -10,7 +10,8 @@ import java.util.List;
  * @param served the directory of that process, or null if it is unknown.
  * @param found the other directory in which the node is running now, or null.
  */
-public record AwaitedNode(int nodeId, long incarnation, Home served, Home found) {
+public record AwaitedNode(
+    int nodeId, long incarnation, StorageIdentity served, StorageIdentity found) {
   /** A node that only has to be running. */
   static AwaitedNode anyProcess(int nodeId) {
     return new AwaitedNode(nodeId, 0, null, null);

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
 
@@ -22,9 +22,9 @@ final class Ballots {
   }
 
   void observe(Promise promise) {
-    KeptView stored = promise.kept();
+    StoredView stored = promise.kept();
     highestBallot = Math.max(highestBallot, Math.max(promise.registerId(), stored.registerId()));
-    observe(promise.claim().incarnation(), stored.view().version(), stored.view().epoch());
+    observe(promise.request().incarnation(), stored.view().version(), stored.view().epoch());
   }
 
   private void observe(long incarnation, long version, long epoch) {
@@ -39,7 +39,7 @@ final class Ballots {
   /** Returns a new ballot. It becomes the register's id if the takeover succeeds. */
   long draw() {
     View own = register.read();
-    observe(register.ledger().lastIncarnation(), own.version(), own.epoch());
+    observe(register.metadata().lastIncarnation(), own.version(), own.epoch());
     return Ballot.above(Math.max(highestBallot, register.id()), highestNumber, register.draw());
   }
 }

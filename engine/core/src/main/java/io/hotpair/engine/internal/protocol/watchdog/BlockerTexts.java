@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import java.util.ArrayList;
@@ -70,14 +70,14 @@ public final class BlockerTexts {
       return format(
           "Committed operations may be lost. The directory of node %d (%s) was emptied after the"
               + " node last served.",
-          lost.nodeId(), label(lost.home()));
+          lost.nodeId(), label(lost.storage()));
     }
     if (reason instanceof Reason.DirectoryRolledBack lost) {
       return format(
           "Committed operations may be lost. The directory of node %d (%s) is an old copy: it has"
               + " view %s, but the node had stored view %s.",
           lost.nodeId(),
-          label(lost.home()),
+          label(lost.storage()),
           ViewNumbers.format(lost.version()),
           ViewNumbers.format(lost.expectedVersion()));
     }
@@ -86,7 +86,7 @@ public final class BlockerTexts {
           "Committed operations are missing. The newest journal is on node %d (%s) and ends at %s,"
               + " but node %d had committed up to %s.",
           lost.nodeId(),
-          label(lost.home()),
+          label(lost.storage()),
           position(lost.end()),
           lost.witnessId(),
           position(lost.committed()));
@@ -212,8 +212,8 @@ public final class BlockerTexts {
     return (nodeIds.size() == 1 ? "node " : "nodes ") + ids;
   }
 
-  static String label(Home home) {
-    return home == null ? "a process in an unknown directory" : home.label();
+  static String label(StorageIdentity storage) {
+    return storage == null ? "a process in an unknown directory" : storage.label();
   }
 
   static String position(Position position) {

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.internal.protocol.watchdog.Promises.Answer;
@@ -28,25 +28,28 @@ final class ConfigurationRule {
    * values, so one misconfigured node changes nothing. The maximum operation length never shrinks,
    * because journals may contain longer operations.
    */
-  String objection(Claim claim, View view, List<Claim> rejected) {
-    Terms inForce = register.ledger().terms();
-    if (inForce == null || claim.terms().equals(inForce)) {
+  String objection(RegistrationRequest request, View view, List<RegistrationRequest> rejected) {
+    ClusterConfiguration inForce = register.metadata().configuration();
+    if (inForce == null || request.configuration().equals(inForce)) {
       return null;
     }
-    boolean canChange = claim.terms().operationMaxLength() >= inForce.operationMaxLength();
-    return canChange && isChangedByAll(claim, view, rejected)
+    boolean canChange =
+        request.configuration().operationMaxLength() >= inForce.operationMaxLength();
+    return canChange && isChangedByAll(request, view, rejected)
         ? null
-        : RejectionTexts.otherConfiguration(claim, inForce, canChange);
+        : RejectionTexts.otherConfiguration(request, inForce, canChange);
   }
 
-  private boolean isChangedByAll(Claim claim, View view, List<Claim> rejected) {
+  private boolean isChangedByAll(
+      RegistrationRequest request, View view, List<RegistrationRequest> rejected) {
     for (NodeWatch node : nodes.all()) {
       boolean agrees =
-          node.nodeId() == claim.nodeId()
+          node.nodeId() == request.nodeId()
               || rejected.stream()
                   .anyMatch(
                       other ->
-                          other.nodeId() == node.nodeId() && other.terms().equals(claim.terms()));
+                          other.nodeId() == node.nodeId()
+                              && other.configuration().equals(request.configuration()));
       boolean isNeeded = view.version() == 0 || view.incarnationOf(node.nodeId()) != 0;
       if (node.isPresent() || (isNeeded && !agrees)) {
         return false;
@@ -63,22 +66,22 @@ final class ConfigurationRule {
    * @param answers of processes that are running, or that are registered with that view.
    * @return null if there are no answers: the first node to register then sets the configuration.
    */
-  static Terms adopt(KeptView stored, List<Answer> answers) {
+  static ClusterConfiguration adopt(StoredView stored, List<Answer> answers) {
     View view = stored.view();
     // A registered process has passed the check above; the latest one passed it last.
     Comparator<Answer> certainty =
-        Comparator.comparing((Answer each) -> each.claim().incarnation() != 0)
-            .thenComparing(each -> stored.home(each.process()) != null)
-            .thenComparingLong(each -> each.claim().incarnation())
-            .thenComparing(each -> hasDirectoryOfMember(each.claim(), stored))
-            .thenComparingInt(each -> each.claim().terms().operationMaxLength())
-            .thenComparing(each -> each.claim().nodeId() == view.primaryId());
-    return answers.stream().max(certainty).map(each -> each.claim().terms()).orElse(null);
+        Comparator.comparing((Answer each) -> each.request().incarnation() != 0)
+            .thenComparing(each -> stored.storage(each.process()) != null)
+            .thenComparingLong(each -> each.request().incarnation())
+            .thenComparing(each -> hasDirectoryOfMember(each.request(), stored))
+            .thenComparingInt(each -> each.request().configuration().operationMaxLength())
+            .thenComparing(each -> each.request().nodeId() == view.primaryId());
+    return answers.stream().max(certainty).map(each -> each.request().configuration()).orElse(null);
   }
 
-  private static boolean hasDirectoryOfMember(Claim claim, KeptView stored) {
-    Member member = new Member(claim.nodeId(), stored.view().incarnationOf(claim.nodeId()));
-    Home served = stored.home(member);
-    return served != null && served.volumeId() == claim.home().volumeId();
+  private static boolean hasDirectoryOfMember(RegistrationRequest request, StoredView stored) {
+    Member member = new Member(request.nodeId(), stored.view().incarnationOf(request.nodeId()));
+    StorageIdentity served = stored.storage(member);
+    return served != null && served.volumeId() == request.storage().volumeId();
   }
 }

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -42,11 +42,11 @@ final class LastSeenRecorder {
   }
 
   private void store(Member member, NodeReport report) {
-    Home home = register.ledger().home(member);
+    StorageIdentity storage = register.metadata().storage(member);
     LastSeen before = register.lastSeen(member.nodeId());
     LastSeen now =
         new LastSeen(
-            home == null ? "" : home.bootId(),
+            storage == null ? "" : storage.bootId(),
             report.committedTo(),
             later(report.forcedTo(), before.forced()),
             Math.max(report.ownVersion(), before.ownVersion()));

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +11,10 @@ import java.util.Map;
  * the wait (L2).
  */
 final class NewProcesses {
-  private final Map<Integer, Request> latest = new HashMap<>();
+  private final Map<Integer, Entry> latest = new HashMap<>();
   private final long freshNs;
 
-  private record Request(Claim claim, long atNs) {}
+  private record Entry(RegistrationRequest request, long atNs) {}
 
   /** For {@code freshNs} after a request, its process is assumed to be running. */
   NewProcesses(long freshNs) {
@@ -22,16 +22,16 @@ final class NewProcesses {
   }
 
   /** Records the request of a configured node. */
-  void onClaim(Claim claim, long nowNs) {
-    if (claim.clusterId() == 0) {
-      latest.put(claim.nodeId(), new Request(claim, nowNs));
+  void onClaim(RegistrationRequest request, long nowNs) {
+    if (request.clusterId() == 0) {
+      latest.put(request.nodeId(), new Entry(request, nowNs));
     }
   }
 
   /** The claim of a node's new process, or null if none is running. */
-  Claim running(int nodeId, long nowNs) {
-    Request request = latest.get(nodeId);
-    return request != null && nowNs - request.atNs() <= freshNs ? request.claim() : null;
+  RegistrationRequest running(int nodeId, long nowNs) {
+    Entry entry = latest.get(nodeId);
+    return entry != null && nowNs - entry.atNs() <= freshNs ? entry.request() : null;
   }
 
   /** The awaited nodes that are not already running as new processes in the right directories. */
@@ -40,8 +40,9 @@ final class NewProcesses {
   }
 
   private boolean isRunning(AwaitedNode node, long nowNs) {
-    Claim claim = running(node.nodeId(), nowNs);
-    return claim != null && (node.served() == null || node.served().isTakenOverBy(claim.home()));
+    RegistrationRequest request = running(node.nodeId(), nowNs);
+    return request != null
+        && (node.served() == null || node.served().isSameDirectoryAs(request.storage()));
   }
 
   int size() {

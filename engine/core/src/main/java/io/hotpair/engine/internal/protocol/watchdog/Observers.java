@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.NodeIds;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.View;
@@ -25,22 +25,22 @@ public final class Observers {
 
   private static final class Watched {
     private final NodeReport report = new NodeReport();
-    private final Claim claim;
+    private final RegistrationRequest request;
     private final long incarnation;
     private long heardAtNs;
     private long sentAtNs;
 
-    Watched(Claim claim, long incarnation, long nowNs) {
-      this.claim = claim;
+    Watched(RegistrationRequest request, long incarnation, long nowNs) {
+      this.request = request;
       this.incarnation = incarnation;
       heardAtNs = nowNs;
       sentAtNs = nowNs;
     }
 
     /** A process that another watchdog registered keeps its incarnation. */
-    boolean isOf(Claim other) {
+    boolean isOf(RegistrationRequest other) {
       boolean isKnown = other.incarnation() == 0 || other.incarnation() == incarnation;
-      return isKnown && other.processId() == claim.processId();
+      return isKnown && other.processId() == request.processId();
     }
   }
 
@@ -58,46 +58,46 @@ public final class Observers {
   }
 
   /** Answers an observer's request to register, or to confirm its registration. */
-  Welcome answer(Claim claim, View view, long nowNs) {
-    String objection = objection(claim, view, nowNs);
+  RegistrationResponse answer(RegistrationRequest request, View view, long nowNs) {
+    String objection = objection(request, view, nowNs);
     if (objection != null) {
-      events.turnedAway(claim.nodeId(), objection, nowNs);
+      events.registrationRefused(request.nodeId(), objection, nowNs);
       return registrar.reject(objection);
     }
-    Watched observer = find(claim.nodeId());
-    if (observer == null || !observer.isOf(claim)) {
-      long incarnation = claim.incarnation() == 0 ? next(claim) : claim.incarnation();
+    Watched observer = find(request.nodeId());
+    if (observer == null || !observer.isOf(request)) {
+      long incarnation = request.incarnation() == 0 ? next(request) : request.incarnation();
       observers.remove(observer);
-      observer = new Watched(claim, incarnation, nowNs);
+      observer = new Watched(request, incarnation, nowNs);
       observers.add(observer);
-      events.registered(claim.nodeId(), incarnation, claim.home().label(), nowNs);
+      events.registered(request.nodeId(), incarnation, request.storage().label(), nowNs);
     }
     return registrar.accept(observer.incarnation);
   }
 
-  private String objection(Claim claim, View view, long nowNs) {
-    if (register.nodeIds().contains(claim.nodeId())) {
-      return RejectionTexts.observerWithNodeId(claim);
+  private String objection(RegistrationRequest request, View view, long nowNs) {
+    if (register.nodeIds().contains(request.nodeId())) {
+      return RejectionTexts.observerWithNodeId(request);
     }
     // After a migration or a takeover, the register may have a configuration but no wire version.
-    if (register.ledger().terms() == null || register.ledger().wireVersion() == 0) {
-      return RejectionTexts.observerBeforeNodes(claim);
+    if (register.metadata().configuration() == null || register.metadata().wireVersion() == 0) {
+      return RejectionTexts.observerBeforeNodes(request);
     }
-    Watched observer = find(claim.nodeId());
-    boolean isOther = observer != null && observer.claim.processId() != claim.processId();
-    boolean isDead = isOther && observer.claim.home().isTakenOverBy(claim.home());
+    Watched observer = find(request.nodeId());
+    boolean isOther = observer != null && observer.request.processId() != request.processId();
+    boolean isDead = isOther && observer.request.storage().isSameDirectoryAs(request.storage());
     if (isOther && !isDead && nowNs - observer.heardAtNs < timings.startPatienceNs()) {
-      return RejectionTexts.duplicate(claim, observer.claim.home());
+      return RejectionTexts.duplicate(request, observer.request.storage());
     }
-    return registrar.mismatch(claim, view, nowNs);
+    return registrar.mismatch(request, view, nowNs);
   }
 
   /**
    * An incarnation above any that peers may know for this observer. It is not stored, because no
    * commit depends on an observer.
    */
-  private long next(Claim claim) {
-    long last = Math.max(register.ledger().lastIncarnation(), claim.opening());
+  private long next(RegistrationRequest request) {
+    long last = Math.max(register.metadata().lastIncarnation(), request.opening());
     for (Watched observer : observers) {
       last = Math.max(last, observer.incarnation);
     }
@@ -119,7 +119,7 @@ public final class Observers {
       boolean isHeard = nowNs - observer.heardAtNs < timings.startPatienceNs();
       if (isHeard && nowNs - observer.sentAtNs >= timings.keepAliveIntervalNs()) {
         observer.sentAtNs = nowNs;
-        sender.tell(view, observer.claim.nodeId(), observer.incarnation);
+        sender.tell(view, observer.request.nodeId(), observer.incarnation);
       }
     }
   }
@@ -131,7 +131,7 @@ public final class Observers {
 
   private Watched find(int nodeId) {
     for (int i = 0; i < observers.size(); i++) {
-      if (observers.get(i).claim.nodeId() == nodeId) {
+      if (observers.get(i).request.nodeId() == nodeId) {
         return observers.get(i);
       }
     }

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -49,17 +49,18 @@ final class OperatorActions {
   private PromotionPlan.Journal journal(NodeWatch node, long nowNs) {
     int nodeId = node.nodeId();
     Position committed = parts.register().lastSeen(nodeId).committed();
-    Claim waiting = roles.current().waitingClaim(nodeId, nowNs);
+    RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);
     if (isAlive(node, nowNs)) {
       long incarnation = node.report().incarnation();
-      Home home =
+      StorageIdentity storage =
           waiting != null && waiting.incarnation() == incarnation
-              ? waiting.home()
-              : parts.register().ledger().home(new Member(nodeId, incarnation));
-      return new PromotionPlan.Journal(nodeId, true, home, node.report().journal(), committed);
+              ? waiting.storage()
+              : parts.register().metadata().storage(new Member(nodeId, incarnation));
+      return new PromotionPlan.Journal(nodeId, true, storage, node.report().journal(), committed);
     }
     if (waiting != null) {
-      return new PromotionPlan.Journal(nodeId, true, waiting.home(), waiting.journal(), committed);
+      return new PromotionPlan.Journal(
+          nodeId, true, waiting.storage(), waiting.journal(), committed);
     }
     Position end = node.isHeard() ? node.report().journal() : null;
     return new PromotionPlan.Journal(nodeId, false, null, end, committed);
@@ -108,7 +109,7 @@ final class OperatorActions {
           return false;
         }
         if (decision.version() == OperatorDecision.UNNAMED) {
-          parts.register().keep(parts.register().ledger().forced(decision.nodeId()));
+          parts.register().keep(parts.register().metadata().forced(decision.nodeId()));
         }
       }
     }
@@ -148,7 +149,7 @@ final class OperatorActions {
 
   /** The first step for a process that is running, but that no watchdog would register. */
   private void allowRegistration(int nodeId, long nowNs) {
-    Claim waiting = roles.current().waitingClaim(nodeId, nowNs);
+    RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);
     if (waiting == null) {
       throw new IllegalStateException(OperatorTexts.notRunning(nodeId));
     }

@@ -35,8 +35,8 @@ public final class OperatorTexts {
   private static String describe(PromotionPlan.Journal journal) {
     String node = "node " + journal.nodeId();
     if (journal.isRunning()) {
-      String home = journal.home() == null ? "" : " as " + journal.home().label();
-      return node + " is running" + home + "; its journal ends at " + at(journal.end());
+      String storage = journal.storage() == null ? "" : " as " + journal.storage().label();
+      return node + " is running" + storage + "; its journal ends at " + at(journal.end());
     }
     return journal.end() == null
         ? node + " does not respond; the end of its journal is unknown"

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -47,15 +47,15 @@ final class ProcessPrecedence {
    * register issued its incarnation, or its registration was evicted.
    */
   private boolean isUnknown(Member process) {
-    Ledger ledger = register.ledger();
+    ClusterMetadata metadata = register.metadata();
     boolean hasTakenOver = register.id() >>> Integer.SIZE != 0;
-    return ledger.home(process) == null
-        && (hasTakenOver || process.incarnation() < ledger.latestIncarnation(process.nodeId()));
+    return metadata.storage(process) == null
+        && (hasTakenOver || process.incarnation() < metadata.latestIncarnation(process.nodeId()));
   }
 
   private boolean isElsewhere(int nodeId, long earlier, long later) {
-    Home served = register.ledger().home(new Member(nodeId, earlier));
-    Home next = register.ledger().home(new Member(nodeId, later));
-    return served != null && next != null && !served.isTakenOverBy(next);
+    StorageIdentity served = register.metadata().storage(new Member(nodeId, earlier));
+    StorageIdentity next = register.metadata().storage(new Member(nodeId, later));
+    return served != null && next != null && !served.isSameDirectoryAs(next);
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Collection;
@@ -26,8 +26,8 @@ final class Promises {
 
   /** A promise and the time when it was received. */
   record Answer(Promise promise, long atNs) {
-    Claim claim() {
-      return promise.claim();
+    RegistrationRequest request() {
+      return promise.request();
     }
 
     View view() {
@@ -36,7 +36,7 @@ final class Promises {
 
     /** The process that answered; its incarnation is 0 if it is not registered. */
     Member process() {
-      return new Member(claim().nodeId(), claim().incarnation());
+      return new Member(request().nodeId(), request().incarnation());
     }
   }
 
@@ -46,18 +46,18 @@ final class Promises {
   }
 
   void add(Promise promise, long nowNs) {
-    int nodeId = promise.claim().nodeId();
+    int nodeId = promise.request().nodeId();
     Answer added = new Answer(promise, nowNs);
-    byProcess.put(promise.claim().processId(), added);
+    byProcess.put(promise.request().processId(), added);
     List<Answer> earlier =
         all().stream()
-            .filter(answer -> answer.claim().nodeId() == nodeId && !answer.equals(added))
+            .filter(answer -> answer.request().nodeId() == nodeId && !answer.equals(added))
             .sorted(Comparator.comparingLong(answer -> answer.atNs() - nowNs))
             .toList();
     if (earlier.size() >= MAX_PER_NODE) {
       Answer evicted =
           earlier.stream().filter(this::isRedundant).findFirst().orElse(earlier.get(0));
-      byProcess.remove(evicted.claim().processId());
+      byProcess.remove(evicted.request().processId());
     }
   }
 
@@ -93,9 +93,9 @@ final class Promises {
   }
 
   /** The claims of a node's running processes. */
-  Stream<Claim> running(int nodeId, long nowNs) {
+  Stream<RegistrationRequest> running(int nodeId, long nowNs) {
     return all().stream()
-        .filter(answer -> answer.claim().nodeId() == nodeId && isFresh(answer, nowNs))
-        .map(Answer::claim);
+        .filter(answer -> answer.request().nodeId() == nodeId && isFresh(answer, nowNs))
+        .map(Answer::request);
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import java.util.List;
 
 /**
@@ -16,12 +16,12 @@ public record PromotionPlan(Reason reason, Journal chosen, List<Journal> others,
   /**
    * What the watchdog knows of a node's journal.
    *
-   * @param home of the running process, or null.
+   * @param storage of the running process, or null.
    * @param end where the journal ended at the node's last report, or null if there was none.
    * @param committed the last position that the register recorded as committed on that node.
    */
   public record Journal(
-      int nodeId, boolean isRunning, Home home, Position end, Position committed) {}
+      int nodeId, boolean isRunning, StorageIdentity storage, Position end, Position committed) {}
 
   /** The decision that carries the plan out. */
   public OperatorDecision decision() {

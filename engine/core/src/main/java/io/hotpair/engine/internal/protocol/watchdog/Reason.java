@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
@@ -85,7 +85,7 @@ public sealed interface Reason {
   }
 
   /** The directory of the most advanced node was emptied after the node last served (I2). */
-  record DirectoryRecreated(int nodeId, Home home) implements Reason {
+  record DirectoryRecreated(int nodeId, StorageIdentity storage) implements Reason {
     @Override
     public String code() {
       return "DIRECTORY_RECREATED";
@@ -98,8 +98,8 @@ public sealed interface Reason {
   }
 
   /** The directory of the most advanced node has an older view than it once had (I2). */
-  record DirectoryRolledBack(int nodeId, Home home, long version, long expectedVersion)
-      implements Reason {
+  record DirectoryRolledBack(
+      int nodeId, StorageIdentity storage, long version, long expectedVersion) implements Reason {
     @Override
     public String code() {
       return "DIRECTORY_ROLLED_BACK";
@@ -112,7 +112,8 @@ public sealed interface Reason {
   }
 
   /** The newest journal ends before a position that a node once reported as committed (I2). */
-  record JournalTooShort(int nodeId, Home home, Position end, int witnessId, Position committed)
+  record JournalTooShort(
+      int nodeId, StorageIdentity storage, Position end, int witnessId, Position committed)
       implements Reason {
     @Override
     public String code() {

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
@@ -67,7 +67,8 @@ public interface Register {
    *
    * @throws RegisterException as {@link #compareAndSet}.
    */
-  void takeOver(long nextId, long clusterId, View view, List<Member> former, Ledger ledger);
+  void takeOver(
+      long nextId, long clusterId, View view, List<Member> former, ClusterMetadata metadata);
 
   /** A random number that is not negative. The rules have no other source of randomness. */
   int draw();
@@ -76,20 +77,25 @@ public interface Register {
   long wallClockMs();
 
   /** The cluster metadata that is stored with the view. */
-  Ledger ledger();
+  ClusterMetadata metadata();
 
   /**
    * Durably replaces the cluster metadata.
    *
    * @throws RegisterException as {@link #compareAndSet}.
    */
-  void keep(Ledger next);
+  void keep(ClusterMetadata next);
 
   /** A view with the metadata that nodes store with it (W4). */
-  default KeptView kept(View view) {
-    Ledger ledger = ledger();
-    return new KeptView(
-        id(), view, former(), ledger.seats(), ledger.forcedNodeId(), ledger.wireVersion());
+  default StoredView kept(View view) {
+    ClusterMetadata metadata = metadata();
+    return new StoredView(
+        id(),
+        view,
+        former(),
+        metadata.registrations(),
+        metadata.forcedNodeId(),
+        metadata.wireVersion());
   }
 
   /** What was last recorded about a node's directory. */

@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
-import io.hotpair.engine.internal.protocol.identity.Seat;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -32,15 +32,15 @@ final class Registrar {
   private final WireRule wire;
   private final WatchdogEvents events;
   private final WatchdogTimings timings;
-  private final ConfigurationRule configuration;
+  private final ConfigurationRule configurationRule;
   private final Map<Integer, Rejected> rejected = new HashMap<>();
   private final Map<Integer, Registered> registered = new HashMap<>();
 
   /** A process of a node that was rejected, and when it last asked. */
-  private record Rejected(Claim claim, long atNs) {}
+  private record Rejected(RegistrationRequest request, long atNs) {}
 
   /** The latest process of a node that this watchdog registered. */
-  private record Registered(Claim claim, long incarnation, long atNs) {}
+  private record Registered(RegistrationRequest request, long incarnation, long atNs) {}
 
   Registrar(
       Register register,
@@ -55,34 +55,34 @@ final class Registrar {
     this.wire = wire;
     this.events = events;
     this.timings = timings;
-    configuration = new ConfigurationRule(register, nodes);
+    configurationRule = new ConfigurationRule(register, nodes);
   }
 
   /** Answers a process that has no incarnation. A repeated request gets the same incarnation. */
-  Welcome register(Claim claim, View view, long nowNs) {
-    Registered latest = registered.get(claim.nodeId());
-    if (hasRegistered(claim)) {
+  RegistrationResponse register(RegistrationRequest request, View view, long nowNs) {
+    Registered latest = registered.get(request.nodeId());
+    if (hasRegistered(request)) {
       return accept(latest.incarnation());
     }
-    boolean isStale = latest != null && isFromDeadProcess(claim, latest.claim());
-    String objection = isStale ? RejectionTexts.STALE_REQUEST : objection(claim, view, nowNs);
+    boolean isStale = latest != null && isFromDeadProcess(request, latest.request());
+    String objection = isStale ? RejectionTexts.STALE_REQUEST : objection(request, view, nowNs);
     if (objection == null) {
-      return accept(issueIncarnation(claim, view, nowNs));
+      return accept(issueIncarnation(request, view, nowNs));
     }
     if (!isStale) {
-      rememberRejected(claim, nowNs);
+      rememberRejected(request, nowNs);
     }
-    events.turnedAway(claim.nodeId(), objection, nowNs);
+    events.registrationRefused(request.nodeId(), objection, nowNs);
     return reject(objection);
   }
 
   /** Of two running processes the first is kept, so that what an operator sees is stable. */
-  private void rememberRejected(Claim claim, long nowNs) {
-    Claim other = rejectedClaim(claim.nodeId(), nowNs);
+  private void rememberRejected(RegistrationRequest request, long nowNs) {
+    RegistrationRequest other = rejectedRequest(request.nodeId(), nowNs);
     if (other == null
-        || other.processId() == claim.processId()
-        || other.home().isTakenOverBy(claim.home())) {
-      rejected.put(claim.nodeId(), new Rejected(claim, nowNs));
+        || other.processId() == request.processId()
+        || other.storage().isSameDirectoryAs(request.storage())) {
+      rejected.put(request.nodeId(), new Rejected(request, nowNs));
     }
   }
 
@@ -90,104 +90,119 @@ final class Registrar {
    * Returns whether this exact process is registered. Such a process would interpret a rejection as
    * having been replaced.
    */
-  boolean hasRegistered(Claim claim) {
-    Registered latest = registered.get(claim.nodeId());
-    return latest != null && latest.claim().processId() == claim.processId();
+  boolean hasRegistered(RegistrationRequest request) {
+    Registered latest = registered.get(request.nodeId());
+    return latest != null && latest.request().processId() == request.processId();
   }
 
   /** Answers a new process of a node that the register does not list. */
-  Welcome rejectUnlisted(Claim claim, View view, long nowNs) {
-    String mismatch = mismatch(claim, view, nowNs);
+  RegistrationResponse rejectUnlisted(RegistrationRequest request, View view, long nowNs) {
+    String mismatch = mismatch(request, view, nowNs);
     return reject(
-        mismatch != null ? mismatch : RejectionTexts.unlisted(claim.nodeId(), register.nodeIds()));
+        mismatch != null
+            ? mismatch
+            : RejectionTexts.unlisted(request.nodeId(), register.nodeIds()));
   }
 
   /**
    * Answers a process that has an incarnation. This register may not know the process, being a
    * copy, and the process may not know that it was replaced. Returns null if no answer is due.
    */
-  Welcome confirm(Claim claim, View view, long nowNs) {
-    Ledger ledger = register.ledger();
-    Member member = new Member(claim.nodeId(), claim.incarnation());
+  RegistrationResponse confirm(RegistrationRequest request, View view, long nowNs) {
+    ClusterMetadata metadata = register.metadata();
+    Member member = new Member(request.nodeId(), request.incarnation());
     // Peers that have seen a later process ignore this process, even if the watchdog has not seen
     // the later one.
-    long latest = ledger.latestIncarnation(claim.nodeId());
-    NodeWatch node = nodes.get(claim.nodeId());
-    boolean isIgnored = !precedence.counts(node, claim.incarnation(), view, nowNs);
-    if ((latest > claim.incarnation() || isIgnored) && !isNeeded(member, view)) {
+    long latest = metadata.latestIncarnation(request.nodeId());
+    NodeWatch node = nodes.get(request.nodeId());
+    boolean isIgnored = !precedence.counts(node, request.incarnation(), view, nowNs);
+    if ((latest > request.incarnation() || isIgnored) && !isNeeded(member, view)) {
       long successor = isIgnored ? node.report().incarnation() : latest;
-      return reject(RejectionTexts.replaced(claim.nodeId(), homeOf(node, successor)));
+      return reject(RejectionTexts.replaced(request.nodeId(), storageOf(node, successor)));
     }
-    if (claim.incarnation() < Ballot.base(register.id()) && !isNeeded(member, view)) {
+    if (request.incarnation() < Ballot.base(register.id()) && !isNeeded(member, view)) {
       return null; // Another watchdog registered it. It registers again once it follows this one.
     }
-    if (ledger.home(member) == null) {
-      List<Seat> seats = seatsWith(new Seat(member, claim.home()), view);
-      long last = Math.max(ledger.lastIncarnation(), claim.incarnation());
-      register.keep(ledger.with(last, ledger.terms()).with(seats));
+    if (metadata.storage(member) == null) {
+      List<ProcessRegistration> registrations =
+          registrationsWith(new ProcessRegistration(member, request.storage()), view);
+      long last = Math.max(metadata.lastIncarnation(), request.incarnation());
+      register.keep(metadata.with(last, metadata.configuration()).with(registrations));
     }
-    return accept(claim.incarnation());
+    return accept(request.incarnation());
   }
 
   /** Whether a request was delayed for so long that a later process has its directory. */
-  private static boolean isFromDeadProcess(Claim claim, Claim latest) {
-    return latest.home().isSameBoot(claim.home())
-        && latest.home().isTakenOverBy(claim.home())
-        && claim.startedNs() < latest.startedNs();
+  private static boolean isFromDeadProcess(
+      RegistrationRequest request, RegistrationRequest latest) {
+    return latest.storage().isSameBoot(request.storage())
+        && latest.storage().isSameDirectoryAs(request.storage())
+        && request.startedNs() < latest.startedNs();
   }
 
-  Welcome accept(long incarnation) {
-    return welcome(incarnation, "");
+  RegistrationResponse accept(long incarnation) {
+    return response(incarnation, "");
   }
 
-  Welcome reject(String why) {
-    return welcome(0, why);
+  RegistrationResponse reject(String why) {
+    return response(0, why);
   }
 
-  private Welcome welcome(long incarnation, String reason) {
-    return new Welcome(
-        incarnation, register.clusterId(), register.id(), register.ledger().terms(), reason);
+  private RegistrationResponse response(long incarnation, String reason) {
+    return new RegistrationResponse(
+        incarnation,
+        register.clusterId(),
+        register.id(),
+        register.metadata().configuration(),
+        reason);
   }
 
-  private long issueIncarnation(Claim claim, View view, long nowNs) {
-    Ledger ledger = register.ledger();
-    long highest = Math.max(ledger.lastIncarnation(), claim.opening());
+  private long issueIncarnation(RegistrationRequest request, View view, long nowNs) {
+    ClusterMetadata metadata = register.metadata();
+    long highest = Math.max(metadata.lastIncarnation(), request.opening());
     highest = Math.max(highest, Ballot.base(register.id()));
     for (NodeWatch node : nodes.all()) {
       highest = Math.max(highest, node.report().incarnation());
     }
     long incarnation = highest + 1;
-    List<Seat> seats =
-        seatsWith(new Seat(new Member(claim.nodeId(), incarnation), claim.home()), view);
+    List<ProcessRegistration> registrations =
+        registrationsWith(
+            new ProcessRegistration(new Member(request.nodeId(), incarnation), request.storage()),
+            view);
     register.keep(
-        ledger.with(incarnation, claim.terms()).with(seats).withWire(wire.versionWith(claim)));
-    wire.onRegistered(claim, incarnation, nowNs);
-    rejected.remove(claim.nodeId());
-    registered.put(claim.nodeId(), new Registered(claim, incarnation, nowNs));
-    events.registered(claim.nodeId(), incarnation, claim.home().label(), nowNs);
+        metadata
+            .with(incarnation, request.configuration())
+            .with(registrations)
+            .withWire(wire.versionWith(request)));
+    wire.onRegistered(request, incarnation, nowNs);
+    rejected.remove(request.nodeId());
+    registered.put(request.nodeId(), new Registered(request, incarnation, nowNs));
+    events.registered(request.nodeId(), incarnation, request.storage().label(), nowNs);
     return incarnation;
   }
 
-  private List<Seat> seatsWith(Seat added, View view) {
-    List<Seat> seats = withoutObsolete(register.ledger().seats(), added.member().nodeId(), view);
-    seats.add(added);
-    return Seat.atMost(
-        Ledger.MAX_SEATS,
-        seats,
+  private List<ProcessRegistration> registrationsWith(ProcessRegistration added, View view) {
+    List<ProcessRegistration> registrations =
+        withoutObsolete(register.metadata().registrations(), added.member().nodeId(), view);
+    registrations.add(added);
+    return ProcessRegistration.atMost(
+        ClusterMetadata.MAX_REGISTRATIONS,
+        registrations,
         process -> isNeeded(process, view) || process.equals(added.member()));
   }
 
   /** Drops a node's registrations, except of processes that are needed, running or starting. */
-  private List<Seat> withoutObsolete(List<Seat> seats, int nodeId, View view) {
-    List<Seat> kept = new ArrayList<>();
+  private List<ProcessRegistration> withoutObsolete(
+      List<ProcessRegistration> registrations, int nodeId, View view) {
+    List<ProcessRegistration> kept = new ArrayList<>();
     long heard = nodes.get(nodeId).report().incarnation();
     int unheard = 0;
-    for (int i = seats.size() - 1; i >= 0; i--) {
-      Member member = seats.get(i).member();
+    for (int i = registrations.size() - 1; i >= 0; i--) {
+      Member member = registrations.get(i).member();
       boolean isOther = member.nodeId() != nodeId;
       boolean isUnheard = !isOther && member.incarnation() > heard && unheard++ < MAX_UNHEARD;
       if (isOther || isNeeded(member, view) || member.incarnation() == heard || isUnheard) {
-        kept.add(0, seats.get(i));
+        kept.add(0, registrations.get(i));
       }
     }
     return kept;
@@ -198,26 +213,26 @@ final class Registrar {
   }
 
   /** Why a process cannot register now, or null if it can. */
-  private String objection(Claim claim, View view, long nowNs) {
-    String objection = mismatch(claim, view, nowNs);
-    objection = objection != null ? objection : unknownToMembers(claim.nodeId(), view);
-    return objection != null ? objection : wrongDirectory(claim, view, nowNs);
+  private String objection(RegistrationRequest request, View view, long nowNs) {
+    String objection = mismatch(request, view, nowNs);
+    objection = objection != null ? objection : unknownToMembers(request.nodeId(), view);
+    return objection != null ? objection : wrongDirectory(request, view, nowNs);
   }
 
   /** Why a process does not fit this cluster, wherever it runs, or null if it does. */
-  String mismatch(Claim claim, View view, long nowNs) {
-    if (claim.clusterId() != 0 && claim.clusterId() != register.clusterId()) {
-      return RejectionTexts.otherCluster(claim, register.clusterId());
+  String mismatch(RegistrationRequest request, View view, long nowNs) {
+    if (request.clusterId() != 0 && request.clusterId() != register.clusterId()) {
+      return RejectionTexts.otherCluster(request, register.clusterId());
     }
-    if (claim.registerId() > register.id()) {
-      return RejectionTexts.newerRegister(claim);
+    if (request.registerId() > register.id()) {
+      return RejectionTexts.newerRegister(request);
     }
-    String objection = wire.objection(claim, nowNs);
+    String objection = wire.objection(request, nowNs);
     if (objection != null) {
       return objection;
     }
-    return configuration.objection(
-        claim, view, rejected.values().stream().map(Rejected::claim).toList());
+    return configurationRule.objection(
+        request, view, rejected.values().stream().map(Rejected::request).toList());
   }
 
   /** A member whose settings lack a newly added node would ignore that node. */
@@ -232,28 +247,28 @@ final class Registrar {
     return null;
   }
 
-  private String wrongDirectory(Claim claim, View view, long nowNs) {
-    NodeWatch node = nodes.get(claim.nodeId());
-    Member needed = FormerMembers.neededAs(claim.nodeId(), view, register.former());
-    Home served = needed == null ? null : register.ledger().home(needed);
-    boolean isRightful = served == null || served.isTakenOverBy(claim.home());
+  private String wrongDirectory(RegistrationRequest request, View view, long nowNs) {
+    NodeWatch node = nodes.get(request.nodeId());
+    Member needed = FormerMembers.neededAs(request.nodeId(), view, register.former());
+    StorageIdentity served = needed == null ? null : register.metadata().storage(needed);
+    boolean isRightful = served == null || served.isSameDirectoryAs(request.storage());
     long running = runningIncarnation(node, nowNs);
     if (running == 0) {
-      boolean isSafe = isRightful || hasOtherLiveMember(view, claim.nodeId(), nowNs);
-      return isSafe ? null : RejectionTexts.wrongDirectory(claim, served);
+      boolean isSafe = isRightful || hasOtherLiveMember(view, request.nodeId(), nowNs);
+      return isSafe ? null : RejectionTexts.wrongDirectory(request, served);
     }
-    Home other = homeOf(node, running);
-    boolean isOtherDead = other != null && other.isTakenOverBy(claim.home());
+    StorageIdentity other = storageOf(node, running);
+    boolean isOtherDead = other != null && other.isSameDirectoryAs(request.storage());
     boolean isOtherRightful =
         served == null
-            || view.names(claim.nodeId(), running)
-            || (other != null && served.isTakenOverBy(other));
+            || view.names(request.nodeId(), running)
+            || (other != null && served.isSameDirectoryAs(other));
     boolean isReplacing = isOtherDead || (isRightful && !isOtherRightful);
-    return isReplacing ? null : RejectionTexts.duplicate(claim, other);
+    return isReplacing ? null : RejectionTexts.duplicate(request, other);
   }
 
-  private Home homeOf(NodeWatch node, long incarnation) {
-    return register.ledger().home(new Member(node.nodeId(), incarnation));
+  private StorageIdentity storageOf(NodeWatch node, long incarnation) {
+    return register.metadata().storage(new Member(node.nodeId(), incarnation));
   }
 
   /** The process of a node that sends heartbeats, or has just registered; 0 if there is none. */
@@ -286,14 +301,14 @@ final class Registrar {
   }
 
   /** The claim of a rejected process that keeps asking while its node is down, or null. */
-  Claim waitingClaim(int nodeId, long nowNs) {
-    return nodes.get(nodeId).isPresent() ? null : rejectedClaim(nodeId, nowNs);
+  RegistrationRequest waitingRequest(int nodeId, long nowNs) {
+    return nodes.get(nodeId).isPresent() ? null : rejectedRequest(nodeId, nowNs);
   }
 
-  private Claim rejectedClaim(int nodeId, long nowNs) {
+  private RegistrationRequest rejectedRequest(int nodeId, long nowNs) {
     Rejected last = rejected.get(nodeId);
     return last != null && nowNs - last.atNs() <= timings.takeoverPatienceNs()
-        ? last.claim()
+        ? last.request()
         : null;
   }
 
@@ -301,9 +316,9 @@ final class Registrar {
   List<AwaitedNode> awaited(List<Member> members, long nowNs) {
     List<AwaitedNode> awaited = new ArrayList<>();
     for (Member member : members) {
-      Home served = register.ledger().home(member);
-      Home found = successorHome(member, nowNs);
-      boolean isElsewhere = served != null && found != null && !served.isTakenOverBy(found);
+      StorageIdentity served = register.metadata().storage(member);
+      StorageIdentity found = successorStorage(member, nowNs);
+      boolean isElsewhere = served != null && found != null && !served.isSameDirectoryAs(found);
       awaited.add(
           new AwaitedNode(
               member.nodeId(), member.incarnation(), served, isElsewhere ? found : null));
@@ -312,26 +327,30 @@ final class Registrar {
   }
 
   /** The directory of a later process of a member's node, registered or not; null if none runs. */
-  private Home successorHome(Member member, long nowNs) {
+  private StorageIdentity successorStorage(Member member, long nowNs) {
     NodeWatch node = nodes.get(member.nodeId());
     if (node.isPresent()) {
-      return node.isGone(member) ? homeOf(node, node.report().incarnation()) : null;
+      return node.isGone(member) ? storageOf(node, node.report().incarnation()) : null;
     }
-    Claim waiting = rejectedClaim(member.nodeId(), nowNs);
-    return waiting == null ? null : waiting.home();
+    RegistrationRequest waiting = rejectedRequest(member.nodeId(), nowNs);
+    return waiting == null ? null : waiting.storage();
   }
 
   /** See {@link Role#acceptDirectory}. A waiting process is registered when it asks again. */
   void acceptDirectory(int nodeId, View view, long nowNs) {
     Member needed = FormerMembers.neededAs(nodeId, view, register.former());
-    Home found = successorHome(needed != null ? needed : new Member(nodeId, 0), nowNs);
+    StorageIdentity found =
+        successorStorage(needed != null ? needed : new Member(nodeId, 0), nowNs);
     if (found == null) {
       throw new IllegalStateException(OperatorTexts.notElsewhere(nodeId));
     }
-    List<Seat> seats = new ArrayList<>(register.ledger().seats());
-    seats.replaceAll(
-        seat -> seat.member().nodeId() == nodeId ? new Seat(seat.member(), found) : seat);
-    register.keep(register.ledger().with(seats));
+    List<ProcessRegistration> registrations = new ArrayList<>(register.metadata().registrations());
+    registrations.replaceAll(
+        registration ->
+            registration.member().nodeId() == nodeId
+                ? new ProcessRegistration(registration.member(), found)
+                : registration);
+    register.keep(register.metadata().with(registrations));
   }
 
   List<TableSize> tableSizes() {

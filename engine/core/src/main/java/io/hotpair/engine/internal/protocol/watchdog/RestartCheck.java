@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import java.util.List;
@@ -23,17 +23,17 @@ final class RestartCheck {
     if (!node.isGone(member)) {
       return false;
     }
-    Home served = register.ledger().home(member);
-    Home present = presentHome(node);
-    return served == null || (present != null && served.isTakenOverBy(present));
+    StorageIdentity served = register.metadata().storage(member);
+    StorageIdentity present = presentStorage(node);
+    return served == null || (present != null && served.isSameDirectoryAs(present));
   }
 
   /** Whether a member is back without a reboot, so that even its unsynced records survived. */
   boolean hasLostNothing(Member member, NodeWatch node) {
-    Home served = register.ledger().home(member);
+    StorageIdentity served = register.metadata().storage(member);
     return isBack(member, node)
         && served != null
-        && served.isSameBoot(presentHome(node))
+        && served.isSameBoot(presentStorage(node))
         && findLoss(node, List.of(node)) == null;
   }
 
@@ -44,20 +44,20 @@ final class RestartCheck {
    */
   Reason findLoss(NodeWatch chosen, List<NodeWatch> witnesses) {
     int nodeId = chosen.nodeId();
-    Home home = presentHome(chosen);
+    StorageIdentity storage = presentStorage(chosen);
     if (isRecreated(chosen)) {
-      return new Reason.DirectoryRecreated(nodeId, home);
+      return new Reason.DirectoryRecreated(nodeId, storage);
     }
     long expectedVersion = register.lastSeen(nodeId).ownVersion();
     if (chosen.report().ownVersion() < expectedVersion) {
       return new Reason.DirectoryRolledBack(
-          nodeId, home, chosen.report().ownVersion(), expectedVersion);
+          nodeId, storage, chosen.report().ownVersion(), expectedVersion);
     }
     Position end = chosen.report().journal();
     for (NodeWatch witness : witnesses) {
       Position committed = mustHaveSurvived(witness);
       if (end.compareTo(committed) < 0) {
-        return new Reason.JournalTooShort(nodeId, home, end, witness.nodeId(), committed);
+        return new Reason.JournalTooShort(nodeId, storage, end, witness.nodeId(), committed);
       }
     }
     return null;
@@ -66,15 +66,15 @@ final class RestartCheck {
   /** An emptied directory has a new volume id, although its lock file may have the same inode. */
   private boolean isRecreated(NodeWatch node) {
     Member needed = FormerMembers.neededAs(node.nodeId(), register.read(), register.former());
-    Home served = needed == null ? null : register.ledger().home(needed);
-    Home present = presentHome(node);
+    StorageIdentity served = needed == null ? null : register.metadata().storage(needed);
+    StorageIdentity present = presentStorage(node);
     return served != null && present != null && served.volumeId() != present.volumeId();
   }
 
   /** Everything committed survives a restart, but only what was fsynced survives a reboot. */
   private Position mustHaveSurvived(NodeWatch node) {
     LastSeen seen = register.lastSeen(node.nodeId());
-    Home present = presentHome(node);
+    StorageIdentity present = presentStorage(node);
     boolean isSameBoot =
         present != null && !present.bootId().isEmpty() && present.bootId().equals(seen.bootId());
     return isSameBoot && seen.committed().compareTo(seen.forced()) > 0
@@ -82,7 +82,7 @@ final class RestartCheck {
         : seen.forced();
   }
 
-  private Home presentHome(NodeWatch node) {
-    return register.ledger().home(new Member(node.nodeId(), node.report().incarnation()));
+  private StorageIdentity presentStorage(NodeWatch node) {
+    return register.metadata().storage(new Member(node.nodeId(), node.report().incarnation()));
   }
 }

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.View;
@@ -14,7 +14,7 @@ sealed interface Role permits ActiveRole, StandbyRole {
   void onHeartbeat(NodeWatch node, NodeReport report, long nowNs);
 
   /** Handles a process's request to register, or to confirm its registration. */
-  void onClaim(Claim claim, long nowNs);
+  void onClaim(RegistrationRequest request, long nowNs);
 
   /** Handles a configured node's response to a standby's poll. */
   void onPromise(Promise promise, long nowNs);
@@ -32,7 +32,7 @@ sealed interface Role permits ActiveRole, StandbyRole {
   int forcedNodeId();
 
   /** A running process of this node that this watchdog has not registered, or null. */
-  Claim waitingClaim(int nodeId, long nowNs);
+  RegistrationRequest waitingRequest(int nodeId, long nowNs);
 
   /** Throws if an operator's decision belongs to another watchdog, or comes too early. */
   void checkResponsible(OperatorDecision decision, long nowNs);

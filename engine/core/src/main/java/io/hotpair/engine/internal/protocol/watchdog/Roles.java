@@ -12,7 +12,7 @@ final class Roles {
     active = new ActiveRole(parts, this, nowNs);
     current = active;
     Register register = parts.register();
-    int wireVersion = register.ledger().wireVersion();
+    int wireVersion = register.metadata().wireVersion();
     if (register.id() == 0) {
       stepDown(new Reason.RegisterMissing(), nowNs);
     } else if (register.isMoved()) {
@@ -57,7 +57,11 @@ final class Roles {
     Register register = parts.register();
     Invariants.check(content.ballot() > register.id(), "ballots only rise");
     register.takeOver(
-        content.ballot(), content.clusterId(), content.view(), content.former(), content.ledger());
+        content.ballot(),
+        content.clusterId(),
+        content.view(),
+        content.former(),
+        content.metadata());
     current = active;
     active.onActivated(content.view(), reason, nowNs);
   }

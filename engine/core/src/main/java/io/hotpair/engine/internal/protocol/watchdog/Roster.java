@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import java.util.Set;
 
@@ -17,14 +17,14 @@ public record Roster(Set<Integer> observerIds, int watchdogs, int number, WireVe
     return new Roster(Set.of(), 1, 0, wire);
   }
 
-  /** This watchdog's id among the {@link SpeakerIds}. */
+  /** This watchdog's id among the {@link ProcessIds}. */
   public int speakerId() {
-    return SpeakerIds.watchdog(number);
+    return ProcessIds.watchdog(number);
   }
 
   /** Why this watchdog's build cannot serve a cluster with this wire protocol version, or null. */
   public String objection(int clusterVersion) {
-    return wire.objection(SpeakerIds.name(speakerId()), clusterVersion);
+    return wire.objection(ProcessIds.name(speakerId()), clusterVersion);
   }
 
   /** Whether this watchdog may be the active one of a cluster with this wire protocol version. */

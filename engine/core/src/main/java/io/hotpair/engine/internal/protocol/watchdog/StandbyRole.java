@@ -2,9 +2,9 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.internal.protocol.watchdog.Promises.Answer;
@@ -81,14 +81,14 @@ final class StandbyRole implements Role {
    * registers a process.
    */
   @Override
-  public void onClaim(Claim claim, long nowNs) {
-    if (!claim.isObserver() && register.nodeIds().contains(claim.nodeId())) {
-      newProcesses.onClaim(claim, nowNs);
+  public void onClaim(RegistrationRequest request, long nowNs) {
+    if (!request.isObserver() && register.nodeIds().contains(request.nodeId())) {
+      newProcesses.onClaim(request, nowNs);
     }
     Registrar registrar = roles.active().registrar();
     String blocker = machine.blockerText();
-    if (claim.incarnation() == 0 && !blocker.isEmpty() && !registrar.hasRegistered(claim)) {
-      parts.sender().answer(claim, registrar.reject(blocker));
+    if (request.incarnation() == 0 && !blocker.isEmpty() && !registrar.hasRegistered(request)) {
+      parts.sender().answer(request, registrar.reject(blocker));
     }
   }
 
@@ -109,7 +109,7 @@ final class StandbyRole implements Role {
 
   /** Another standby has a higher ballot, or a cold start has used this ballot's epochs (W1). */
   private boolean isBallotTooLow(Promise promise) {
-    KeptView stored = promise.kept();
+    StoredView stored = promise.kept();
     return promise.registerId() > ballot
         || (stored.registerId() < ballot && stored.view().epoch() > Ballot.base(ballot));
   }
@@ -133,7 +133,7 @@ final class StandbyRole implements Role {
   }
 
   private void review(long nowNs) {
-    KeptView stored = quorum.highestView();
+    StoredView stored = quorum.highestView();
     NodeReport ahead = parts.registerCheck().findAhead(parts.view().get());
     List<Integer> unlisted =
         NodeListRule.missing(register.nodeIds(), stored.view(), stored.former());
@@ -167,7 +167,7 @@ final class StandbyRole implements Role {
   }
 
   /** Draws a ballot once every needed node would promise, and it is this standby's turn. */
-  private void preVote(KeptView stored, NodeReport ahead, long nowNs) {
+  private void preVote(StoredView stored, NodeReport ahead, long nowNs) {
     List<AwaitedNode> missing =
         quorum.missing(stored, answer -> wouldPromise(answer, nowNs), nowNs);
     if (missing.isEmpty() && ahead != null && isTakeoverFutile(stored, ahead)) {
@@ -195,14 +195,14 @@ final class StandbyRole implements Role {
   }
 
   /** A takeover keeps the epoch. If one has not caught up with the node, another would not. */
-  private boolean isTakeoverFutile(KeptView stored, NodeReport ahead) {
+  private boolean isTakeoverFutile(StoredView stored, NodeReport ahead) {
     View own = register.read();
     return Ballot.base(register.id()) != 0
         && stored.view().version() <= own.version()
         && RegisterCheck.hasLaterEpoch(ahead, own);
   }
 
-  private void collectPromises(KeptView stored, long nowNs) {
+  private void collectPromises(StoredView stored, long nowNs) {
     List<AwaitedNode> missing =
         quorum.missing(stored, answer -> answer.promise().registerId() == ballot, nowNs);
     if (missing.isEmpty()) {
@@ -214,7 +214,7 @@ final class StandbyRole implements Role {
     }
   }
 
-  private Blocker withoutPromises(KeptView stored, List<AwaitedNode> missing, long nowNs) {
+  private Blocker withoutPromises(StoredView stored, List<AwaitedNode> missing, long nowNs) {
     List<AwaitedNode> toStart = newProcesses.notRunning(missing, nowNs);
     if (stored.view().version() > 0) {
       return Blocker.of(new Reason.PromisesMissing(AwaitedNode.ids(missing)), toStart);
@@ -235,7 +235,7 @@ final class StandbyRole implements Role {
 
   private List<AwaitedNode> silentNodes(long nowNs) {
     return register.nodeIds().stream()
-        .filter(nodeId -> waitingClaim(nodeId, nowNs) == null)
+        .filter(nodeId -> waitingRequest(nodeId, nowNs) == null)
         .filter(nodeId -> newProcesses.running(nodeId, nowNs) == null)
         .map(AwaitedNode::anyProcess)
         .toList();
@@ -287,20 +287,20 @@ final class StandbyRole implements Role {
 
   @Override
   public int forcedNodeId() {
-    KeptView stored = quorum.highestView();
+    StoredView stored = quorum.highestView();
     return stored.view().version() > register.read().version()
         ? stored.forcedNodeId()
-        : register.ledger().forcedNodeId();
+        : register.metadata().forcedNodeId();
   }
 
   @Override
-  public Claim waitingClaim(int nodeId, long nowNs) {
+  public RegistrationRequest waitingRequest(int nodeId, long nowNs) {
     // An empty directory is a candidate only if the cluster is known and no node has stored a view.
     boolean isUnused =
         register.id() != 0 && promises.all().stream().allMatch(each -> each.view().version() == 0);
     return promises
         .running(nodeId, nowNs)
-        .max(Comparator.comparing(Claim::journal))
+        .max(Comparator.comparing(RegistrationRequest::journal))
         .orElse(isUnused ? newProcesses.running(nodeId, nowNs) : null);
   }
 
@@ -308,7 +308,7 @@ final class StandbyRole implements Role {
   public void checkResponsible(OperatorDecision decision, long nowNs) {
     boolean isOtherActive =
         promises.anyFresh(
-            answer -> answer.claim().incarnation() != 0 && hearsActiveWatchdog(answer), nowNs);
+            answer -> answer.request().incarnation() != 0 && hearsActiveWatchdog(answer), nowNs);
     if (isOtherActive && decision.kind() != OperatorDecision.Kind.ACCEPT_REGISTER) {
       // Just after a restart, the nodes may still remember this watchdog's previous process.
       boolean isCertain = nowNs - sinceNs >= DISCOVERY_TIMEOUTS * timeoutNs;
@@ -323,7 +323,7 @@ final class StandbyRole implements Role {
 
   @Override
   public void acceptDirectory(int nodeId, long nowNs) {
-    if (waitingClaim(nodeId, nowNs) == null) {
+    if (waitingRequest(nodeId, nowNs) == null) {
       throw new IllegalStateException(OperatorTexts.notRunning(nodeId));
     }
     quorum.acceptDirectory(nodeId);

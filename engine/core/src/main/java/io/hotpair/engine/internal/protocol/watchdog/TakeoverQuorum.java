@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.watchdog.Promises.Answer;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -53,7 +53,8 @@ final class TakeoverQuorum {
   void acceptDirectory(int nodeId) {
     acceptRegister();
     acceptedNodeIds.add(nodeId);
-    register.keep(register.ledger().with(withAcceptedHomes(register.ledger().seats())));
+    register.keep(
+        register.metadata().with(withAcceptedStorages(register.metadata().registrations())));
   }
 
   /** Whether an operator has confirmed that no other watchdog is active. */
@@ -67,12 +68,12 @@ final class TakeoverQuorum {
 
   /** The wire protocol version only rises, so the highest stored one is in force. */
   int wireVersion() {
-    return Math.max(register.ledger().wireVersion(), storedWireVersion);
+    return Math.max(register.metadata().wireVersion(), storedWireVersion);
   }
 
   /** The highest view that a node has stored. The register's counts only if an operator vouches. */
-  KeptView highestView() {
-    KeptView highest = isOperatorVouching ? register.kept(register.read()) : KeptView.NONE;
+  StoredView highestView() {
+    StoredView highest = isOperatorVouching ? register.kept(register.read()) : StoredView.NONE;
     for (Answer answer : promises.all()) {
       if (answer.view().version() > highest.view().version()) {
         highest = answer.promise().kept();
@@ -82,32 +83,40 @@ final class TakeoverQuorum {
   }
 
   /** The needed nodes from which there is no answer that meets the condition. */
-  List<AwaitedNode> missing(KeptView stored, Predicate<Answer> condition, long nowNs) {
+  List<AwaitedNode> missing(StoredView stored, Predicate<Answer> condition, long nowNs) {
     Map<Integer, AwaitedNode> missing = new TreeMap<>();
-    for (Seat seat : needed(stored)) {
+    for (ProcessRegistration registration : needed(stored)) {
       if (promises.all().stream()
-          .noneMatch(each -> speaksFor(seat, each.claim()) && condition.test(each))) {
-        Member member = seat.member();
+          .noneMatch(each -> speaksFor(registration, each.request()) && condition.test(each))) {
+        Member member = registration.member();
         missing.putIfAbsent(
             member.nodeId(),
             new AwaitedNode(
-                member.nodeId(), member.incarnation(), seat.home(), otherHome(seat, nowNs)));
+                member.nodeId(),
+                member.incarnation(),
+                registration.storage(),
+                otherStorage(registration, nowNs)));
       }
     }
     return List.copyOf(missing.values());
   }
 
   /** The needed processes with their directories, which are null where they are unknown. */
-  private List<Seat> needed(KeptView stored) {
-    List<Seat> needed = new ArrayList<>();
+  private List<ProcessRegistration> needed(StoredView stored) {
+    List<ProcessRegistration> needed = new ArrayList<>();
     if (stored.view().version() == 0) {
-      register.nodeIds().forEach(nodeId -> needed.add(new Seat(new Member(nodeId, 0), null)));
+      register
+          .nodeIds()
+          .forEach(nodeId -> needed.add(new ProcessRegistration(new Member(nodeId, 0), null)));
     }
-    stored.view().members().forEach(member -> needed.add(new Seat(member, stored.home(member))));
+    stored
+        .view()
+        .members()
+        .forEach(member -> needed.add(new ProcessRegistration(member, stored.storage(member))));
     for (Answer answer : promises.all()) {
       Member newcomer = answer.promise().newcomer();
       if (newcomer != null && answer.view().version() == stored.view().version()) {
-        needed.add(new Seat(newcomer, answer.promise().kept().home(newcomer)));
+        needed.add(new ProcessRegistration(newcomer, answer.promise().kept().storage(newcomer)));
       }
     }
     return needed;
@@ -117,79 +126,87 @@ final class TakeoverQuorum {
    * Returns whether the request is from the needed process, or from a successor whose directory
    * proves that process dead (I1).
    */
-  private boolean speaksFor(Seat needed, Claim claim) {
+  private boolean speaksFor(ProcessRegistration needed, RegistrationRequest request) {
     Member member = needed.member();
-    return claim.nodeId() == member.nodeId()
+    return request.nodeId() == member.nodeId()
         && (member.incarnation() == 0
-            || claim.incarnation() == member.incarnation()
-            || hasDirectory(needed.home(), claim));
+            || request.incarnation() == member.incarnation()
+            || hasDirectory(needed.storage(), request));
   }
 
-  private boolean hasDirectory(Home home, Claim claim) {
-    boolean isAccepted = acceptedNodeIds.contains(claim.nodeId());
-    if (home == null) {
+  private boolean hasDirectory(StorageIdentity storage, RegistrationRequest request) {
+    boolean isAccepted = acceptedNodeIds.contains(request.nodeId());
+    if (storage == null) {
       return isAccepted;
     }
-    return home.isTakenOverBy(claim.home())
-        || (isAccepted && home.volumeId() == claim.home().volumeId());
+    return storage.isSameDirectoryAs(request.storage())
+        || (isAccepted && storage.volumeId() == request.storage().volumeId());
   }
 
   /**
    * Returns the directory in which the node is running, if it runs only in unexpected directories.
    * Prefers the directory that is most likely the moved original.
    */
-  private Home otherHome(Seat needed, long nowNs) {
-    List<Claim> running = promises.running(needed.member().nodeId(), nowNs).toList();
-    if (running.stream().anyMatch(claim -> speaksFor(needed, claim))) {
+  private StorageIdentity otherStorage(ProcessRegistration needed, long nowNs) {
+    List<RegistrationRequest> running = promises.running(needed.member().nodeId(), nowNs).toList();
+    if (running.stream().anyMatch(request -> speaksFor(needed, request))) {
       return null;
     }
-    Home served = needed.home();
+    StorageIdentity served = needed.storage();
     return running.stream()
-        .map(Claim::home)
-        .max(Comparator.comparing(home -> served != null && home.volumeId() == served.volumeId()))
+        .map(RegistrationRequest::storage)
+        .max(
+            Comparator.comparing(
+                storage -> served != null && storage.volumeId() == served.volumeId()))
         .orElse(null);
   }
 
   /** What the register is to contain under a new ballot (W4). */
   RegisterContent content(long ballot, View view, List<Member> former, long nowNs) {
-    KeptView stored = highestView();
+    StoredView stored = highestView();
     boolean isBehind = stored.view().version() > register.read().version();
-    List<Seat> seats = withAcceptedHomes(isBehind ? stored.seats() : register.ledger().seats());
+    List<ProcessRegistration> registrations =
+        withAcceptedStorages(
+            isBehind ? stored.registrations() : register.metadata().registrations());
     List<Answer> relevant =
         promises.all().stream()
             .filter(
                 answer ->
                     promises.isFresh(answer, nowNs)
                         || stored.needs(answer.process())
-                        || stored.home(answer.process()) != null)
+                        || stored.storage(answer.process()) != null)
             .toList();
-    Ledger ledger =
-        RegisterContent.rebuildLedger(register, ballot, stored, seats, relevant, wireVersion());
-    return new RegisterContent(ballot, clusterId(), view, former, ledger);
+    ClusterMetadata metadata =
+        RegisterContent.rebuildMetadata(
+            register, ballot, stored, registrations, relevant, wireVersion());
+    return new RegisterContent(ballot, clusterId(), view, former, metadata);
   }
 
   private long clusterId() {
     long clusterId = register.clusterId();
     for (Answer answer : promises.all()) {
-      clusterId = clusterId == 0 ? answer.claim().clusterId() : clusterId;
+      clusterId = clusterId == 0 ? answer.request().clusterId() : clusterId;
     }
     return clusterId;
   }
 
-  private List<Seat> withAcceptedHomes(List<Seat> seats) {
-    return seats.stream().map(this::withAcceptedHome).toList();
+  private List<ProcessRegistration> withAcceptedStorages(List<ProcessRegistration> registrations) {
+    return registrations.stream().map(this::withAcceptedStorage).toList();
   }
 
-  private Seat withAcceptedHome(Seat seat) {
-    int nodeId = seat.member().nodeId();
+  private ProcessRegistration withAcceptedStorage(ProcessRegistration registration) {
+    int nodeId = registration.member().nodeId();
     if (!acceptedNodeIds.contains(nodeId)) {
-      return seat;
+      return registration;
     }
     // The latest answer: a standby still has those of the process that ran before the move.
     return promises.all().stream()
-        .filter(each -> each.claim().nodeId() == nodeId && hasDirectory(seat.home(), each.claim()))
+        .filter(
+            each ->
+                each.request().nodeId() == nodeId
+                    && hasDirectory(registration.storage(), each.request()))
         .max((one, other) -> Long.signum(one.atNs() - other.atNs()))
-        .map(latest -> new Seat(seat.member(), latest.claim().home()))
-        .orElse(seat);
+        .map(latest -> new ProcessRegistration(registration.member(), latest.request().storage()))
+        .orElse(registration);
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.protocol.View;
 
 /**
@@ -26,5 +26,5 @@ public interface ViewSender {
   default void ask(long registerId) {}
 
   /** Answers a request to register. */
-  default void answer(Claim claim, Welcome answer) {}
+  default void answer(RegistrationRequest request, RegistrationResponse answer) {}
 }

@@ -27,7 +27,7 @@ public interface WatchdogEvents extends SuspicionEvents {
   default void registered(int nodeId, long incarnation, String place, long atNs) {}
 
   /** A process cannot register for now. Called for each of its requests. */
-  default void turnedAway(int nodeId, String why, long atNs) {}
+  default void registrationRefused(int nodeId, String why, long atNs) {}
 
   /** A message has come from a node that the register does not list. Called once for each. */
   default void unknownNode(int nodeId, long incarnation, long atNs) {}

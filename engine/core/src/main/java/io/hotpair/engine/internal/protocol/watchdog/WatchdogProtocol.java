@@ -2,9 +2,9 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -73,12 +73,12 @@ public final class WatchdogProtocol {
   }
 
   /** Handles a process's request to register. The process repeats it until it succeeds. */
-  public void onClaim(Claim claim, long nowNs) {
-    if (!claim.isObserver() && nodes.find(claim.nodeId()) != null) {
+  public void onClaim(RegistrationRequest request, long nowNs) {
+    if (!request.isObserver() && nodes.find(request.nodeId()) != null) {
       suspicion.onClaim(nowNs);
-      roles.onBallot(claim.registerId(), nowNs);
+      roles.onBallot(request.registerId(), nowNs);
     }
-    roles.current().onClaim(claim, nowNs);
+    roles.current().onClaim(request, nowNs);
   }
 
   /** Records the wire protocol versions that a process supports. Nodes relay those of standbys. */
@@ -88,7 +88,7 @@ public final class WatchdogProtocol {
 
   /** Handles a node's answer to a standby: the view that it stores, and the ballot it follows. */
   public void onPromise(Promise promise, long nowNs) {
-    if (nodes.find(promise.claim().nodeId()) != null) {
+    if (nodes.find(promise.request().nodeId()) != null) {
       roles.current().onPromise(promise, nowNs);
     }
   }
@@ -254,7 +254,11 @@ public final class WatchdogProtocol {
     if (!roles.isActive()) {
       sizes.addAll(roles.current().tableSizes());
     }
-    sizes.add(new TableSize("registrations", register.ledger().seats().size(), Ledger.MAX_SEATS));
+    sizes.add(
+        new TableSize(
+            "registrations",
+            register.metadata().registrations().size(),
+            ClusterMetadata.MAX_REGISTRATIONS));
     sizes.add(new TableSize("former members", register.former().size(), nodes.all().length));
     sizes.add(parts.registerCheck().tableSize());
     return sizes;

@@ -1,12 +1,12 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * The cluster's wire protocol version, and the processes that keep it from rising. The sets have
- * one bit for each of the {@link SpeakerIds}.
+ * one bit for each of the {@link ProcessIds}.
  *
  * @param next the pending version, or the same as {@code version} if none is pending.
  * @param away processes that have not reported their versions recently.
@@ -21,13 +21,13 @@ public record WireAwaited(int version, int next, long away, long older) {
   /** The processes that the upgrade waits for, each with the reason. */
   public List<String> processes() {
     return speakers(away | older)
-        .mapToObj(id -> SpeakerIds.name(id) + (has(away, id) ? " (away)" : " (older build)"))
+        .mapToObj(id -> ProcessIds.name(id) + (has(away, id) ? " (away)" : " (older build)"))
         .toList();
   }
 
   /** The state, impact and action, for a notice. */
   public String text() {
-    String without = String.join(",", speakers(away).mapToObj(SpeakerIds::word).toList());
+    String without = String.join(",", speakers(away).mapToObj(ProcessIds::word).toList());
     String command = "hotpair wire " + next + " --without " + without;
     return BlockerTexts.format(
             "The upgrade to wire protocol version %d is waiting for %s. The cluster stays at"
@@ -39,7 +39,7 @@ public record WireAwaited(int version, int next, long away, long older) {
   }
 
   private static IntStream speakers(long set) {
-    return IntStream.range(0, SpeakerIds.LIMIT).filter(id -> has(set, id));
+    return IntStream.range(0, ProcessIds.LIMIT).filter(id -> has(set, id));
   }
 
   static boolean has(long set, int speaker) {

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 
@@ -16,7 +16,7 @@ final class WireRule {
   private final WatchdogEvents events;
   private final long freshNs;
   private final long configured;
-  private final Supported[] supported = new Supported[SpeakerIds.LIMIT];
+  private final Supported[] supported = new Supported[ProcessIds.LIMIT];
   private final long startedNs;
   private long checkedAtNs;
   private WireAwaited awaited = new WireAwaited(0, 0, 0, 0);
@@ -42,8 +42,8 @@ final class WireRule {
     freshNs = timings.takeoverPatienceNs(); // Standbys poll four times in this period.
     startedNs = nowNs;
     checkedAtNs = nowNs;
-    long all = ((1L << roster.watchdogs()) - 1) << SpeakerIds.watchdog(0);
-    for (int id = 0; id < SpeakerIds.LIMIT; id++) {
+    long all = ((1L << roster.watchdogs()) - 1) << ProcessIds.watchdog(0);
+    for (int id = 0; id < ProcessIds.LIMIT; id++) {
       supported[id] = new Supported();
       all |= register.nodeIds().contains(id) || roster.observerIds().contains(id) ? 1L << id : 0;
     }
@@ -65,30 +65,31 @@ final class WireRule {
   }
 
   /** From now on the new process's build counts, not its predecessor's. */
-  void onRegistered(Claim claim, long incarnation, long nowNs) {
-    onSpeaks(claim.nodeId(), incarnation, claim.wire().oldest(), claim.wire().newest(), nowNs);
+  void onRegistered(RegistrationRequest request, long incarnation, long nowNs) {
+    onSpeaks(
+        request.nodeId(), incarnation, request.wire().oldest(), request.wire().newest(), nowNs);
   }
 
   /**
    * The cluster's version once a process has registered. The first process and this watchdog choose
    * it.
    */
-  int versionWith(Claim claim) {
-    return version() != 0 ? version() : Math.min(claim.wire().newest(), roster.wire().newest());
+  int versionWith(RegistrationRequest request) {
+    return version() != 0 ? version() : Math.min(request.wire().newest(), roster.wire().newest());
   }
 
   /** Why a process's build cannot register, or null if it can. */
-  String objection(Claim claim, long nowNs) {
-    WireVersions own = claim.wire();
-    String name = SpeakerIds.name(claim.nodeId()) + " (" + claim.home().label() + ")";
+  String objection(RegistrationRequest request, long nowNs) {
+    WireVersions own = request.wire();
+    String name = ProcessIds.name(request.nodeId()) + " (" + request.storage().label() + ")";
     String objection = own.objection(name, version());
-    for (int id = 0; id < SpeakerIds.LIMIT && objection == null; id++) {
+    for (int id = 0; id < ProcessIds.LIMIT && objection == null; id++) {
       Supported other = supported[id];
-      boolean isThere = id != claim.nodeId() && isHeard(id, nowNs) && other.oldest <= version();
+      boolean isThere = id != request.nodeId() && isHeard(id, nowNs) && other.oldest <= version();
       if (isThere && (other.oldest > own.newest() || other.newest < own.oldest())) {
         objection =
             RejectionTexts.noCommonWire(
-                claim, id, new WireVersions(other.oldest, other.newest), version());
+                request, id, new WireVersions(other.oldest, other.newest), version());
       }
     }
     return objection;
@@ -137,7 +138,7 @@ final class WireRule {
   }
 
   private void rise(long nowNs) {
-    register.keep(register.ledger().withWire(awaited.next()));
+    register.keep(register.metadata().withWire(awaited.next()));
     update(nowNs);
     report(nowNs);
   }
@@ -152,7 +153,7 @@ final class WireRule {
     int version = version();
     long away = 0;
     long older = 0;
-    for (int id = 0; id < SpeakerIds.LIMIT; id++) {
+    for (int id = 0; id < ProcessIds.LIMIT; id++) {
       if (WireAwaited.has(configured, id)) {
         away |= isHeard(id, nowNs) ? 0 : 1L << id;
         older |= isHeard(id, nowNs) && supported[id].newest <= version ? 1L << id : 0;
@@ -186,6 +187,6 @@ final class WireRule {
   }
 
   private int version() {
-    return register.ledger().wireVersion();
+    return register.metadata().wireVersion();
   }
 }

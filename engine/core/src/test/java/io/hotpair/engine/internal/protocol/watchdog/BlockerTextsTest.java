@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BlockerTextsTest {
-  private static final Home SERVED = new Home("a", "a", "a", 1, 1, 7, false, "process 10 on a");
-  private static final Home MOVED = new Home("b", "b", "b", 1, 1, 7, false, "process 20 on b");
+  private static final StorageIdentity SERVED =
+      new StorageIdentity("a", "a", "a", 1, 1, 7, false, "process 10 on a");
+  private static final StorageIdentity MOVED =
+      new StorageIdentity("b", "b", "b", 1, 1, 7, false, "process 20 on b");
   private static final List<AwaitedNode> AWAITED = List.of(new AwaitedNode(1, 5, SERVED, MOVED));
 
   private static final List<Blocker> ALL =

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 
 /** A node's directory: its storage identity and its content. */
@@ -18,7 +18,7 @@ final class FakeDirectory {
   long ownVersion;
   long lastIncarnation;
   Position journal = Position.START;
-  KeptView kept = KeptView.NONE;
+  StoredView kept = StoredView.NONE;
 
   /** The node that this directory's process, as primary, has asked to add to the stored view. */
   Member newcomer;
@@ -54,8 +54,8 @@ final class FakeDirectory {
     kept = copy.kept;
   }
 
-  Home home(long processId) {
-    return new Home(
+  StorageIdentity storage(long processId) {
+    return new StorageIdentity(
         "machine-" + host.name,
         host.bootId(),
         host.name,

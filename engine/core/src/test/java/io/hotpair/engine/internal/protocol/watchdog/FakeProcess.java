@@ -1,12 +1,12 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Terms;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
@@ -15,13 +15,13 @@ import java.util.List;
 
 /** A node process that registers, sends heartbeats and installs views. */
 final class FakeProcess {
-  static final Terms TERMS = new Terms(512, 64, 64);
+  static final ClusterConfiguration TERMS = new ClusterConfiguration(512, 64, 64);
   static final WireVersions FIRST_WIRE = new WireVersions(4, 4);
 
   final int nodeId;
   final long processId;
   final FakeDirectory directory;
-  Terms terms = TERMS;
+  ClusterConfiguration configuration = TERMS;
   WireVersions wire = FIRST_WIRE;
   long incarnation;
   View view = View.NONE;
@@ -40,8 +40,8 @@ final class FakeProcess {
     this.directory = directory;
   }
 
-  Claim claim() {
-    return new Claim(
+  RegistrationRequest request() {
+    return new RegistrationRequest(
         nodeId,
         processId,
         processId,
@@ -51,15 +51,15 @@ final class FakeProcess {
         directory.lastIncarnation,
         directory.ownVersion,
         directory.journal,
-        terms,
+        configuration,
         wire,
-        directory.home(processId),
+        directory.storage(processId),
         isObserver);
   }
 
-  void onWelcome(Welcome answer) {
+  void onWelcome(RegistrationResponse answer) {
     refusal = answer.reason();
-    if (answer.isLetIn() && incarnation == 0) {
+    if (answer.isAccepted() && incarnation == 0) {
       incarnation = answer.incarnation();
       directory.lastIncarnation = incarnation;
       directory.clusterId = answer.clusterId();
@@ -67,7 +67,7 @@ final class FakeProcess {
     }
   }
 
-  void onView(KeptView kept, long nowNs) {
+  void onView(StoredView kept, long nowNs) {
     long registerId = kept.registerId();
     View told = kept.view();
     if (registerId > directory.registerId) {
@@ -98,7 +98,7 @@ final class FakeProcess {
       directory.registerId = Math.max(directory.registerId, registerId);
     }
     long silentNs = nowNs - heardAtNs;
-    Claim self = claim().as(incarnation);
+    RegistrationRequest self = request().as(incarnation);
     return new Promise(self, directory.registerId, silentNs, directory.kept, directory.newcomer);
   }
 

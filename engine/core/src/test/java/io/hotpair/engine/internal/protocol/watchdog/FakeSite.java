@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -79,9 +79,9 @@ final class FakeSite {
           }
 
           @Override
-          public void answer(Claim claim, Welcome answer) {
+          public void answer(RegistrationRequest request, RegistrationResponse answer) {
             for (FakeProcess process : processes) {
-              if (process.isRunning && process.processId == claim.processId()) {
+              if (process.isRunning && process.processId == request.processId()) {
                 process.onWelcome(answer);
               }
             }
@@ -169,7 +169,7 @@ final class FakeSite {
   private void step(FakeProcess process) {
     if (process.incarnation == 0) {
       if (nowNs % ASK_INTERVAL_NS == 0) {
-        watchdog.onClaim(process.claim(), nowNs);
+        watchdog.onClaim(process.request(), nowNs);
       }
       return;
     }

@@ -4,11 +4,11 @@ import static io.hotpair.engine.internal.protocol.watchdog.FakeSite.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Seat;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,8 @@ class LongLivedStandbyTest {
       answerStandby(site.node(1));
     }
     loseActiveWatchdog();
-    List<Member> seated = site.register.ledger().seats().stream().map(Seat::member).toList();
+    List<Member> seated =
+        site.register.metadata().registrations().stream().map(ProcessRegistration::member).toList();
     assertTrue(seated.size() <= 3, "the members, and one predecessor at most: " + seated);
     site.kill(0);
     site.run(300 * MS);
@@ -63,29 +64,30 @@ class LongLivedStandbyTest {
   @Test
   void shouldNotAdoptTheSettingsOfAProcessThatWasRefusedLongAgo() {
     FakeProcess misconfigured = site.start(0, new FakeDirectory(site.hosts[0], "/typo"));
-    misconfigured.terms = new Terms(4_096, 8, 8);
+    misconfigured.configuration = new ClusterConfiguration(4_096, 8, 8);
     answerStandby(misconfigured);
     misconfigured.isRunning = false;
     loseActiveWatchdog();
-    assertEquals(FakeProcess.TERMS, site.register.ledger().terms());
+    assertEquals(FakeProcess.TERMS, site.register.metadata().configuration());
   }
 
   @Test
   void shouldNotAdoptTheSettingsOfADuplicateThatIsStillRunning() {
-    site.start(0, new FakeDirectory(site.hosts[0], "/typo")).terms = new Terms(4_096, 8, 8);
+    site.start(0, new FakeDirectory(site.hosts[0], "/typo")).configuration =
+        new ClusterConfiguration(4_096, 8, 8);
     loseActiveWatchdog();
-    assertEquals(FakeProcess.TERMS, site.register.ledger().terms());
+    assertEquals(FakeProcess.TERMS, site.register.metadata().configuration());
   }
 
   @Test
   void shouldKeepTheHighestViewAndItsNewcomerWhileItForgetsProcesses() {
     Promises promises = new Promises(MS);
-    KeptView kept = site.directories[0].kept;
-    Promise admitting = new Promise(site.node(0).claim(), 1, 0, kept, new Member(2, 9));
+    StoredView kept = site.directories[0].kept;
+    Promise admitting = new Promise(site.node(0).request(), 1, 0, kept, new Member(2, 9));
     promises.add(admitting, 0);
     for (int i = 1; i <= 100; i++) {
-      KeptView told = i % 2 == 0 ? kept : KeptView.NONE;
-      promises.add(new Promise(site.start(0).claim(), 1, 0, told, null), i);
+      StoredView told = i % 2 == 0 ? kept : StoredView.NONE;
+      promises.add(new Promise(site.start(0).request(), 1, 0, told, null), i);
     }
     assertEquals(Promises.MAX_PER_NODE, promises.all().size());
     assertTrue(promises.all().stream().anyMatch(answer -> answer.promise().equals(admitting)));
@@ -97,13 +99,14 @@ class LongLivedStandbyTest {
     for (int restarts = 0; restarts < 10; restarts++) {
       for (int id = 0; id < 16; id++) {
         FakeProcess process = large.start(id);
-        large.watchdog.onClaim(process.claim(), large.nowNs);
+        large.watchdog.onClaim(process.request(), large.nowNs);
         assertTrue(process.incarnation > 0, process.refusal);
       }
     }
-    assertEquals(Ledger.MAX_SEATS, large.register.ledger().seats().size());
+    assertEquals(
+        ClusterMetadata.MAX_REGISTRATIONS, large.register.metadata().registrations().size());
     for (int id = 0; id < 16; id++) {
-      assertEquals(large.node(id).incarnation, large.register.ledger().latestIncarnation(id));
+      assertEquals(large.node(id).incarnation, large.register.metadata().latestIncarnation(id));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.time.Instant;
@@ -22,7 +22,7 @@ final class MemoryRegister implements Register {
   private final List<View> history = new ArrayList<>();
   private final Map<Integer, LastSeen> seen = new HashMap<>();
   private List<Member> former = List.of();
-  private Ledger ledger = Ledger.NEW;
+  private ClusterMetadata metadata = ClusterMetadata.NEW;
   private SplittableRandom random = new SplittableRandom(1);
   private long id = ID;
   private boolean isMoved;
@@ -88,12 +88,16 @@ final class MemoryRegister implements Register {
 
   @Override
   public void takeOver(
-      long nextId, long clusterId, View view, List<Member> nextFormer, Ledger nextLedger) {
+      long nextId,
+      long clusterId,
+      View view,
+      List<Member> nextFormer,
+      ClusterMetadata nextMetadata) {
     id = nextId;
     isMoved = false;
     history.add(view);
     former = nextFormer;
-    ledger = nextLedger;
+    metadata = nextMetadata;
   }
 
   /** Returns an empty register to replace this one. */
@@ -121,13 +125,13 @@ final class MemoryRegister implements Register {
   }
 
   @Override
-  public Ledger ledger() {
-    return ledger;
+  public ClusterMetadata metadata() {
+    return metadata;
   }
 
   @Override
-  public void keep(Ledger next) {
-    ledger = next;
+  public void keep(ClusterMetadata next) {
+    metadata = next;
   }
 
   @Override
@@ -145,7 +149,7 @@ final class MemoryRegister implements Register {
     MemoryRegister copy = new MemoryRegister(nodeIds.toArray(Integer[]::new));
     copy.history.addAll(history);
     copy.former = former;
-    copy.ledger = ledger;
+    copy.metadata = metadata;
     copy.seen.putAll(seen);
     copy.id = id;
     copy.isMoved = true;

@@ -5,7 +5,7 @@ import static io.hotpair.engine.internal.protocol.watchdog.FakeSite.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import org.junit.jupiter.api.Test;
 
 /** Tests that observers receive views and do not affect any decision (P12). */
@@ -24,11 +24,11 @@ class ObserversTest {
   @Test
   void shouldSendAnObserverEachViewWithoutStoringIt() {
     FakeSite site = FakeSite.whole(2);
-    Ledger ledger = site.register.ledger();
+    ClusterMetadata metadata = site.register.metadata();
     FakeProcess observer = watch(site, OBSERVER, directory);
     site.run(100 * MS);
     assertEquals(site.view(), observer.view);
-    assertEquals(ledger, site.register.ledger(), "the register need not be written for it");
+    assertEquals(metadata, site.register.metadata(), "the register need not be written for it");
     site.kill(site.view().primaryId());
     site.run(100 * MS);
     assertEquals(1, site.view().members().size());

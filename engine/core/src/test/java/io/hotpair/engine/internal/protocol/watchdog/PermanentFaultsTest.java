@@ -4,7 +4,7 @@ import static io.hotpair.engine.internal.protocol.watchdog.FakeCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class PermanentFaultsTest {
   @Test
   void shouldTakeOverFromAWatchdogThatSendsViewsButPerformsNoFailover() {
     FakeSite site = FakeSite.whole(2);
-    KeptView last = site.register.kept(site.view());
+    StoredView last = site.register.kept(site.view());
     site.register = site.register.lost();
     site.startWatchdog();
     runWithViewsOfDeafWatchdog(site, last);
@@ -49,7 +49,7 @@ class PermanentFaultsTest {
     assertTrue(site.node(1).isPrimary(), site.events::toString);
   }
 
-  private static void runWithViewsOfDeafWatchdog(FakeSite site, KeptView view) {
+  private static void runWithViewsOfDeafWatchdog(FakeSite site, StoredView view) {
     for (int ms = 0; ms < 500; ms++) {
       site.node(1).onView(view, site.nowNs);
       site.run(MS);
@@ -64,7 +64,7 @@ class PermanentFaultsTest {
     FakeProcess running = new FakeProcess(0, 1, site.directories[0], List.of(0, 1));
 
     for (int ms = 0; ms < 500; ms++) {
-      site.watchdog.onClaim(running.claim(), site.nowNs);
+      site.watchdog.onClaim(running.request(), site.nowNs);
       site.run(MS);
     }
 
@@ -87,7 +87,7 @@ class PermanentFaultsTest {
         new FakeProcess(0, 1, new FakeDirectory(site.hosts[0], "/empty"), List.of(0, 1));
 
     for (int ms = 0; ms < 500; ms++) {
-      site.watchdog.onClaim(running.claim(), site.nowNs);
+      site.watchdog.onClaim(running.request(), site.nowNs);
       site.run(MS);
     }
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
@@ -25,12 +25,16 @@ class ProcessPrecedenceTest {
   private final ProcessPrecedence precedence = new ProcessPrecedence(register);
 
   ProcessPrecedenceTest() {
-    register.keep(register.ledger().with(List.of(seat(5, 10), seat(7, 11), seat(8, 10))));
+    register.keep(
+        register
+            .metadata()
+            .with(List.of(registration(5, 10), registration(7, 11), registration(8, 10))));
   }
 
-  private static Seat seat(long incarnation, long inode) {
-    Home home = new Home("machine", "boot", "10.0.0.1", 1, inode, 3, false, "node 1");
-    return new Seat(new Member(1, incarnation), home);
+  private static ProcessRegistration registration(long incarnation, long inode) {
+    StorageIdentity storage =
+        new StorageIdentity("machine", "boot", "10.0.0.1", 1, inode, 3, false, "node 1");
+    return new ProcessRegistration(new Member(1, incarnation), storage);
   }
 
   private static NodeWatch heardAs(long incarnation) {
@@ -69,7 +73,7 @@ class ProcessPrecedenceTest {
   @Test
   void shouldIgnoreAProcessRegisteredOnlyBeforeTheRegisterMoved() {
     assertTrue(precedence.counts(heardAs(8), 9, WITHOUT_IT, NOW_NS));
-    register.takeOver(2L << 32, 7, register.read(), List.of(), register.ledger());
+    register.takeOver(2L << 32, 7, register.read(), List.of(), register.metadata());
     assertFalse(precedence.counts(heardAs(8), 9, WITHOUT_IT, NOW_NS));
   }
 }

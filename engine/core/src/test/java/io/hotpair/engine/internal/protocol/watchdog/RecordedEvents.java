@@ -23,7 +23,7 @@ final class RecordedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void turnedAway(int nodeId, String why, long atNs) {
+  public void registrationRefused(int nodeId, String why, long atNs) {
     String line = "turned away " + nodeId + " " + why;
     if (!lines.contains(line)) {
       lines.add(line);

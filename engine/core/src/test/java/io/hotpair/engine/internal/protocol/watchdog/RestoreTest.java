@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.View;
 import java.util.HashSet;
 import java.util.Set;
@@ -134,7 +134,7 @@ class RestoreTest {
     site.register = site.register.lost();
     site.startWatchdog();
     for (FakeDirectory directory : site.directories) {
-      directory.kept = KeptView.NONE;
+      directory.kept = StoredView.NONE;
     }
     site.startAll();
     site.run(SECOND);

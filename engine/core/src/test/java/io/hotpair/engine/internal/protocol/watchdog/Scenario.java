@@ -5,9 +5,9 @@ import static java.lang.Integer.parseInt;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision.Kind;
@@ -95,7 +95,7 @@ final class Scenario {
       case "reboot" -> directory.host.boot();
       case "hang-disk" -> directory.isHung = true;
       case "repair-disk" -> directory.isHung = false;
-      case "forget-view" -> directory.kept = KeptView.NONE;
+      case "forget-view" -> directory.kept = StoredView.NONE;
       case "unsynced" -> directory.unsynced = parseInt(words[2]);
       case "set-journal" ->
           directory.journal = new Position(parseInt(words[2]), parseInt(words[3]));
@@ -119,7 +119,7 @@ final class Scenario {
 
   private FakeProcess register(int nodeId, FakeDirectory directory) {
     FakeProcess process = site.start(nodeId, directory);
-    site.watchdog.onClaim(process.claim(), site.nowNs);
+    site.watchdog.onClaim(process.request(), site.nowNs);
     return process;
   }
 
@@ -166,7 +166,7 @@ final class Scenario {
   private void plan() {
     PromotionPlan plan = site.watchdog.planPromotion(-1, site.nowNs);
     planned = plan.decision();
-    output.add("plan: promote " + name(plan.chosen().home()) + ". " + OperatorTexts.loss(plan));
+    output.add("plan: promote " + name(plan.chosen().storage()) + ". " + OperatorTexts.loss(plan));
   }
 
   private void accept() {
@@ -232,7 +232,7 @@ final class Scenario {
     return remedy.toString().replace("[]", "");
   }
 
-  private static String name(Home home) {
-    return home.label().replaceAll(".*\\(/(.*)\\)", "$1");
+  private static String name(StorageIdentity storage) {
+    return storage.label().replaceAll(".*\\(/(.*)\\)", "$1");
   }
 }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,13 +38,13 @@ class TakeoverTest {
   void shouldRebuildALostRegisterWhileTheClusterServes() {
     FakeSite site = FakeSite.whole(2);
     View before = site.view();
-    Terms terms = site.register.ledger().terms();
+    ClusterConfiguration configuration = site.register.metadata().configuration();
     loseRegister(site);
     site.run(SECOND);
     assertEquals(before.members(), site.view().members());
     assertEquals(before.epoch(), site.view().epoch(), "clients notice nothing");
     assertEquals(before.primaryId(), site.view().primaryId());
-    assertEquals(terms, site.register.ledger().terms());
+    assertEquals(configuration, site.register.metadata().configuration());
     assertTrue(site.isWhole(), site.events.toString());
     assertGoesOnWithout(site, 0);
   }
@@ -147,7 +147,7 @@ class TakeoverTest {
     promiseToAnother(site, 0);
     site.killAll();
     for (FakeDirectory directory : site.directories) {
-      directory.kept = KeptView.NONE;
+      directory.kept = StoredView.NONE;
     }
     site.startAll();
     site.run(5 * SECOND);
@@ -261,7 +261,7 @@ class TakeoverTest {
     site.run(SECOND);
 
     assertFalse(site.watchdog.force(1, site.nowNs));
-    site.watchdog.onClaim(moved.claim(), site.nowNs);
+    site.watchdog.onClaim(moved.request(), site.nowNs);
     assertFalse(site.watchdog.force(1, site.nowNs), "registered, but no heartbeat yet");
     site.run(MS);
     assertTrue(site.watchdog.force(1, site.nowNs));

@@ -13,7 +13,7 @@ class WaitReasonTest {
   private static final long MS = 1_000_000;
 
   private static String told(FakeSite site, FakeProcess process) {
-    site.watchdog.onClaim(process.claim().as(process.incarnation), site.nowNs);
+    site.watchdog.onClaim(process.request().as(process.incarnation), site.nowNs);
     return process.refusal;
   }
 

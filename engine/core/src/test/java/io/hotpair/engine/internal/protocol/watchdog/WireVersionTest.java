@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +42,7 @@ class WireVersionTest {
   }
 
   private int version() {
-    return site.register.ledger().wireVersion();
+    return site.register.metadata().wireVersion();
   }
 
   private String lastTold() {
@@ -57,7 +57,7 @@ class WireVersionTest {
     fresh.startWatchdog();
     fresh.start(0).wire = FIVE;
     fresh.run(SECOND);
-    assertEquals(5, fresh.register.ledger().wireVersion());
+    assertEquals(5, fresh.register.metadata().wireVersion());
   }
 
   @Test
@@ -80,10 +80,10 @@ class WireVersionTest {
     upgradeAll(new Roster(Set.of(7), 2, 0, FIVE));
     assertEquals("wire 4 [node 7 (away), watchdog 1 (away)]", lastTold());
     site.watchdog.onSpeaks(7, 1, 4, 5, site.nowNs);
-    site.watchdog.onSpeaks(SpeakerIds.watchdog(1), 0, 4, 4, site.nowNs);
+    site.watchdog.onSpeaks(ProcessIds.watchdog(1), 0, 4, 4, site.nowNs);
     site.run(10 * MS);
     assertEquals("wire 4 [watchdog 1 (older build)]", lastTold());
-    site.watchdog.onSpeaks(SpeakerIds.watchdog(1), 0, 4, 5, site.nowNs);
+    site.watchdog.onSpeaks(ProcessIds.watchdog(1), 0, 4, 5, site.nowNs);
     site.run(10 * MS);
     assertEquals(5, version());
   }
@@ -104,7 +104,7 @@ class WireVersionTest {
   @Test
   void shouldRiseWithoutAbsentProcessesOnceAnOperatorNamesThemAll() {
     upgradeAll(new Roster(Set.of(7), 2, 0, FIVE));
-    long both = 1L << 7 | 1L << SpeakerIds.watchdog(1);
+    long both = 1L << 7 | 1L << ProcessIds.watchdog(1);
     String why = assertThrows(IllegalStateException.class, () -> raise(5, 1L << 7)).getMessage();
     assertTrue(why.contains("'hotpair wire 5 --without 7,watchdog-1'"), why);
     assertThrows(IllegalArgumentException.class, () -> raise(6, both));

@@ -1,0 +1,149 @@
+package io.hotpair.engine.internal.liveness;
+
+import io.hotpair.transport.KeyRing;
+import io.hotpair.transport.UncachedHostLookup;
+import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The node's end of the liveness connection. Keeps a connection open whenever the watchdog is
+ * reachable. Runs on a background thread.
+ */
+public final class LivenessClient implements Agent {
+  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private final String host;
+  private final int port;
+  private final LongSupplier clusterId;
+  private final int nodeId;
+  private final LongSupplier incarnation;
+  private final LivenessListener listener;
+  private final NanoClock clock;
+
+  /** The keys, or null if none are configured. */
+  private final KeyRing keys;
+
+  private LivenessConnection connection;
+
+  /** The incarnation sent on the current connection. */
+  private long named;
+
+  private long nextNs;
+  private boolean isMissingReported;
+  private boolean isRefused;
+
+  /**
+   * Creates the agent without connecting.
+   *
+   * @param clusterId supplies the cluster id, which is known once there is an incarnation
+   * @param keys the keys, or null if messages are not signed
+   */
+  public LivenessClient(
+      String host,
+      int port,
+      LongSupplier clusterId,
+      int nodeId,
+      LongSupplier incarnation,
+      LivenessListener listener,
+      NanoClock clock,
+      KeyRing keys) {
+    this.keys = keys;
+    this.host = host;
+    this.port = port;
+    this.clusterId = clusterId;
+    this.nodeId = nodeId;
+    this.incarnation = incarnation;
+    this.listener = listener;
+    this.clock = clock;
+  }
+
+  @Override
+  public void onStart() {
+    nextNs = clock.nanoTime();
+  }
+
+  @Override
+  public int doWork() {
+    if (isRefused || incarnation.getAsLong() == 0 || clock.nanoTime() - nextNs < 0) {
+      return 0;
+    }
+    nextNs = clock.nanoTime() + RETRY_NS;
+    if (connection == null) {
+      connect();
+      return 1;
+    }
+    switch (connection.state()) {
+      case CONNECTING -> {}
+      case HELD -> {
+        reportConnected();
+        if (named != incarnation.getAsLong()) {
+          connection.release(); // The process has registered again.
+        }
+      }
+      case ENDED -> connect();
+      case FAILED -> {
+        reportMissing("the watchdog does not accept connections on TCP " + host + ":" + port);
+        connect();
+      }
+      case REFUSED -> {
+        reportMissing("it needs close_range(2) from Linux 5.9, which this system refuses");
+        isRefused = true;
+      }
+    }
+    return 1;
+  }
+
+  private void connect() {
+    if (!SocketCalls.areSupported()) {
+      reportMissing("it needs 64-bit Linux");
+      isRefused = true;
+      return;
+    }
+    named = incarnation.getAsLong();
+    try {
+      connection =
+          new LivenessConnection(
+              UncachedHostLookup.addressesOf(host)[0],
+              port,
+              clusterId.getAsLong(),
+              nodeId,
+              named,
+              keys == null ? null : keys.signing());
+    } catch (UnknownHostException e) {
+      reportMissing("host " + host + " cannot be resolved");
+      return;
+    }
+    Thread thread = new Thread(connection, "hotpair-lifeline");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void reportMissing(String why) {
+    if (!isMissingReported) {
+      isMissingReported = true;
+      listener.onMissing(why);
+    }
+  }
+
+  private void reportConnected() {
+    if (isMissingReported) {
+      isMissingReported = false;
+      listener.onHeld();
+    }
+  }
+
+  @Override
+  public void onClose() {
+    if (connection != null) {
+      connection.release();
+    }
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-lifelines";
+  }
+}

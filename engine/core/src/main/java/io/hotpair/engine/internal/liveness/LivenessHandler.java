@@ -1,0 +1,23 @@
+package io.hotpair.engine.internal.liveness;
+
+import java.nio.channels.SocketChannel;
+
+/**
+ * Receives the watchdog's liveness connection events. Methods are called on the polling thread and
+ * must not block.
+ */
+@FunctionalInterface
+public interface LivenessHandler {
+  /**
+   * Called when a node opens its liveness connection, or when its operating system closes the
+   * connection because the process has exited.
+   */
+  void onLifeline(int nodeId, long incarnation, boolean isHeld);
+
+  /**
+   * Called for each accepted connection. A thread that waits for datagrams can wait on this channel
+   * too, because a process's exit shows there first. The channel is closed when the connection
+   * ends.
+   */
+  default void onConnection(SocketChannel channel) {}
+}

@@ -1,0 +1,197 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.protocol.Member;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A node's copy of the register, which lets another watchdog take over (W2 to W4). It holds the
+ * latest view, the cluster metadata, and the joining replica that this node has asked the watchdog
+ * to admit. Used on the sequencing thread.
+ */
+public final class StoredRegister implements AutoCloseable {
+  /**
+   * Matches no real edition, so that the metadata in the watchdog's next message counts as changed.
+   */
+  private static final int UNKNOWN_EDITION = -1;
+
+  private final FollowedRegister followed;
+  private final Store store;
+  private StoredView kept;
+  private Member newcomer;
+  private int edition;
+  private PrepareRequest prepareRequest;
+
+  /** Stores the copy in the node's directory. */
+  public interface Store extends AutoCloseable {
+    /**
+     * Writes the copy without fsync. After the call, the data survives a process crash.
+     *
+     * @param asked the replica that this node has asked to add to the view, or null.
+     */
+    void write(StoredView view, Member asked);
+
+    /** Fsyncs the copy, and blocks until that is done. */
+    void force();
+
+    /**
+     * Returns whether the latest write is fsynced. A background thread fsyncs soon after each
+     * write.
+     */
+    boolean isForced();
+
+    @Override
+    default void close() {}
+  }
+
+  /**
+   * A watchdog's request for this node's copy of the register.
+   *
+   * @param registerId the only register that this node should follow from now on, or 0 if the
+   *     watchdog asks for no promise.
+   * @param clusterId the cluster's id, or 0 if the watchdog does not know it.
+   * @param speakerId the watchdog's id.
+   * @param wire the wire versions that the watchdog supports.
+   */
+  public record PrepareRequest(
+      long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
+
+  /** Creates the copy from the state that was found in the node's directory. */
+  public StoredRegister(FollowedRegister followed, Store store, StoredView kept, Member newcomer) {
+    this.followed = followed;
+    this.store = store;
+    this.kept = kept;
+    this.newcomer = newcomer;
+  }
+
+  /** Stores a view from the followed register. Call this before acting on the view. */
+  public void onView(StoredView received) {
+    boolean isNewer = received.view().version() > kept.view().version();
+    if (isNewer || received.view().version() == kept.view().version()) {
+      newcomer = isNewer ? null : newcomer;
+      StoredView next = withNewcomer(received);
+      if (!next.equals(kept)) {
+        kept = next;
+        store.write(kept, newcomer);
+      }
+    }
+  }
+
+  /**
+   * Keeps the joining replica's storage identity in the view. The register forgets it when that
+   * replica dies, but a watchdog that takes over still needs it.
+   */
+  private StoredView withNewcomer(StoredView received) {
+    if (newcomer == null || received.storage(newcomer) != null || !isStorageKnown(newcomer)) {
+      return received;
+    }
+    List<ProcessRegistration> registrations = new ArrayList<>(received.registrations());
+    registrations.add(0, new ProcessRegistration(newcomer, kept.storage(newcomer)));
+    return received.with(registrations);
+  }
+
+  /**
+   * Returns whether the cluster metadata of the stored view has changed since it was last received.
+   */
+  public boolean isOutdated(long version, int receivedEdition) {
+    return version == kept.view().version() && receivedEdition != edition;
+  }
+
+  /** Stores a view from the followed register, together with the edition of its metadata. */
+  public void onView(StoredView received, int receivedEdition) {
+    onView(received);
+    edition = receivedEdition;
+  }
+
+  /**
+   * Stores a view that another member has relayed, if it is newer. Returns whether it was newer.
+   */
+  boolean onRelayedView(StoredView passed) {
+    boolean isNewer = passed.view().version() > kept.view().version();
+    if (isNewer) {
+      onView(passed, UNKNOWN_EDITION);
+    }
+    return isNewer;
+  }
+
+  /** Saves a watchdog's request until {@link #takePrepareRequest} is called. */
+  public void onPrepareRequest(PrepareRequest asked) {
+    prepareRequest = asked;
+  }
+
+  /** Returns and clears the request that needs a response, or returns null if there is none. */
+  public PrepareRequest takePrepareRequest() {
+    PrepareRequest taken = prepareRequest;
+    prepareRequest = null;
+    return taken;
+  }
+
+  /** Fsyncs any pending write. Call this only on a thread that may block. */
+  public void flush() {
+    if (!store.isForced()) {
+      store.force();
+    }
+  }
+
+  /** Returns whether the register has reported the storage identity of a process. */
+  boolean isStorageKnown(Member process) {
+    return kept.storage(process) != null;
+  }
+
+  /**
+   * Stores the replica that this primary is about to ask the watchdog to admit. A watchdog that
+   * takes over must know about the request, because the old register may have granted it without
+   * any node finding out.
+   *
+   * @return whether the request may be sent. The result is false until the write is fsynced, and
+   *     stays false once this node has promised to follow another register.
+   */
+  boolean note(Member asked) {
+    if (followed.id() != kept.registerId() || !isStorageKnown(asked)) {
+      return false;
+    }
+    if (!asked.equals(newcomer)) {
+      newcomer = asked;
+      store.write(kept, newcomer);
+    }
+    return store.isForced();
+  }
+
+  /** Clears the stored replica, because its admission will not be requested. */
+  void forget() {
+    if (newcomer != null) {
+      newcomer = null;
+      store.write(kept, null);
+    }
+  }
+
+  /** Fsyncs the view. Call this before the node answers as the only member of that view. */
+  void force() {
+    store.force();
+  }
+
+  /** Returns the latest view that was received. */
+  public StoredView kept() {
+    return kept;
+  }
+
+  /**
+   * Builds the response to a watchdog that may take over.
+   *
+   * @param request the claim with which this process was registered.
+   * @param silentNs how long the followed register has been silent.
+   */
+  public Promise promise(RegistrationRequest request, long silentNs) {
+    return new Promise(request, followed.id(), silentNs, kept, newcomer);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,236 @@
+package io.hotpair.engine.internal.output;
+
+import io.hotpair.engine.internal.session.OutputStreams;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Serves a lagging subscriber from the output log. It follows the stream's back pointers from the
+ * last output to the first one that the subscriber needs, and then sends forward. It runs on one
+ * background thread, which may block.
+ */
+final class LaggingFeed {
+  private static final int LIMIT = 256;
+  private static final String CAUSES =
+      "after a restore, a forced promotion or a power failure of all hosts";
+
+  private final Feed feed;
+  private final OutputLog log;
+  private final long lastNumber;
+  private final long lastPosition;
+  private final long end;
+  private final long epoch;
+  private final boolean isDiverged;
+  private final OutputRecord output = new OutputRecord();
+
+  /** The log positions of the outputs to send, last first. Used only if there are few of them. */
+  private final LongArrayList few = new LongArrayList();
+
+  private JournalCursor cursor;
+  private boolean isFound;
+  private boolean isRecordWaiting;
+
+  /**
+   * Creates a feed from the stream's current position and the result of the subscriber's {@link
+   * AheadCheck}.
+   */
+  LaggingFeed(
+      Feed feed,
+      OutputLog log,
+      long lastNumber,
+      long lastPosition,
+      long epoch,
+      boolean isDiverged) {
+    this.feed = feed;
+    this.log = log;
+    this.lastNumber = lastNumber;
+    this.lastPosition = lastPosition;
+    this.epoch = epoch;
+    this.isDiverged = isDiverged;
+    end = log.end();
+  }
+
+  Feed feed() {
+    return feed;
+  }
+
+  /**
+   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or is
+   * stopped.
+   *
+   * @throws JournalException if the log cannot be read at that position.
+   */
+  boolean advance() {
+    if (feed.isGivenUp()) {
+      return true;
+    }
+    if (!isFound) {
+      isFound = true;
+      if (feed.next() > lastNumber) {
+        checkEnd();
+        return true;
+      }
+      if (!find()) {
+        return true;
+      }
+    }
+    return few.isEmpty() ? readOn() : readFew();
+  }
+
+  /**
+   * Handles a subscriber that is at or beyond the end of the stream. It is refused if its history
+   * has diverged.
+   */
+  private void checkEnd() {
+    if (!isDiverged) {
+      feed.position(end);
+      return;
+    }
+    boolean isBeyond = feed.next() - 1 > lastNumber;
+    // This general refusal applies if the log is pruned or unreadable.
+    refuseAtOrBefore(isBeyond ? lastNumber + 1 : lastNumber);
+    if (lastNumber == 0) {
+      refuseFrom(1);
+    } else if (lastPosition >= log.first()) {
+      cursor = log.cursor(lastPosition);
+      read(lastPosition);
+      if (output.epoch() > feed.epoch()) {
+        refuseFromFirstOfLaterEpoch();
+      } else if (isBeyond && feed.epoch() < epoch) {
+        refuseFrom(lastNumber + 1);
+      }
+    }
+  }
+
+  private void refuseFrom(long from) {
+    feed.refuse(
+        "history differs from output "
+            + from
+            + " on, "
+            + CAUSES
+            + ". Undo the effects of those outputs, then resume after output "
+            + (from - 1));
+  }
+
+  /** Refuses a subscriber whose epoch does not show exactly where the two histories diverge. */
+  private void refuseAtOrBefore(long latest) {
+    feed.refuse(
+        "history differs from output "
+            + latest
+            + " on, or from an earlier one, "
+            + CAUSES
+            + ". Undo the effects of all outputs since the backup or the failure, then resume after"
+            + " the last output before them");
+  }
+
+  /**
+   * Searches backwards for the first output that the subscriber needs. Returns false if the
+   * subscriber was stopped.
+   */
+  private boolean find() {
+    if (lastPosition < log.first()) {
+      feed.stopAtGap(lastNumber + 1); // the entire stream has been pruned
+      return false;
+    }
+    cursor = log.cursor(lastPosition);
+    read(lastPosition);
+    while (output.number() > feed.next()) {
+      boolean isMarkBehind = output.mark() >= log.first() && output.markNumber() >= feed.next();
+      if (isMarkBehind) {
+        few.clear();
+        few.addLong(0); // marks the list as incomplete
+      } else {
+        few.addLong(output.position());
+      }
+      long back = isMarkBehind ? output.mark() : output.previous();
+      if (back < log.first()) {
+        feed.stopAtGap(output.number());
+        return false;
+      }
+      read(back);
+    }
+    if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
+      refuseBeforeOutput();
+      return false;
+    }
+    long wanted = output.position();
+    few.addLong(wanted);
+    if (few.getLong(0) == 0 || few.size() > OutputStreams.MARK_INTERVAL / 16) {
+      few.clear();
+      feed.position(wanted - 1);
+      cursor.seek(wanted);
+    }
+    return true;
+  }
+
+  /** Refuses a subscriber whose last output has a different epoch in this node's log. */
+  private void refuseBeforeOutput() {
+    if (output.previousEpoch() > feed.epoch()) {
+      refuseFromFirstOfLaterEpoch();
+    } else {
+      refuseAtOrBefore(output.number() - 1);
+    }
+  }
+
+  /**
+   * Searches backwards for the first output with a later epoch than the subscriber's, and refuses
+   * from there.
+   */
+  private void refuseFromFirstOfLaterEpoch() {
+    while (output.previousEpoch() > feed.epoch() && output.previous() >= log.first()) {
+      read(output.previous());
+    }
+    if (output.previousEpoch() > feed.epoch()) {
+      refuseAtOrBefore(output.number() - 1); // the log does not reach back far enough
+    } else {
+      refuseFrom(output.number());
+    }
+  }
+
+  private void read(long position) {
+    cursor.seek(position);
+    if (!cursor.next()) {
+      throw new JournalException("output " + position + " was just truncated");
+    }
+    output.wrap(cursor);
+  }
+
+  private boolean readFew() {
+    while (!few.isEmpty()) {
+      read(few.getLong(few.size() - 1));
+      if (!feed.send(output, cursor.buffer(), cursor.offset(), cursor.length())) {
+        return false;
+      }
+      few.removeAt(few.size() - 1);
+    }
+    feed.position(end);
+    return true;
+  }
+
+  private boolean readOn() {
+    for (int count = 0; count < LIMIT; count++) {
+      if (!isRecordWaiting) {
+        // Serve only outputs that the node has reproduced since its start.
+        if (feed.position() >= log.end() || !cursor.next()) {
+          return true;
+        }
+        output.wrap(cursor);
+        isRecordWaiting = true;
+      }
+      if (!feed.send(output, cursor.buffer(), cursor.offset(), cursor.length())) {
+        return false;
+      }
+      isRecordWaiting = false;
+      feed.position(output.position());
+    }
+    return log.end() - feed.position() < RecentOutputs.CAPACITY / 2;
+  }
+
+  void close() {
+    if (cursor != null) {
+      cursor.close();
+      cursor = null;
+    }
+  }
+}

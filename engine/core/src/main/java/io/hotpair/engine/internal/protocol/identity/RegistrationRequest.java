@@ -1,0 +1,70 @@
+package io.hotpair.engine.internal.protocol.identity;
+
+/**
+ * A process's registration request. Until the process is registered, it has no incarnation and does
+ * not participate in the protocol.
+ *
+ * @param nodeId the node id that the process requests
+ * @param processId a random id that identifies retries from the same process
+ * @param startedNs the process's start time on its host's boot-relative clock; of two processes
+ *     with the same directory, the later one is the live one
+ * @param incarnation the assigned incarnation, or 0 if there is none yet; a registered process
+ *     repeats its request periodically, so that a copied register that lacks the registration
+ *     learns of it
+ * @param clusterId the cluster that the directory belongs to, or 0 for a new directory
+ * @param registerId the register that the directory follows, or 0 if there is none
+ * @param opening the number of times the directory has been opened, including this time; it exceeds
+ *     every incarnation that an earlier release derived from its clock
+ * @param ownVersion the version of the last view stored in the directory, or 0 if there is none
+ * @param journal the position of the last record in the journal
+ * @param configuration the process's cluster configuration
+ * @param wire the wire versions that the process's build supports
+ * @param isObserver whether the process is an observer
+ */
+public record RegistrationRequest(
+    int nodeId,
+    long processId,
+    long startedNs,
+    long incarnation,
+    long clusterId,
+    long registerId,
+    long opening,
+    long ownVersion,
+    Position journal,
+    ClusterConfiguration configuration,
+    WireVersions wire,
+    StorageIdentity storage,
+    boolean isObserver) {
+  /** Returns a copy with the incarnation that the process was assigned. */
+  public RegistrationRequest as(long given) {
+    return with(given, clusterId, registerId, storage);
+  }
+
+  /** Returns a copy with the given cluster id and register id. */
+  public RegistrationRequest following(long ofCluster, long register) {
+    return with(incarnation, ofCluster, register, storage);
+  }
+
+  /** Returns a copy with the given storage identity. */
+  public RegistrationRequest at(StorageIdentity other) {
+    return with(incarnation, clusterId, registerId, other);
+  }
+
+  private RegistrationRequest with(
+      long given, long ofCluster, long register, StorageIdentity other) {
+    return new RegistrationRequest(
+        nodeId,
+        processId,
+        startedNs,
+        given,
+        ofCluster,
+        register,
+        opening,
+        ownVersion,
+        journal,
+        configuration,
+        wire,
+        other,
+        isObserver);
+  }
+}

@@ -1,0 +1,63 @@
+package io.hotpair.engine.internal.protocol.identity;
+
+/**
+ * A process's storage identity: the host and the directory that the process has locked. It
+ * distinguishes the original directory from a copy or from an unrelated directory.
+ *
+ * @param machineId the id of the host's installed system, or empty if it has none
+ * @param bootId the id of the kernel's current boot, or empty if unknown
+ * @param address the host's network address
+ * @param fileSystem the device number of the lock file's file system, which may change after a
+ *     reboot
+ * @param inode the inode of the directory's lock file
+ * @param volumeId an id created with the directory and stored in it, so a copy has the same id
+ * @param isVolumeSingle whether the platform guarantees that the volume is attached to one host at
+ *     a time, in which case {@code volumeId} is compared instead of the host
+ * @param label a description of the process, host and path, for display
+ */
+public record StorageIdentity(
+    String machineId,
+    String bootId,
+    String address,
+    long fileSystem,
+    long inode,
+    long volumeId,
+    boolean isVolumeSingle,
+    String label) {
+
+  /**
+   * Returns whether {@code next} is provably the same directory as this one. If so, a process that
+   * holds the lock on {@code next} proves that the previous process is dead, and has that process's
+   * data. Returns false if the directory or the host might be different.
+   */
+  public boolean isSameDirectoryAs(StorageIdentity next) {
+    if (isVolumeSingle && next.isVolumeSingle) {
+      return volumeId == next.volumeId;
+    }
+    if (isSameBoot(next)) {
+      return fileSystem == next.fileSystem && inode == next.inode;
+    }
+    // A different boot id proves nothing by itself: a clone on the same host would also have one.
+    return Digest.isSame(machineId, next.machineId)
+        && Digest.isSame(address, next.address)
+        && inode == next.inode
+        && volumeId == next.volumeId;
+  }
+
+  /**
+   * Returns a copy without the boot id, for use after a failed disk write. Records may then have
+   * been lost as in a power failure, even though the host has not rebooted.
+   */
+  public StorageIdentity withLostWrites() {
+    return new StorageIdentity(
+        machineId, "", address, fileSystem, inode, volumeId, isVolumeSingle, label);
+  }
+
+  /**
+   * Returns whether both identities are from the same boot of the host. If so, no power failure has
+   * lost data written to memory-mapped files.
+   */
+  public boolean isSameBoot(StorageIdentity next) {
+    return !bootId.isEmpty() && Digest.isSame(bootId, next.bootId);
+  }
+}

@@ -1,0 +1,53 @@
+package io.hotpair.engine.internal.protocol.suspicion;
+
+/**
+ * The clock that measures a node's silence. It advances in real time, but stops shortly after the
+ * last message from any node. If all nodes are silent, the watchdog itself was stalled or
+ * partitioned, and that time must not count against a node (P10). After a stall, each node's
+ * timeout resumes instead of restarting, so a watchdog that stalls repeatedly still detects dead
+ * nodes.
+ *
+ * <p>The next heartbeat may prove that the watchdog missed nothing: no heartbeat from that node was
+ * lost, and the node's own clock shows the same gap. The gap then counts, to the extent that the
+ * watchdog was polling. Without this rule, failures would be detected late when the surviving nodes
+ * share cores and send heartbeats several milliseconds apart.
+ */
+final class SilenceClock {
+  private final long stallNs;
+  private long audibleNs;
+  private long heardAtNs;
+  private long listenedNs;
+
+  SilenceClock(long stallNs, long nowNs) {
+    this.stallNs = stallNs;
+    heardAtNs = nowNs;
+  }
+
+  /**
+   * Records a message from any node.
+   *
+   * @param sentNothingNs how long that node is known to have sent nothing before this message, or 0
+   *     if unknown
+   */
+  void onHeard(long sentNothingNs, long nowNs) {
+    long provedNs = Math.min(sentNothingNs, listenedNs);
+    audibleNs += Math.max(0, Math.min(nowNs - heardAtNs, Math.max(stallNs, provedNs)));
+    heardAtNs = nowNs;
+    listenedNs = 0;
+  }
+
+  /** Records that the watchdog polled for messages, {@code afterNs} after its previous poll. */
+  void onLook(long afterNs) {
+    listenedNs += Math.min(afterNs, stallNs);
+  }
+
+  /** Returns this clock's time. The result is monotonic as long as {@code nowNs} is. */
+  long at(long nowNs) {
+    return audibleNs + Math.max(0, Math.min(nowNs - heardAtNs, stallNs));
+  }
+
+  /** Returns the real time since the last message from any node. */
+  long allSilentNs(long nowNs) {
+    return nowNs - heardAtNs;
+  }
+}

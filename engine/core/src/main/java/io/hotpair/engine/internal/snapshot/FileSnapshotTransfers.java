@@ -1,0 +1,290 @@
+package io.hotpair.engine.internal.snapshot;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.agrona.CloseHelper;
+
+/**
+ * A {@link SnapshotTransfers} backed by a node's snapshot directory. The sequencing thread calls
+ * the interface methods. A background thread calls {@link #work} for the slow tasks: verifying a
+ * snapshot before it is sent, and fsyncing, verifying and restoring a received snapshot.
+ */
+public final class FileSnapshotTransfers implements SnapshotTransfers, AutoCloseable {
+  private static final int REPORTS = 10;
+
+  private final SnapshotStore store;
+  private final String cluster;
+  private final String service;
+  private final long shortcutRecords;
+  private final Pacer pacer;
+  private final SnapshotEvents events;
+
+  /** The snapshot being served, and earlier snapshots that transfers are still reading. */
+  private final List<ServedFile> open = new ArrayList<>();
+
+  private volatile long wantedSequence = Long.MIN_VALUE;
+  private volatile ServedFile served;
+  private volatile PartialFile complete;
+  private volatile SnapshotFile received;
+  private volatile boolean isPartialStale;
+  private volatile Runnable restoring;
+  private PartialFile partial;
+  private long reportedTenths;
+
+  /**
+   * Creates the depot and picks up any partial snapshot that an earlier process received.
+   *
+   * @param shortcutRecords a joining replica that lacks at least this many records is sent a
+   *     snapshot even though the journal has the records; 0 to always send the records
+   * @param pacer the pacer of the thread that calls {@link #work}
+   */
+  public FileSnapshotTransfers(
+      SnapshotStore store,
+      String cluster,
+      String service,
+      long shortcutRecords,
+      Pacer pacer,
+      SnapshotEvents events) {
+    this.store = store;
+    this.cluster = cluster;
+    this.service = service;
+    this.shortcutRecords = shortcutRecords;
+    this.pacer = pacer;
+    this.events = events;
+    try {
+      partial = PartialFile.find(store.directory());
+      markIfComplete();
+    } catch (IOException e) {
+      throw new SnapshotException("cannot read " + store.directory() + ": " + e, e);
+    }
+  }
+
+  @Override
+  public long shortcut(long lastSequence) {
+    SnapshotStore.Newest newest = store.newest();
+    long saved = newest.sequence() - lastSequence;
+    boolean isShorter = shortcutRecords > 0 && saved >= shortcutRecords && newest.isWorth(saved);
+    return isShorter ? newest.sequence() : 0;
+  }
+
+  @Override
+  public Served served(long leastSequence, long preferredSequence) {
+    wantedSequence = preferredSequence;
+    ServedFile now = served;
+    return now != null && now.sequence() >= leastSequence && now.tryAcquire() ? now : null;
+  }
+
+  @Override
+  public long partialSequence() {
+    return partial == null ? 0 : partial.sequence;
+  }
+
+  @Override
+  public long partialLength() {
+    return partial == null ? 0 : partial.length();
+  }
+
+  @Override
+  public boolean isAcceptingChunks() {
+    if (isPartialStale) {
+      isPartialStale = false;
+      partial = null;
+    }
+    return complete == null && received == null;
+  }
+
+  @Override
+  public void onChunk(SnapshotChunk chunk) {
+    if (!isAcceptingChunks()) {
+      return;
+    }
+    try {
+      if (partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength())) {
+        if (chunk.offset() != 0) {
+          return;
+        }
+        beginPartial(chunk);
+      }
+      if (chunk.offset() != partial.length()) {
+        return;
+      }
+      partial.append(chunk.bytes());
+      report();
+      markIfComplete();
+    } catch (IOException e) {
+      throw new SnapshotException(
+          "a snapshot from the primary cannot be written to " + store.directory() + ": " + e, e);
+    }
+  }
+
+  private void beginPartial(SnapshotChunk chunk) throws IOException {
+    if (partial != null) {
+      partial.delete();
+    }
+    partial =
+        PartialFile.begin(store.directory(), chunk.sequence(), chunk.epoch(), chunk.totalLength());
+    reportedTenths = -1;
+  }
+
+  private void report() {
+    long tenths = partial.length() * REPORTS / partial.totalLength;
+    if (tenths != reportedTenths) {
+      reportedTenths = tenths;
+      events.onReceiving(partial.sequence, partial.length(), partial.totalLength);
+    }
+  }
+
+  private void markIfComplete() {
+    if (partial != null && partial.length() == partial.totalLength) {
+      complete = partial;
+    }
+  }
+
+  @Override
+  public StateSnapshot received() {
+    return received;
+  }
+
+  @Override
+  public void onReceivedUsed() {
+    received = null;
+  }
+
+  @Override
+  public void restore(Runnable work) {
+    restoring = work;
+  }
+
+  /**
+   * Performs the slow tasks. Call this from a single background thread.
+   *
+   * @return 0 if there was nothing to do
+   * @throws IllegalStateException if a snapshot from the primary belongs to another service or
+   *     cluster
+   * @throws NewerSnapshotException if a snapshot from the primary has a newer format
+   */
+  public int work() {
+    int count = 0;
+    Runnable due = restoring;
+    if (due != null) {
+      restoring = null;
+      due.run();
+      count++;
+    }
+    if (complete != null) {
+      verifyReceived();
+      count++;
+    }
+    long wanted = wantedSequence;
+    if (wanted != Long.MIN_VALUE) {
+      wantedSequence = Long.MIN_VALUE;
+      count += serve(wanted) ? 1 : 0;
+    }
+    closeUnused();
+    return count;
+  }
+
+  /**
+   * Closes files that are no longer needed, because a deleted file occupies disk space until it is
+   * closed. Closing can be slow, so the sequencing thread does not do it.
+   */
+  private void closeUnused() {
+    for (int i = open.size() - 1; i >= 0; i--) {
+      ServedFile file = open.get(i);
+      if ((file != served || file.isDeleted()) && file.tryRetire()) {
+        if (file == served) {
+          served = null;
+        }
+        CloseHelper.quietClose(open.remove(i));
+      }
+    }
+  }
+
+  private void verifyReceived() {
+    PartialFile download = complete;
+    SnapshotFile file = null;
+    try {
+      download.force();
+      SnapshotFile verified = SnapshotFile.verify(download.path, pacer);
+      requireOwn(verified.header());
+      download.close();
+      store.add(download.path, download.sequence, download.epoch);
+      file = verified.movedTo(store.path(download.sequence, download.epoch));
+      events.onReceived(download.sequence, download.totalLength);
+    } catch (NewerSnapshotException e) {
+      throw e;
+    } catch (SnapshotException e) {
+      events.onSkipped(download.path, e.getMessage());
+      deleteQuietly(download);
+    } catch (IOException | UncheckedIOException e) {
+      events.onSkipped(download.path, "it cannot be stored, and is fetched again: " + e);
+      deleteQuietly(download);
+    }
+    isPartialStale = true;
+    received = file;
+    complete = null;
+  }
+
+  private static void deleteQuietly(PartialFile file) {
+    try {
+      file.delete();
+    } catch (IOException e) {
+      // The next transfer overwrites the file.
+    }
+  }
+
+  private void requireOwn(SnapshotHeader header) {
+    if (!header.cluster().equals(cluster) || !header.service().equals(service)) {
+      throw new IllegalStateException(
+          "the primary's snapshot belongs to cluster '"
+              + header.cluster()
+              + "' and service '"
+              + header.service()
+              + "', but this node has '"
+              + cluster
+              + "' and '"
+              + service
+              + "'. Run the same build and settings on all nodes");
+    }
+  }
+
+  /**
+   * Opens the snapshot that the joining replica has partly received, or else the newest snapshot.
+   */
+  private boolean serve(long preferredSequence) {
+    ServedFile now = served;
+    List<SnapshotStore.Entry> entries;
+    try {
+      entries = store.list();
+    } catch (SnapshotException e) {
+      events.onSkipped(store.directory(), e.getMessage()); // the joining replica asks again
+      return false;
+    }
+    entries.sort(Comparator.comparing(entry -> entry.sequence() != preferredSequence));
+    for (SnapshotStore.Entry entry : entries) {
+      if (now != null && now.sequence() == entry.sequence()) {
+        return false;
+      }
+      try {
+        ServedFile file = new ServedFile(SnapshotFile.verify(entry.path(), pacer));
+        open.add(file);
+        served = file;
+        return true;
+      } catch (SnapshotException e) {
+        events.onSkipped(entry.path(), e.getMessage());
+      } catch (IOException | RuntimeException | OutOfMemoryError e) {
+        events.onSkipped(entry.path(), e.toString());
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietCloseAll(open);
+    CloseHelper.quietClose(partial);
+  }
+}

@@ -1,0 +1,261 @@
+package io.hotpair.engine.internal.warmup;
+
+import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.node.NodeClocks;
+import io.hotpair.engine.internal.node.NodeEvents;
+import io.hotpair.engine.internal.node.NodeSettings;
+import io.hotpair.engine.internal.node.PeerTable;
+import io.hotpair.engine.internal.node.PipelineSettings;
+import io.hotpair.engine.internal.node.ProtocolSettings;
+import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.ChronicleJournal;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.EpochNanoClock;
+
+/**
+ * Warms up the failover code by running two temporary nodes under client load.
+ *
+ * <p>In each round, the primary fails and the other node is promoted with operations pending. The
+ * old primary aligns its journal, catches up, rejoins the view, and becomes primary again through a
+ * switchover. Both journals also roll to a new segment. This loads all code for failover,
+ * switchover and segment roll, and the JIT compiler sees both sides of each branch.
+ *
+ * <p>Time is simulated. Not thread-safe.
+ */
+public final class NodeWarmUp implements AutoCloseable {
+  private static final int NODES = 2;
+  private static final int PROMOTIONS = 10;
+  private static final int OPERATIONS = 500;
+
+  /**
+   * More operations than a new primary sequences in one batch, so that it needs several batches.
+   */
+  private static final int PENDING_OPERATIONS = 100;
+
+  private static final int SILENT_TURNS = 4;
+  private static final long TURN_NS = 50_000;
+
+  /**
+   * A promotion needs only a few hundred turns. The limit lets the real node run even if its
+   * warm-up gets stuck.
+   */
+  private static final int MAX_TURNS = 100_000;
+
+  private static final int BLOCK_BYTES = 4 << 20;
+  private static final PipelineSettings SETTINGS =
+      new PipelineSettings(
+          1024,
+          1 << 16,
+          new ClusterConfiguration(512, 256, 64),
+          4,
+          30_000_000_000L,
+          Durability.MAPPED,
+          new PipelineSettings.Waits(50_000_000, 0, 0, TURN_NS));
+
+  private final Path directory;
+  private final EpochNanoClock epochClock;
+  private final NodeEvents events;
+  private final ViewDelivery delivery;
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final List<ChronicleJournal> journals = new ArrayList<>();
+  private final List<Node> nodes = new ArrayList<>();
+  private final WarmUpClient client = new WarmUpClient(NODES);
+  private final DirectNetwork network = new DirectNetwork(this::admit, this::nowNs);
+  private final Pacer pacer;
+  private View view = new View(1, 1, 0, List.of(member(0)));
+  private long nowNs;
+  private long beats;
+
+  /** Delivers the watchdog's views to a node. */
+  @FunctionalInterface
+  public interface ViewDelivery {
+    /** Delivers a view, which the node may already have. */
+    void tell(Node node, Member member, View view);
+  }
+
+  /**
+   * Starts two temporary nodes.
+   *
+   * <p>The clock, the events and the view delivery should have the same classes as those of the
+   * real node. The JIT compiler specializes for the classes that it has seen, and would otherwise
+   * deoptimize at the first real promotion.
+   *
+   * @param directory a scratch directory, which is deleted now and on close.
+   * @param pacer limits the warm-up to a share of one core, because the real node is running.
+   * @throws io.hotpair.journal.JournalException if a journal cannot be created.
+   */
+  public NodeWarmUp(
+      Path directory,
+      EpochNanoClock epochClock,
+      NodeEvents events,
+      ViewDelivery delivery,
+      Pacer pacer) {
+    this.directory = directory;
+    this.epochClock = epochClock;
+    this.events = events;
+    this.delivery = delivery;
+    this.pacer = pacer;
+    IoUtil.delete(directory.toFile(), true);
+    try {
+      for (int id = 0; id < NODES; id++) {
+        start(id, directory.resolve("node-" + id));
+      }
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private void start(int id, Path journalDirectory) {
+    ChronicleJournal journal =
+        ChronicleJournal.open(
+            new ChronicleJournal.Context()
+                .directory(journalDirectory)
+                .clusterName("rehearsal")
+                .nodeId(id)
+                .blockBytes(BLOCK_BYTES)
+                .segmentMaxRecords(OPERATIONS));
+    resources.push(journal);
+    Node node =
+        new Node(
+            new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
+            journal,
+            SnapshotTransfers.NONE,
+            new WarmUpService(),
+            network.output(id, client::channel),
+            events,
+            new NodeClocks(epochClock, this::nowNs));
+    node.onRegistered(DirectNetwork.INCARNATION);
+    resources.push(node);
+    journals.add(journal);
+    nodes.add(node);
+    network.join(node);
+  }
+
+  /**
+   * Runs ten failovers and ten switchovers under load. Returns the number of operations answered.
+   *
+   * @throws IllegalStateException if the warm-up does not finish, or the thread is interrupted.
+   */
+  public long rehearse() {
+    for (int i = 0; i < PROMOTIONS; i++) {
+      failOver();
+      switchOver();
+    }
+    return (long) PROMOTIONS * (OPERATIONS + 2 * PENDING_OPERATIONS);
+  }
+
+  /** Performs a switchover while the client is sending to both nodes. */
+  private void switchOver() {
+    client.offer(PENDING_OPERATIONS);
+    view = next(NODES - 1 - view.primaryId(), view.members());
+    await(this::isFullyRedundant);
+  }
+
+  /**
+   * Performs a failover. The primary goes silent, and the standby receives operations before it is
+   * promoted.
+   */
+  private void failOver() {
+    await(this::isFullyRedundant);
+    journals.forEach(ChronicleJournal::maintain);
+    client.offer(OPERATIONS);
+    await(client::isAnswered);
+    client.offer(PENDING_OPERATIONS);
+    int survivorId = NODES - 1 - view.primaryId();
+    for (int i = 0; i < SILENT_TURNS; i++) {
+      nowNs += TURN_NS;
+      turn(survivorId);
+    }
+    view = next(survivorId, List.of(member(survivorId)));
+    client.retransmit();
+    await(this::isFullyRedundant);
+  }
+
+  private View next(int primaryId, List<Member> members) {
+    return new View(view.version() + 1, view.epoch() + 1, primaryId, members);
+  }
+
+  private boolean isFullyRedundant() {
+    return view.members().size() == NODES && client.isAnswered();
+  }
+
+  private void admit(long version, int newcomerId) {
+    if (version == view.version()) {
+      List<Member> members = List.of(member(view.primaryId()), member(newcomerId));
+      view = new View(version + 1, view.epoch(), view.primaryId(), members);
+    }
+  }
+
+  private static Member member(int nodeId) {
+    return new Member(nodeId, DirectNetwork.INCARNATION);
+  }
+
+  private void await(BooleanSupplier condition) {
+    for (int turns = 0; !condition.getAsBoolean(); turns++) {
+      if (turns == MAX_TURNS || Thread.currentThread().isInterrupted()) {
+        throw new IllegalStateException("the warm-up did not finish, in " + view);
+      }
+      nowNs += TURN_NS;
+      network.deliver();
+      for (int id = 0; id < NODES; id++) {
+        turn(id);
+      }
+      pacer.onWork();
+    }
+  }
+
+  private void turn(int id) {
+    Node node = nodes.get(id);
+    delivery.tell(node, member(id), view);
+    beat(id, node);
+    node.onDuty(nowNs);
+    client.sendTo(id, node);
+    node.onDuty(nowNs);
+    node.apply();
+  }
+
+  /** Delivers the contents of a heartbeat to the other node. */
+  private void beat(int id, Node node) {
+    int otherId = NODES - 1 - id;
+    Node other = nodes.get(otherId);
+    long epoch = node.protocol().view().epoch();
+    if (node.hasValidAppendPosition() && epoch == journals.get(id).epochs().lastEpoch()) {
+      long held = journals.get(id).lastSequence();
+      long committed = node.protocol().committed();
+      other.onAck(id, DirectNetwork.INCARNATION, epoch, held, committed, nowNs);
+    } else {
+      other.onHeard(id, DirectNetwork.INCARNATION, nowNs);
+    }
+    long version = node.protocol().view().version();
+    PeerTable peers = other.protocol().peers();
+    peers.onBeat(id, DirectNetwork.INCARNATION, ++beats, version);
+    RuleVersions rules = node.applicable();
+    peers.onRules(id, DirectNetwork.INCARNATION, rules.hotpair(), rules.service());
+    long digestSequence = node.digests().lastSequence();
+    other.onDigest(id, digestSequence, node.digests().digest(digestSequence));
+  }
+
+  private long nowNs() {
+    return nowNs;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(resources);
+    IoUtil.delete(directory.toFile(), true);
+  }
+}

@@ -1,0 +1,86 @@
+package io.hotpair.engine.internal.warmup;
+
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.session.AnswerChannel;
+import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The warm-up's only client. It repeatedly offers the same operation to every node that is
+ * answering.
+ */
+final class WarmUpClient {
+  private static final long SESSION = 1;
+  private static final int WINDOW = 128;
+
+  private final UnsafeBuffer operation = new UnsafeBuffer(new byte[WarmUpService.LENGTH]);
+  private final long[] delivered;
+  private long offered;
+  private long answered;
+  private boolean isOpen;
+
+  WarmUpClient(int nodes) {
+    delivered = new long[nodes];
+  }
+
+  /** Queues {@code count} more operations. */
+  void offer(int count) {
+    offered += count;
+  }
+
+  boolean isAnswered() {
+    return isOpen && answered == offered;
+  }
+
+  /** Retransmits all unanswered operations, as a real client does after a timeout. */
+  void retransmit() {
+    Arrays.fill(delivered, answered);
+  }
+
+  /** Offers a node the operations that it has not received yet, until it applies back pressure. */
+  void sendTo(int nodeId, Node node) {
+    if (node.sharedRole().isAnswering()) {
+      node.pollIngress(limit -> offerPending(nodeId, node, limit), WINDOW);
+    }
+  }
+
+  private int offerPending(int nodeId, Node node, int limit) {
+    if (!isOpen) {
+      node.ingress().onSessionOpen(SESSION, 1, "aeron:ipc");
+      return 1;
+    }
+    long from = delivered[nodeId];
+    long end = Math.min(offered, answered + limit);
+    while (delivered[nodeId] < end
+        && node.ingress()
+            .onOffer(SESSION, delivered[nodeId] + 1, operation, 0, operation.capacity())) {
+      delivered[nodeId]++;
+    }
+    return (int) (delivered[nodeId] - from);
+  }
+
+  /** Returns a channel on which a node can answer this client. */
+  AnswerChannel channel() {
+    return new AnswerChannel() {
+      @Override
+      public Result send(
+          Status status,
+          long sessionId,
+          long clientSequence,
+          long sequence,
+          DirectBuffer buffer,
+          int offset,
+          int answerLength) {
+        isOpen = true;
+        answered = Math.max(answered, clientSequence);
+        return Result.SENT;
+      }
+
+      @Override
+      public void close() {
+        // There is nothing to close.
+      }
+    };
+  }
+}

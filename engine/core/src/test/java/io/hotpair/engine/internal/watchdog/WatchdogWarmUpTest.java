@@ -1,0 +1,63 @@
+package io.hotpair.engine.internal.watchdog;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.protocol.View;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WatchdogWarmUpTest {
+  @TempDir private Path directory;
+
+  private Path register() {
+    return directory.resolve("register");
+  }
+
+  @Test
+  void shouldReplaceThePrimaryAgainAndAgainAndLeaveTheRegisterAlone() throws IOException {
+    FileRegister.create(register(), "demo", new TreeSet<>(Set.of(0, 1)));
+    byte[] before = Files.readAllBytes(register());
+    Set<Path> filesBefore = files();
+    View last = WatchdogWarmUp.run(register(), new WatchdogTimings(), Long.MAX_VALUE);
+    // The first start, and for each failover an admission and a new primary.
+    assertEquals(1 + 2 * WatchdogWarmUp.FAILOVERS, last.version());
+    assertEquals(1 + WatchdogWarmUp.FAILOVERS, last.epoch());
+    assertArrayEquals(before, Files.readAllBytes(register()));
+    assertEquals(filesBefore, files());
+  }
+
+  private Set<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.collect(Collectors.toSet());
+    }
+  }
+
+  @Test
+  void shouldWarmUpAfterBeingKilledInAWarmUp() throws IOException {
+    Files.writeString(directory.resolve("register.rehearsal"), "half a register");
+    assertEquals(2, WatchdogWarmUp.run(register(), new WatchdogTimings(), 0).epoch());
+  }
+
+  @Test
+  void shouldNameTheFileThatItCannotWrite() throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "no directory");
+    String message =
+        assertThrows(
+                RegisterException.class,
+                () -> WatchdogWarmUp.run(file.resolve("register"), new WatchdogTimings(), 0))
+            .getMessage();
+    assertTrue(message.contains("register.rehearsal"), message);
+  }
+}

@@ -1,0 +1,236 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Runs a user's service (the guest) alongside the simulator's service. The guest's answers, outputs
+ * and digests are combined into one hash, which must be equal on all nodes.
+ */
+final class CombinedService implements ReplicatedService {
+  /** Marks the guest's timer ids. The simulator's own timer ids do not use the upper 32 bits. */
+  private static final long USER_TIMER = 0x5EED_0000_0000_0000L;
+
+  private static final int UPPER_HALF = 32;
+
+  private final ReplicatedService own;
+  private final ReplicatedService userService;
+  private final UserService supply;
+  private final Observer observer;
+
+  private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
+
+  /** The last output number of each stream to which the guest has published. */
+  private final SortedMap<Long, Long> numbers = new TreeMap<>();
+
+  private long hash;
+
+  /** Receives the guest's hash after each operation. */
+  @FunctionalInterface
+  interface Observer {
+    void onApplied(long sequence, long userHash);
+  }
+
+  /** The guest's context. Outputs are added to the hash instead of being sent. */
+  private final class UserContext implements ServiceContext, Outputs {
+    private final ServiceContext context;
+    private final UnsafeBuffer said = new UnsafeBuffer(new byte[MAX_LENGTH]);
+    private int streamCount;
+
+    UserContext(ServiceContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public void scheduleTimer(long correlationId, long deadlineNs) {
+      context.scheduleTimer(correlationId ^ USER_TIMER, deadlineNs);
+    }
+
+    @Override
+    public boolean cancelTimer(long correlationId) {
+      return context.cancelTimer(correlationId ^ USER_TIMER);
+    }
+
+    @Override
+    public String link(long sessionId) {
+      return context.link(sessionId);
+    }
+
+    @Override
+    public Outputs outputs(String... streams) {
+      streamCount = streams.length;
+      return this;
+    }
+
+    @Override
+    public MutableDirectBuffer buffer() {
+      return said;
+    }
+
+    @Override
+    public long toOwner(long owner, int length) {
+      require(owner >= 0, "owner " + owner + ": 0 or more");
+      return say(owner, length);
+    }
+
+    @Override
+    public long toStream(int stream, int length) {
+      require(
+          stream >= 1 && stream <= streamCount,
+          "stream " + stream + ": the service named 1 to " + streamCount + " at its start");
+      return say(-stream, length);
+    }
+
+    private static void require(boolean isInRange, String what) {
+      if (!isInRange) {
+        throw new IllegalArgumentException(what);
+      }
+    }
+
+    private long say(long to, int length) {
+      require(
+          length >= 0 && length <= MAX_LENGTH,
+          "an output of " + length + " bytes: 0 to " + MAX_LENGTH + "; say it in parts");
+      hash = Mix.of(Mix.of(hash, to), said, 0, length);
+      return numbers.merge(to, 1L, Long::sum);
+    }
+  }
+
+  CombinedService(ReplicatedService own, UserService supply, Observer observer) {
+    this.own = own;
+    this.supply = supply;
+    this.observer = observer;
+    userService = supply.services().get();
+  }
+
+  @Override
+  public int rulesVersion() {
+    return own.rulesVersion();
+  }
+
+  @Override
+  public void onRulesVersion(int version) {
+    own.onRulesVersion(version);
+  }
+
+  @Override
+  public void onStart(ServiceContext context) {
+    own.onStart(context);
+    requireNoException(
+        () -> {
+          userService.onStart(new UserContext(context));
+          userService.onRulesVersion(userService.rulesVersion());
+        });
+  }
+
+  @Override
+  public int onOperation(Operation carrier, MutableDirectBuffer into) {
+    int length = own.onOperation(carrier, into);
+    byte[] bytes = supply.operations().get((int) (carrier.sequence() % supply.operations().size()));
+    Operation operation =
+        new BytesOperation(carrier.possibleRepeat())
+            .wrap(new UnsafeBuffer(bytes), 0, bytes.length)
+            .at(carrier.sequence(), carrier.timestampNs())
+            .by(carrier.sessionId(), carrier.clientSequence());
+    requireNoException(
+        () -> {
+          // Read the hash only now, because the guest's outputs have changed it.
+          int answerLength = answerOf(operation);
+          hash = Mix.of(hash, answer, 0, answerLength);
+        });
+    hash = Mix.of(hash, userService.digest());
+    observer.onApplied(carrier.sequence(), hash);
+    return length;
+  }
+
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer into) {
+    return own.onQuery(query, offset, length, into);
+  }
+
+  /** Applies an operation to the guest as a replica would, and returns the answer's length. */
+  private int answerOf(Operation offered) {
+    try {
+      return userService.onOperation(offered, answer);
+    } catch (RuntimeException e) {
+      return userService.onFailedOperation(offered, e, answer);
+    }
+  }
+
+  /** Runs a callback, and fails the run on an exception that would stop a real replica. */
+  private static void requireNoException(Runnable callback) {
+    try {
+      callback.run();
+    } catch (RuntimeException e) {
+      throw new Violation("the-service-goes-on", "the service has failed: " + e, e);
+    }
+  }
+
+  @Override
+  public void onTimer(long correlationId, long timestampNs) {
+    long upper = correlationId >> UPPER_HALF;
+    if (upper == 0 || upper == -1) {
+      own.onTimer(correlationId, timestampNs);
+    } else {
+      requireNoException(() -> userService.onTimer(correlationId ^ USER_TIMER, timestampNs));
+    }
+  }
+
+  @Override
+  public void onSessionOpen(long sessionId, long timestampNs) {
+    own.onSessionOpen(sessionId, timestampNs);
+    requireNoException(() -> userService.onSessionOpen(sessionId, timestampNs));
+  }
+
+  @Override
+  public void onSessionClose(long sessionId, long timestampNs) {
+    own.onSessionClose(sessionId, timestampNs);
+    requireNoException(() -> userService.onSessionClose(sessionId, timestampNs));
+  }
+
+  @Override
+  public long digest() {
+    return Mix.of(own.digest(), hash);
+  }
+
+  @Override
+  public void writeSnapshot(SnapshotOutput output) {
+    own.writeSnapshot(output);
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[(1 + 2 * numbers.size()) * Long.BYTES]);
+    frame.putLong(0, hash);
+    int at = Long.BYTES;
+    for (Map.Entry<Long, Long> number : numbers.entrySet()) {
+      frame.putLong(at, number.getKey());
+      frame.putLong(at + Long.BYTES, number.getValue());
+      at += 2 * Long.BYTES;
+    }
+    output.frame(frame, 0, frame.capacity());
+    userService.writeSnapshot(output);
+  }
+
+  @Override
+  public void readSnapshot(SnapshotInput input) {
+    own.readSnapshot(input);
+    input.poll(
+        (frame, offset, length) -> {
+          hash = frame.getLong(offset);
+          numbers.clear();
+          for (int at = Long.BYTES; at < length; at += 2 * Long.BYTES) {
+            numbers.put(frame.getLong(offset + at), frame.getLong(offset + at + Long.BYTES));
+          }
+        });
+    userService.readSnapshot(input);
+  }
+}

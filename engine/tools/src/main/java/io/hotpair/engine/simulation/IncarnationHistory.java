@@ -1,0 +1,91 @@
+package io.hotpair.engine.simulation;
+
+import java.util.Collection;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Records the incarnations of a simulated process and their append positions, for {@link Checks}.
+ */
+final class IncarnationHistory {
+
+  private final Long2LongHashMap maxAppended = new Long2LongHashMap(-1);
+  private final Long2ObjectHashMap<SimDisk> disks = new Long2ObjectHashMap<>();
+  private long incarnation;
+  private long foundLast;
+  private long lostRecordsAs;
+
+  void onStart(long last) {
+    incarnation = 0;
+    foundLast = last;
+  }
+
+  void onRegistered(long given, SimDisk disk) {
+    incarnation = given;
+    disks.put(given, disk);
+  }
+
+  void onJournalTruncated(long last, long formerLast) {
+    foundLast = Math.min(foundLast, last);
+    if (incarnation != 0) {
+      maxAppended.put(incarnation, Math.max(maxAppended.get(incarnation), formerLast));
+    }
+  }
+
+  void onEnd(long last) {
+    if (incarnation != 0) {
+      maxAppended.put(incarnation, maxAppended(incarnation, last));
+    }
+  }
+
+  /** Records a power failure, after which the journal is intact only up to {@code kept}. */
+  void onPowerLoss(long last, long kept) {
+    if (kept < last && kept >= foundLast) {
+      lostRecordsAs = Math.max(lostRecordsAs, incarnation);
+    }
+  }
+
+  /** Records that the content of the directory was destroyed. */
+  void onDestroyed() {
+    for (Long2LongHashMap.KeyIterator been = maxAppended.keySet().iterator(); been.hasNext(); ) {
+      lostRecordsAs = Math.max(lostRecordsAs, been.nextValue());
+    }
+  }
+
+  /** Returns the current incarnation, or 0 until the process is registered. */
+  long incarnation() {
+    return incarnation;
+  }
+
+  /** Returns whether this process is, or was, the given incarnation of its node. */
+  boolean hasBeen(long ofIncarnation) {
+    return ofIncarnation == incarnation || maxAppended.containsKey(ofIncarnation);
+  }
+
+  /** Returns every directory with which this process has been registered. */
+  Collection<SimDisk> disks() {
+    return disks.values();
+  }
+
+  /** Returns the directory that the given incarnation used. */
+  SimDisk diskOf(long ofIncarnation) {
+    return disks.get(ofIncarnation);
+  }
+
+  /**
+   * Returns whether the given incarnation, or a later one, has lost records that it appended.
+   * Records that an incarnation found at startup must be fsynced, so they never count as lost.
+   */
+  boolean hasLostRecordsSince(long ofIncarnation) {
+    return lostRecordsAs >= ofIncarnation;
+  }
+
+  /**
+   * Returns an incarnation's highest append position. {@code last} is the journal's current end.
+   */
+  long maxAppended(long ofIncarnation, long last) {
+    return ofIncarnation == incarnation
+        ? Math.max(maxAppended.get(incarnation), last)
+        : maxAppended.get(ofIncarnation);
+  }
+}

@@ -1,0 +1,133 @@
+package io.hotpair.engine.simulation;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * A failed simulation run, minimized. Kinds of fault, individual faults, operations and time are
+ * removed for as long as the run still violates the same invariant.
+ *
+ * @param kinds the kinds of fault that the failure needs.
+ * @param result the result of the minimized run, with its trace.
+ */
+public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
+  /** Each round continues from the previous result. Further rounds rarely remove more. */
+  private static final int ROUNDS = 3;
+
+  /** Tries one reduction after another, and keeps each reduction with which the run still fails. */
+  private static final class Search {
+    private final SimulationOptions options;
+    private final SimRunResult failed;
+    private final Set<Fault> kinds = EnumSet.noneOf(Fault.class);
+    private RunLimits limits = RunLimits.ALL;
+
+    Search(SimRunResult failed, SimulationOptions options) {
+      this.failed = failed;
+      this.options = options;
+      kinds.addAll(options.faults());
+    }
+
+    SimRunResult run(int events) {
+      return run(limits, events);
+    }
+
+    private SimRunResult run(RunLimits part, int events) {
+      return Simulator.trace(failed.seed(), options.with(kinds), part, events);
+    }
+
+    private boolean isBroken(RunLimits part) {
+      SimRunResult result = run(part, 0);
+      return result.isFailed()
+          && result.violation().invariant().equals(failed.violation().invariant());
+    }
+
+    private boolean isEnough(RunLimits part) {
+      boolean isBroken = isBroken(part);
+      limits = isBroken ? part : limits;
+      return isBroken;
+    }
+
+    void round() {
+      leaveOutKinds();
+      cut(RunLimits::operations, count -> limits.withOperations(count));
+      leaveOutFaults();
+      cut(RunLimits::lengthNs, ns -> limits.withLength(ns));
+    }
+
+    private void leaveOutKinds() {
+      for (Fault kind : Fault.values()) {
+        if (kinds.remove(kind) && !isBroken(limits)) {
+          kinds.add(kind);
+        }
+      }
+    }
+
+    /** Removes faults in batches of decreasing size. */
+    private void leaveOutFaults() {
+      List<SingleFault> all = run(0).happened();
+      for (int size = all.size(); size > 0; size /= 2) {
+        for (int end = all.size(); end > 0; end -= size) {
+          List<SingleFault> some = all.subList(Math.max(0, end - size), end);
+          if (!limits.leftOut().containsAll(some)) {
+            isEnough(limits.without(some));
+          }
+        }
+      }
+    }
+
+    /** Finds the smallest limit with which the run still fails, by binary search. */
+    private void cut(ToLongFunction<RunLimits> size, LongFunction<RunLimits> cutTo) {
+      long tooLittle = -1;
+      long enough = size.applyAsLong(run(0).limits());
+      while (enough - tooLittle > 1) {
+        long tried = (tooLittle + enough) / 2;
+        if (isEnough(cutTo.apply(tried))) {
+          enough = tried;
+        } else {
+          tooLittle = tried;
+        }
+      }
+    }
+  }
+
+  /**
+   * Minimizes a failed run. The result is reproducible if the service is deterministic. Otherwise
+   * the minimized run may pass, and this method then returns the original run.
+   *
+   * @param options the options of the failed run.
+   * @param events how many of the last events to keep in the trace.
+   */
+  public static MinimizedRun of(SimRunResult failed, SimulationOptions options, int events) {
+    Search search = new Search(failed, options);
+    for (int i = 0; i < ROUNDS; i++) {
+      search.round();
+    }
+    SimRunResult least = search.run(events);
+    return least.isFailed()
+        ? new MinimizedRun(search.kinds, least)
+        : new MinimizedRun(options.faults(), failed);
+  }
+
+  private String times(Fault kind) {
+    long count = result.happened().stream().filter(fault -> fault.kind() == kind).count();
+    return count == 0 ? kind.name() : kind + " x " + count;
+  }
+
+  /** Returns a one-line summary of the faults, operations and time that the failure needs. */
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "minimized to:  %s; %d operations; %.1f ms",
+        kinds.isEmpty()
+            ? "no fault at all"
+            : kinds.stream().map(this::times).collect(Collectors.joining(", ")),
+        result.limits().operations(),
+        result.limits().lengthNs() / 1e6);
+  }
+}

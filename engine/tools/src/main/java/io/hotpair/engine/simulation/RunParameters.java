@@ -1,0 +1,280 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.RegistrationTimings;
+import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.internal.node.PipelineSettings;
+import io.hotpair.engine.internal.node.ProtocolSettings;
+import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
+import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The randomly chosen parameters of one run: its faults and their rates, its network and its load.
+ */
+final class RunParameters {
+  static final int SESSION_WINDOW = 16;
+  static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
+  static final String CLUSTER_NAME = "simulated";
+  static final long CLUSTER_ID = 0x51;
+
+  /** How long a process without a cluster waits for a second cluster of the same name. */
+  static final long DISCOVERY_NS = 4_000_000;
+
+  private static final long MS = 1_000_000;
+  private static final long HEARTBEAT_NS = 2 * MS;
+
+  /** The background faults of a long life. {@link LongLife} causes the restarts itself. */
+  private static final Set<Fault> LONG_LIFE_FAULTS =
+      Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
+
+  private final int nodes;
+  private final int clients;
+  private final Durability durability;
+  private final Map<Fault, Long> meanIntervalNs = new EnumMap<>(Fault.class);
+  private final long safetyNs;
+  private final long stepNs;
+  private final Links links;
+  private final long thinkNs;
+  private final long meanDownNs;
+  private final long meanFaultNs;
+  private final long sessionTimeoutNs;
+  private final long writeBackNs;
+  private final long progressTimeoutNs;
+  private final long ackHoldNs;
+  private final long secondAnswerNs;
+  private final Snapshots snapshots;
+
+  /**
+   * The latency of messages, and how often a message is lost, duplicated or delayed by
+   * retransmission.
+   */
+  record Links(
+      long leastLatencyNs,
+      long moreLatencyNs,
+      double lossRate,
+      double repeatRate,
+      double repairRate,
+      long repairNs) {}
+
+  /**
+   * The snapshot settings of the nodes.
+   *
+   * @param kept the number of snapshots to keep. The journal is pruned up to the oldest of them.
+   * @param heldRecords the maximum number of records to retain for a joining replica. A replica
+   *     that lags by this many records receives a snapshot instead.
+   * @param padding extra bytes that make a snapshot span several pieces.
+   */
+  record Snapshots(int kept, int heldRecords, int padding) {}
+
+  RunParameters(
+      SimulationOptions options,
+      boolean isWireMixed,
+      Focus focus,
+      BugInjector injector,
+      SimRandom random) {
+    nodes = options.nodes();
+    boolean isLong = options.kind() == RunKind.LONG_LIFE;
+    Set<Fault> allowed = new HashSet<>(options.faults());
+    if (isLong) {
+      allowed.retainAll(LONG_LIFE_FAULTS);
+    }
+    clients = 1 + random.below(3);
+    boolean isFocused = focus != null && !isLong;
+    Durability drawn = random.oneOf(Durability.values());
+    durability = focus == null || focus.durability() == null ? drawn : focus.durability();
+    double share = isFocused ? 1 : random.between(0.1, 0.7);
+    long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
+    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
+      draw(fault, allowed, isLong && fault == Fault.SNAPSHOT ? 1 : share, frequencyNs, random);
+    }
+    safetyNs = random.between(300 * MS, 1_000 * MS);
+    stepNs = random.scaled(isLong ? MS / 2 : MS / 5, MS);
+    links =
+        new Links(
+            random.scaled(MS / 20, MS / 2),
+            random.scaled(MS / 20, MS),
+            has(Fault.LOSS) ? random.between(0.0005, 0.05) : 0,
+            has(Fault.REPEAT) ? random.between(0.0005, 0.02) : 0,
+            random.between(0, 0.02),
+            random.scaled(MS, 20 * MS));
+    // A higher focused load would outrun a joining replica, which has a ring of only 64 slots.
+    thinkNs =
+        isFocused
+            ? random.scaled(2 * MS, 4 * MS)
+            : random.scaled(isLong ? 5 * MS : MS / 2, 20 * MS);
+    meanDownNs = random.scaled(2 * MS, isLong || isFocused ? 20 * MS : 150 * MS);
+    meanFaultNs = random.scaled(5 * MS, 150 * MS);
+    boolean isExpiring =
+        (isLong || random.happens(0.2)) && !injector.injects(InjectedBug.NEVER_EXPIRE_SESSIONS);
+    long timeoutNs = random.scaled(200 * MS, isLong ? 400 * MS : 2_000 * MS);
+    sessionTimeoutNs = isExpiring ? timeoutNs : SimRun.FOREVER_NS;
+    writeBackNs = random.scaled(5 * MS, 1_000 * MS);
+    // Without a progress timeout, a hung member blocks commits for as long as it hangs.
+    boolean isProgressWatched =
+        (options.kind() == RunKind.PERMANENT || random.happens(0.7))
+            && !injector.injects(InjectedBug.TRUST_HEARTBEATS_WITHOUT_PROGRESS);
+    long stuckNs = random.scaled(60 * MS, 300 * MS);
+    progressTimeoutNs = isProgressWatched ? stuckNs : 0;
+    ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
+    snapshots =
+        new Snapshots(
+            1 + random.below(2),
+            (int) random.scaled(1, 200),
+            random.happens(0.5) ? (int) random.scaled(8, 40_000) : 0);
+    secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
+
+    if (isWireMixed) {
+      draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, random);
+    }
+  }
+
+  private void draw(
+      Fault fault, Set<Fault> allowed, double share, long frequencyNs, SimRandom random) {
+    boolean isChosen = random.happens(share);
+    long meanNs = random.scaled(frequencyNs / 3, frequencyNs * 3);
+    if (isChosen && allowed.contains(fault)) {
+      meanIntervalNs.put(fault, meanNs);
+    }
+  }
+
+  boolean has(Fault fault) {
+    return meanIntervalNs.containsKey(fault);
+  }
+
+  Set<Fault> faults() {
+    return meanIntervalNs.keySet();
+  }
+
+  long meanIntervalNs(Fault fault) {
+    return meanIntervalNs.get(fault);
+  }
+
+  PipelineSettings pipelineSettings() {
+    return new PipelineSettings(
+        64,
+        1 << 16,
+        configuration(),
+        1024,
+        sessionTimeoutNs,
+        durability,
+        new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
+  }
+
+  /** Returns the cluster configuration, which must be the same on all nodes. */
+  ClusterConfiguration configuration() {
+    return new ClusterConfiguration(512, SESSION_WINDOW, 8);
+  }
+
+  ProtocolSettings protocolSettings() {
+    return new ProtocolSettings(4 * MS, 5 * MS, 60 * MS, 16, 20 * MS, 200 * MS);
+  }
+
+  AdapterSettings adapterSettings() {
+    return new AdapterSettings(
+        CLUSTER_NAME,
+        IntStream.range(0, nodes).boxed().toList(),
+        HEARTBEAT_NS,
+        new RegistrationTimings(5 * MS, 10 * MS, 15 * MS, DISCOVERY_NS));
+  }
+
+  WatchdogTimings watchdogTimings() {
+    return new WatchdogTimings()
+        .heartbeatIntervalNs(HEARTBEAT_NS)
+        .ownStallNs(5 * MS)
+        .patienceFloorNs(10 * MS)
+        .patienceCeilingNs(40 * MS)
+        .patienceWindowNs(500 * MS)
+        .learningNs(40 * MS)
+        .settlingNs(0)
+        .startPatienceNs(100 * MS)
+        .penaltyDecayNs(200 * MS)
+        .progressTimeoutNs(progressTimeoutNs)
+        .tellIntervalNs(3 * MS)
+        .keepAliveIntervalNs(15 * MS)
+        .noteIntervalNs(10 * MS)
+        .takeoverPatienceNs(TAKEOVER_TIMEOUT_NS);
+  }
+
+  int nodes() {
+    return nodes;
+  }
+
+  int clients() {
+    return clients;
+  }
+
+  Durability durability() {
+    return durability;
+  }
+
+  /** Returns how long a node delays the answers that another node sends immediately. */
+  long secondAnswerNs() {
+    return secondAnswerNs;
+  }
+
+  Snapshots snapshots() {
+    return snapshots;
+  }
+
+  long safetyNs() {
+    return safetyNs;
+  }
+
+  long stepNs() {
+    return stepNs;
+  }
+
+  Links links() {
+    return links;
+  }
+
+  long thinkNs() {
+    return thinkNs;
+  }
+
+  long meanDownNs() {
+    return meanDownNs;
+  }
+
+  long meanFaultNs() {
+    return meanFaultNs;
+  }
+
+  long sessionTimeoutNs() {
+    return sessionTimeoutNs;
+  }
+
+  long writeBackNs() {
+    return writeBackNs;
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%d nodes, %d clients, %s, faults %s, safety phase %d ms, steps of %d us, latency %d + %d"
+            + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s",
+        nodes,
+        clients,
+        durability,
+        meanIntervalNs.keySet(),
+        safetyNs / MS,
+        stepNs / 1000,
+        links.leastLatencyNs() / 1000,
+        links.moreLatencyNs() / 1000,
+        links.lossRate(),
+        meanFaultNs / MS,
+        meanDownNs / MS,
+        thinkNs / 1e6,
+        sessionTimeoutNs < 10_000 * MS
+            ? ", sessions time out after " + sessionTimeoutNs / MS + " ms"
+            : "");
+  }
+}

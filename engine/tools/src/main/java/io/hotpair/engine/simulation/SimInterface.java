@@ -1,0 +1,42 @@
+package io.hotpair.engine.simulation;
+
+/** The network interface of one process. Each incarnation of a process has its own streams. */
+final class SimInterface {
+  private final int endpoint;
+  private final Channel[][] channels;
+  private boolean isAlive = true;
+
+  SimInterface(int endpoint, int endpoints) {
+    this.endpoint = endpoint;
+    channels = new Channel[StreamType.values().length][endpoints];
+  }
+
+  int endpoint() {
+    return endpoint;
+  }
+
+  boolean isAlive() {
+    return isAlive;
+  }
+
+  Channel channel(StreamType type, int to) {
+    return channels[type.ordinal()][to];
+  }
+
+  void channel(StreamType type, int to, Channel channel) {
+    channels[type.ordinal()][to] = channel;
+  }
+
+  /** Handles a crash of the process. The most recent frames in flight may be lost. */
+  void die(SimRandom random, long nowNs) {
+    isAlive = false;
+    boolean isCut = random.happens(0.5);
+    for (Channel[] ofType : channels) {
+      for (Channel channel : ofType) {
+        if (isCut && channel != null) {
+          channel.loseTail(random, nowNs);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.output.OutputMerge;
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.transport.IngressPublisher;
+import io.hotpair.transport.sbe.AnswerStatus;
+import java.nio.charset.StandardCharsets;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A subscriber that follows the rules of the production subscriber and checks each output against
+ * the {@link History}. It stores its position atomically with each output's effect, so it resumes
+ * at the same position after a crash.
+ */
+final class SimSubscriber implements OutputMerge.Taker {
+  private final SimRun sim;
+  private final String name;
+  private final long streamId;
+  private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
+  private final OutputRecord output = new OutputRecord();
+  private OutputMerge merge;
+  private long followerId;
+  private long startedNs;
+  private long number;
+  private long epoch;
+  private long madeBy;
+  private long nextNs;
+  private int asked;
+
+  /** Subscribes to a public stream if the id is negative, and otherwise to an owner's stream. */
+  SimSubscriber(SimRun sim, String name, long streamId) {
+    this.sim = sim;
+    this.name = name;
+    this.streamId = streamId;
+  }
+
+  /** Starts the subscription of a new client session. */
+  void start(long id) {
+    followerId = id;
+    startedNs = sim.nowNs();
+    merge = new OutputMerge(number, epoch, this);
+    nextNs = sim.nowNs();
+    asked = 0;
+  }
+
+  /** Reports its position if that is due. */
+  void onTime(IngressPublisher ingress, String channel) {
+    long nowNs = sim.nowNs();
+    merge.onTime(nowNs);
+    if (nowNs < nextNs && merge.ask() == asked) {
+      return;
+    }
+    nextNs = nowNs + merge.followIntervalNs();
+    asked = merge.ask();
+    String streamName = streamId < 0 ? SimService.STREAM : "";
+    ingress
+        .beginFollow()
+        .followerId(followerId)
+        .startedNs(startedNs)
+        .streamId(streamId)
+        .number(number)
+        .numberEpoch(epoch)
+        .ask(asked)
+        .responseStreamId(1)
+        .responseChannel(channel)
+        .streamName(streamName)
+        .clusterName(RunParameters.CLUSTER_NAME);
+    ingress.follow();
+  }
+
+  void onAnswer(Answer answer) {
+    long nowNs = sim.nowNs();
+    int nodeId = answer.fromId();
+    byte[] bytes = answer.bytes();
+    if (answer.status() == AnswerStatus.OUTPUT) {
+      frame.wrap(bytes);
+      output.wrap(frame, 0, bytes.length);
+      if (output.number() <= number
+          && sim.injector().injects(InjectedBug.TAKE_AN_OUTPUT_OF_EACH_NODE)) {
+        onOutput(output);
+      }
+      merge.onOutput(nodeId, output, nowNs);
+    } else if (answer.status() == AnswerStatus.OUTPUTS_UP_TO) {
+      merge.onUpTo(nodeId, answer.clientSequence(), nowNs);
+    } else if (answer.status() == AnswerStatus.OUTPUTS_GONE) {
+      merge.onGone(nodeId, answer.clientSequence(), nowNs);
+    } else {
+      merge.onRefused(new String(bytes, StandardCharsets.UTF_8));
+    }
+  }
+
+  @Override
+  public void onOutput(OutputRecord taken) {
+    if (taken.number() != number + 1 || taken.madeBy() <= madeBy) {
+      throw new Violation(
+          "outputs-exactly-once",
+          name + " takes output " + taken.number() + " behind output " + number);
+    }
+    long hash = taken.buffer().getLong(taken.offset());
+    sim.history().onOutput(name, streamId, taken.number(), taken.madeBy(), hash);
+    number = taken.number();
+    epoch = taken.epoch();
+    madeBy = taken.madeBy();
+  }
+
+  @Override
+  public boolean onGone(long from, long to) {
+    throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
+  }
+
+  @Override
+  public void onStopped(String reason) {
+    throw new Violation("outputs-exactly-once", name + " is sent nothing more: " + reason);
+  }
+
+  long streamId() {
+    return streamId;
+  }
+
+  long number() {
+    return number;
+  }
+
+  @Override
+  public String toString() {
+    return "has output " + number + " of stream " + streamId + ", asked " + asked + " times";
+  }
+}

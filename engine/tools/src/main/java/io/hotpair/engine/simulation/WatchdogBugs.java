@@ -1,0 +1,181 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.sbe.PromiseDecoder;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Injected bugs that alter what a watchdog receives and decides. {@link InjectedBug} names their
+ * rules.
+ */
+final class WatchdogBugs {
+  private WatchdogBugs() {}
+
+  /** An admission request from an earlier view appears to belong to the current view. */
+  static Frame ofThisView(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.peer(
+        frame,
+        PeerMessage.AdmitRequest.class,
+        request ->
+            new PeerMessage.AdmitRequest(
+                request.from(), watchdog.view().version(), request.newcomer()));
+  }
+
+  /** Every process that registers seems to support all wire versions up to its own. */
+  static Frame ofAnyBuild(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.join(frame, join -> join.oldestWire(SimBuilds.FIRST));
+  }
+
+  /** Every node appears to have stored the first wire version. */
+  static Frame keepingFirstWire(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.promise(
+        frame,
+        promise -> {
+          StoredView kept = promise.kept();
+          return new StoredView(
+              kept.registerId(),
+              kept.view(),
+              kept.former(),
+              kept.registrations(),
+              kept.forcedNodeId(),
+              SimBuilds.FIRST);
+        });
+  }
+
+  /**
+   * A member that sends a promise appears to be the only member, so no other promise is awaited.
+   */
+  static Frame asIfAlone(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.promise(
+        frame,
+        promise -> {
+          View view = promise.kept().view();
+          int nodeId = promise.request().nodeId();
+          if (view.incarnationOf(nodeId) == 0) {
+            return promise.kept();
+          }
+          Member own = new Member(nodeId, view.incarnationOf(nodeId));
+          return promise
+              .kept()
+              .with(new View(view.version(), view.epoch(), nodeId, List.of(own), view.isForced()));
+        });
+  }
+
+  private static boolean promote(SimWatchdog watchdog, NodeReport report) {
+    View view = watchdog.view();
+    Member primary = new Member(report.nodeId(), report.incarnation());
+    return watchdog
+        .register()
+        .compareAndSet(
+            view.version(),
+            new View(view.version() + 1, view.epoch() + 1, primary.nodeId(), List.of(primary)),
+            List.of());
+  }
+
+  private static boolean isHeard(WatchdogProtocol protocol, int nodeId) {
+    return protocol.report(nodeId).incarnation() > 0 && !protocol.isSuspected(nodeId);
+  }
+
+  /** When the primary is suspected, the watchdog promotes a reachable node that is not a member. */
+  static final class PromoteOutsider implements BugInjector {
+    @Override
+    public boolean afterStep(SimWatchdog watchdog) {
+      View view = watchdog.view();
+      WatchdogProtocol protocol = watchdog.protocol();
+      if (view.version() == 0 || !protocol.isSuspected(view.primaryId())) {
+        return false;
+      }
+      for (int nodeId : watchdog.register().nodeIds()) {
+        if (view.incarnationOf(nodeId) == 0 && isHeard(protocol, nodeId)) {
+          return promote(watchdog, protocol.report(nodeId));
+        }
+      }
+      return false;
+    }
+  }
+
+  /** When all members have failed, the watchdog promotes the first member that returns. */
+  static final class ColdStartWithoutAll implements BugInjector {
+    @Override
+    public boolean afterStep(SimWatchdog watchdog) {
+      View view = watchdog.view();
+      WatchdogProtocol protocol = watchdog.protocol();
+      NodeReport back = null;
+      for (Member member : view.members()) {
+        boolean isGone = protocol.report(member.nodeId()).incarnation() > member.incarnation();
+        if (!isGone && !protocol.isSuspected(member.nodeId())) {
+          return false;
+        }
+        if (isGone && isHeard(protocol, member.nodeId())) {
+          back = protocol.report(member.nodeId());
+        }
+      }
+      return back != null && promote(watchdog, back);
+    }
+  }
+
+  /** A restarted node's first heartbeat counts as if it answered the current roll call. */
+  static final class NoRollCall implements BugInjector {
+    private final Map<Member, Position> first = new HashMap<>();
+
+    @Override
+    public Frame arriving(SimWatchdog watchdog, Frame frame) {
+      return FrameEdits.heartbeat(
+          frame,
+          (sent, copy) -> {
+            Position then =
+                first.computeIfAbsent(
+                    new Member(sent.nodeId(), sent.incarnation()),
+                    sender -> new Position(sent.lastEpoch(), sent.held()));
+            View view = watchdog.view();
+            if (!view.names(sent.nodeId(), sent.incarnation())) {
+              copy.version(view.version())
+                  .epoch(Math.min(view.epoch(), sent.epoch()))
+                  .lastEpoch(then.epoch())
+                  .held(then.sequence());
+            }
+          });
+    }
+  }
+
+  /** A standby keeps the promise of every process, and its first view lists them all. */
+  static final class KeepEveryPromise implements BugInjector {
+    private final Map<Integer, Set<ProcessRegistration>> promised = new HashMap<>();
+
+    @Override
+    public Frame arriving(SimWatchdog watchdog, Frame frame) {
+      if (frame.is(PromiseDecoder.TEMPLATE_ID) && watchdog.protocol().isStandingBy()) {
+        RegistrationRequest request = FrameEdits.decodePromise(frame).request();
+        promised
+            .computeIfAbsent(watchdog.endpoint(), key -> new HashSet<>())
+            .add(
+                new ProcessRegistration(
+                    new Member(request.nodeId(), request.incarnation()), request.storage()));
+      }
+      return frame;
+    }
+
+    @Override
+    public boolean afterStep(SimWatchdog watchdog) {
+      if (!watchdog.protocol().isStandingBy() && promised.containsKey(watchdog.endpoint())) {
+        List<ProcessRegistration> registrations = List.copyOf(promised.remove(watchdog.endpoint()));
+        StoredView view = watchdog.register().kept(watchdog.view()).with(registrations);
+        ViewFrame.encode(watchdog.wire().control().beginView(), view, new Member(0, 0), 0, 0, 0);
+      }
+      return false;
+    }
+  }
+}
