@@ -116,7 +116,7 @@ class TradesAsInTheMarketTest {
   void shouldWarnAboutAlteredOrSkippedEvents() {
     Path file = Flows.write(directory, Flows.text("1,1,1,9,10,1", "1,1,2,9,10,1", "1,4,2,9,10,1"));
     String told = FlowSources.check(FlowKind.ORDERS, Optional.of(file)).orElseThrow();
-    assertEquals(file + ": 3 operations; 1 come", told.substring(0, (file + "").length() + 22));
+    assertEquals(file + ": 3 operations; 1 have", told.substring(0, (file + "").length() + 22));
     Path plain = Flows.write(directory, Flows.text("1,1,1,9,10,1"));
     assertEquals(Optional.empty(), FlowSources.check(FlowKind.ORDERS, Optional.of(plain)));
   }

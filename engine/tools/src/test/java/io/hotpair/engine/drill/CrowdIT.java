@@ -51,10 +51,10 @@ class CrowdIT implements Testbed {
       crowd.trade();
       assertEquals(
           List.of(
-              "the node has reached its limit of 8 subscribers (hotpair.clients.max). Close unused"
-                  + " subscribers",
               "the cluster has reached its session limit (hotpair.clients.max). Close unused"
-                  + " clients"),
+                  + " clients",
+              "the node has reached its limit of 8 subscribers (hotpair.clients.max). Close unused"
+                  + " subscribers"),
           crowd.connectOneTooMany());
 
       String first = killPrimary(crowd);
