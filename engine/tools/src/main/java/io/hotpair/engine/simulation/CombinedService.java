@@ -20,7 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and digests are combined into one hash, which must be equal on all nodes.
  */
 final class CombinedService implements ReplicatedService {
-  /** Marks the guest's timer ids. The simulator's own timer ids do not use the upper 32 bits. */
+  /**
+   * A mask that distinguishes the timer ids of the user's service from the simulator's own timer ids, which do not use the upper 32 bits.
+   */
   private static final long USER_TIMER = 0x5EED_0000_0000_0000L;
 
   private static final int UPPER_HALF = 32;
@@ -32,18 +34,24 @@ final class CombinedService implements ReplicatedService {
 
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
 
-  /** The last output number of each stream to which the guest has published. */
+  /**
+   * The last output number of each stream to which the user's service has published.
+   */
   private final SortedMap<Long, Long> numbers = new TreeMap<>();
 
   private long hash;
 
-  /** Receives the guest's hash after each operation. */
+  /**
+   * Receives the hash of the user's service after each operation.
+   */
   @FunctionalInterface
   interface Observer {
     void onApplied(long sequence, long userHash);
   }
 
-  /** The guest's context. Outputs are added to the hash instead of being sent. */
+  /**
+   * The context that is passed to the user's service. The service's outputs are added to a hash instead of being sent.
+   */
   private final class UserContext implements ServiceContext, Outputs {
     private final ServiceContext context;
     private final UnsafeBuffer said = new UnsafeBuffer(new byte[MAX_LENGTH]);
@@ -160,7 +168,9 @@ final class CombinedService implements ReplicatedService {
     return own.onQuery(query, offset, length, into);
   }
 
-  /** Applies an operation to the guest as a replica would, and returns the answer's length. */
+  /**
+   * Applies an operation to the user's service as a replica would, and returns the answer's length.
+   */
   private int answerOf(Operation offered) {
     try {
       return userService.onOperation(offered, answer);

@@ -8,7 +8,9 @@ final class CrashPoints {
   private boolean isPowerLoss;
   private long spentNs;
 
-  /** Makes the process crash at the given point, counted from now. */
+  /**
+   * Makes the process crash when it has passed {@code atPoint} more crash points.
+   */
   void arm(int atPoint, boolean losesPower) {
     countdown = atPoint;
     isPowerLoss = losesPower;

@@ -7,7 +7,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Injected bugs that affect when records reach the disk. {@link InjectedBug} names their rules. */
+/**
+ * Injected bugs that affect when records reach the disk. {@link InjectedBug} names the protocol rule that each bug violates.
+ */
 final class DiskBugs {
   private DiskBugs() {}
 
@@ -64,7 +66,9 @@ final class DiskBugs {
     }
   }
 
-  /** The only remaining member fsyncs new records, but not its existing ones on the view change. */
+  /**
+   * When a node becomes the only member, it fsyncs new records but not the records that it already has.
+   */
   static final class HeldNotForced implements BugInjector {
     @Override
     public void force(SimNode node) {
@@ -75,7 +79,7 @@ final class DiskBugs {
   }
 
   /**
-   * The only remaining member applies and answers at once, and fsyncs and sends in the next step.
+   * The only remaining member applies and answers a record at once. It fsyncs and sends the record only in the next step.
    */
   static final class AppliedUnforced extends ForcedNextStep {
     @Override
@@ -93,8 +97,7 @@ final class DiskBugs {
   }
 
   /**
-   * The primary's records reach its journal only at the start of the next step, after they were
-   * sent. If the process crashes before then, its journal lacks those records.
+   * The primary sends its records first, and writes them to its journal only at the start of the next step. If the process crashes in between, the journal lacks those records.
    */
   static final class SendBeforeJournaling implements BugInjector {
     /** The last sequence that has reached each primary's journal, by node id. */

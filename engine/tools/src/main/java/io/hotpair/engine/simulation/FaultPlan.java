@@ -31,7 +31,9 @@ final class FaultPlan {
   private boolean isInjecting = true;
   private boolean isHealed;
 
-  /** The current fault's own generator, so that omitting one fault does not change the others. */
+  /**
+   * The random generator of the fault that is being injected. Each fault has its own generator, so that omitting one fault does not change the others.
+   */
   private SimRandom random;
 
   private record Repair(long atNs, Runnable action) {}
@@ -183,7 +185,9 @@ final class FaultPlan {
     }
   }
 
-  /** Skews the clock of one fixed host, because two wrong clocks could not be outvoted. */
+  /**
+   * Skews a wall clock. A run always skews the clock of the same host, because the correct clocks can outvote one wrong clock but not two.
+   */
   private void setClock() {
     long byNs = random.scaled(MIN_CLOCK_SKEW_NS, MAX_CLOCK_SKEW_NS);
     long signedNs = random.happens(0.5) ? byNs : -byNs;
@@ -202,7 +206,9 @@ final class FaultPlan {
     later(lasting(), action);
   }
 
-  /** Schedules an action. {@link #heal} runs it early. */
+  /**
+   * Schedules an action to run after a delay. {@link #heal} runs all pending actions immediately.
+   */
   void later(long afterNs, Runnable action) {
     repairs.add(new Repair(sim.nowNs() + afterNs, action));
   }
@@ -220,7 +226,9 @@ final class FaultPlan {
     }
   }
 
-  /** Schedules a crash of the new primary after a promotion, if the run has that fault. */
+  /**
+   * Handles a view change. If the change is a promotion and the run includes {@link Fault#BLINK_AFTER_PROMOTION}, schedules a crash of the new primary.
+   */
   void onRegister(View former, View next) {
     boolean isPromotion = former.primaryId() != next.primaryId();
     if (!isInjecting || !isPromotion || !parameters.has(Fault.BLINK_AFTER_PROMOTION)) {

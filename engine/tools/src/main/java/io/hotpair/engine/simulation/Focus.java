@@ -20,7 +20,9 @@ record Focus(
     Set<Fault> faults,
     Durability durability,
     Consumer<Scenarios> scenario) {
-  /** Diverging histories violate all of these, and timing decides which check comes first. */
+  /**
+   * The invariants that diverging histories violate. Timing decides which of these violations is detected first.
+   */
   private static final Set<String> DIVERGENCE =
       Set.of("one-operation-per-sequence", "one-history", "exactly-once");
 

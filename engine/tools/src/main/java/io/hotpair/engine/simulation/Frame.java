@@ -14,7 +14,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
   private static final int NO_TEMPLATE = -1;
 
-  /** Returns the SBE template id, or -1 for a live record, which has no message header. */
+  /**
+   * Returns the SBE template id. Returns -1 for a frame of the record stream, because such a frame has no message header.
+   */
   int templateId() {
     int offset = MessageHeaderDecoder.templateIdEncodingOffset();
     return stream == StreamType.RECORDS

@@ -53,7 +53,9 @@ final class History {
     }
   }
 
-  /** Checks and records a record that a node has committed. */
+  /**
+   * Adds a committed record to the history. Fails the run if a different record was committed at the same sequence.
+   */
   void onCommitted(String node, long sequence, long digest) {
     if (sequence <= committed.size()) {
       if (committed.getLong((int) sequence - 1) != digest) {
@@ -75,7 +77,9 @@ final class History {
     }
   }
 
-  /** Checks and records an operation that a node's service has applied. */
+  /**
+   * Adds an applied operation to the history. Checks that the operation is applied exactly once and in its client's order, and that all nodes reach the same state.
+   */
   void onApplied(String node, Operation operation, long stateHash, long trueNs) {
     long sequence = operation.sequence();
     // The timestamp may be old, because an operation can be applied long after it was sequenced.
@@ -105,7 +109,9 @@ final class History {
     }
   }
 
-  /** Checks and records an answer that a node sends. */
+  /**
+   * Adds a node's answer to the history. Checks that the operation was applied, and that all answers to the operation are equal.
+   */
   void onAnswer(String node, long sessionId, long clientSequence, long sequence, byte[] bytes) {
     SessionHistory session = session(sessionId);
     answer.wrap(bytes);
@@ -135,8 +141,7 @@ final class History {
   }
 
   /**
-   * Checks an output that a subscriber received. The output contains the state hash after an
-   * operation.
+   * Checks that an output received by a subscriber matches the history. Each output contains the state hash after the operation that produced the output.
    */
   void onOutput(String name, long streamId, long number, long madeBy, long stateHash) {
     if (states.at(madeBy) != stateHash) {

@@ -38,7 +38,9 @@ final class IncarnationHistory {
     }
   }
 
-  /** Records a power failure, after which the journal is intact only up to {@code kept}. */
+  /**
+   * Records a power failure. The journal ended at sequence {@code last} before the failure, and is now intact only up to sequence {@code kept}.
+   */
   void onPowerLoss(long last, long kept) {
     if (kept < last && kept >= foundLast) {
       lostRecordsAs = Math.max(lostRecordsAs, incarnation);
@@ -73,15 +75,16 @@ final class IncarnationHistory {
   }
 
   /**
-   * Returns whether the given incarnation, or a later one, has lost records that it appended.
-   * Records that an incarnation found at startup must be fsynced, so they never count as lost.
+   * Returns whether the given incarnation, or a later one, has lost records that it appended itself. Records that were already in the journal at startup never count as lost, because a node must fsync them when it starts.
    */
   boolean hasLostRecordsSince(long ofIncarnation) {
     return lostRecordsAs >= ofIncarnation;
   }
 
   /**
-   * Returns an incarnation's highest append position. {@code last} is the journal's current end.
+   * Returns the highest append position that an incarnation has reached.
+   *
+   * @param last the sequence at which the journal ends now.
    */
   long maxAppended(long ofIncarnation, long last) {
     return ofIncarnation == incarnation

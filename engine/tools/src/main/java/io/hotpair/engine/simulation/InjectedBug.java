@@ -4,13 +4,13 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * The injected bugs, one for each rule that is easy to get wrong. The simulator must detect every
- * bug. The bugs are injected from outside the production code, and {@link Focuses} defines the runs
- * that trigger each bug.
+ * The bugs that the simulator can inject. There is one bug for each protocol rule that is easy to get wrong. The simulator must detect every bug. The bugs are injected from outside the production code, and {@link Focuses} defines the runs that trigger each bug.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the suppliers have no state
 public enum InjectedBug {
-  /** A node assumes that the other members have appended every record that it has (P5). */
+  /**
+   * A node assumes that the other members have appended all of the records in its own journal (P5).
+   */
   APPLY_BEFORE_COMMIT("P5", atNodes(NodeBugs::holdingAll)),
   /** The primary sends a record before appending the record to its journal (P4). */
   SEND_BEFORE_JOURNALING("P4", DiskBugs.SendBeforeJournaling::new),
@@ -20,7 +20,9 @@ public enum InjectedBug {
   ADMIT_BY_TELLING_ONLY_THE_PRIMARY("P8b", atNodes(NodeBugs::bindingNobody)),
   /** A standby truncates its journal to the primary's length and ignores the epochs (P6). */
   CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH("P6", NodeBugs.CutByLength::new),
-  /** A standby asks for the common prefix only once, instead of until the epochs match (P6). */
+  /**
+   * While aligning its journal, a standby asks the primary for their common prefix only once. A correct standby repeats the request until the epochs match (P6).
+   */
   ASK_FOR_THE_PREFIX_ONCE("P6", NodeBugs.AskForThePrefixOnce::new),
   /** The watchdog promotes a node that is not in the view (P7). */
   PROMOTE_A_NODE_THAT_IS_NOT_A_MEMBER("P7", WatchdogBugs.PromoteOutsider::new),
@@ -38,10 +40,12 @@ public enum InjectedBug {
   ADMIT_BY_AN_EARLIER_VIEWS_REQUEST("P8b", atWatchdogs(WatchdogBugs::ofThisView)),
   /** The watchdog performs a cold start although a member of the last view is missing (P9). */
   COLD_START_WITHOUT_ALL_MEMBERS("P9", WatchdogBugs.ColdStartWithoutAll::new),
-  /** A cold start waits only for the survivor, which never installed its view (P7). */
+  /**
+   * A cold start waits only for the members of the newest view, although no node has installed that view. A correct cold start also waits for the members of the previous view (P7).
+   */
   FORGET_THE_FORMER_MEMBERS("P7"),
   /**
-   * A cold start compares journal positions that were reported before all nodes had failed (P9).
+   * In a cold start, the watchdog compares stale journal positions, which were reported before the last node failed (P9).
    */
   COLD_START_WITHOUT_A_ROLL_CALL("P9", WatchdogBugs.NoRollCall::new),
   /** The only remaining member does not fsync its journal (P9). */
@@ -52,9 +56,13 @@ public enum InjectedBug {
   APPLY_BEFORE_FORCING_WHEN_ALONE("P9", DiskBugs.AppliedUnforced::new),
   /** The only remaining member sends a record before fsyncing the record (P4). */
   SEND_BEFORE_FORCING_WHEN_ALONE("P4", DiskBugs.ForcedLate::new),
-  /** A truncation is not fsynced, so records fsynced after the truncation can be lost (P6). */
+  /**
+   * A journal truncation is not fsynced. A power failure can then undo the truncation, and lose records that were fsynced later (P6).
+   */
   FORGET_TO_FORCE_A_CUT("P6", DiskBugs.CutNotForced::new),
-  /** A node sets its corrupt files aside although it has found no peer that serves (B3). */
+  /**
+   * A node moves its corrupt files aside although it has found no serving peer from which to restore them (B3).
+   */
   REPAIR_WITHOUT_A_SERVING_PEER("B3"),
   /** A restarted node reports its journal position without fsyncing the journal first (P9). */
   FORGET_TO_FORCE_WHAT_WAS_FOUND("P9"),
@@ -62,9 +70,13 @@ public enum InjectedBug {
   FORGET_TO_FORCE_BEFORE_A_SNAPSHOT("P8a"),
   /** The service version is raised to a version that a member does not support (I4). */
   RAISE_RULES_AHEAD_OF_A_MEMBER("I4", atNodes(NodeBugs::ofNewestBuild)),
-  /** The service version is raised while a node is down and may return with its old build (I4). */
+  /**
+   * The service version is raised while a node is down, although that node may return with its old build (I4).
+   */
   RAISE_RULES_WHILE_A_NODE_IS_AWAY("I4"),
-  /** The wire version is raised although the last watchdog has never run the newer build (I4). */
+  /**
+   * The wire version is raised although one of the watchdogs has never run the newer build (I4).
+   */
   RAISE_THE_WIRE_WITHOUT_A_WATCHDOG("I4"),
   /** The watchdog registers a build that does not support the cluster's wire version (I4). */
   LET_IN_A_BUILD_THAT_IS_TOO_NEW("I4", atWatchdogs(WatchdogBugs::ofAnyBuild)),
@@ -72,7 +84,9 @@ public enum InjectedBug {
   FORGET_THE_WIRE_AT_A_TAKEOVER("W4", atWatchdogs(WatchdogBugs::keepingFirstWire)),
   /** The watchdog sends a view before the view is durable in the register (P1). */
   TELL_A_VIEW_BEFORE_IT_IS_FORCED("P1"),
-  /** The watchdog accepts any directory as the directory that a member used (I1). */
+  /**
+   * The watchdog does not check that a member has restarted in the same directory that it used before (I1).
+   */
   TAKE_ANY_DIRECTORY_FOR_THE_ONE_THAT_SERVED("I1"),
   /** The watchdog accepts an old copy of a member's directory as current (I2). */
   FORGET_WHAT_A_DIRECTORY_HAD("I2"),
@@ -86,7 +100,9 @@ public enum InjectedBug {
   FORGET_THAT_A_HOST_LOST_ITS_POWER("I7"),
   /** A watchdog becomes active with a copy of the register (I8). */
   TAKE_A_COPY_FOR_THE_REGISTER("I8"),
-  /** The node list omits a node that may have committed operations (P7). */
+  /**
+   * The watchdog accepts a node list without a node whose journal may contain committed operations (P7).
+   */
   LEAVE_OUT_A_NODE_THAT_IS_NEEDED("P7"),
   /** Two watchdogs that are unaware of each other use the same ballot (W1). */
   DRAW_THE_SAME_NUMBER_TWICE("W1"),
@@ -94,7 +110,9 @@ public enum InjectedBug {
   FORGET_A_PROMISE("W2"),
   /** A watchdog takes over although a member may still follow the previous watchdog (W3). */
   TAKE_OVER_WITHOUT_ALL_MEMBERS("W3", atWatchdogs(WatchdogBugs::asIfAlone)),
-  /** A primary does not store which replica it is adding, so a crash loses that fact (W3). */
+  /**
+   * A primary does not store which replica it is adding to the view, and so forgets that replica in a crash (W3).
+   */
   FORGET_WHO_IS_BEING_ADMITTED("W3", IsolatedPrimary.ForgettingTheNewcomer::new),
   /** A node serves alone under a view that it has not fsynced (W4). */
   FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS("W4"),
@@ -112,13 +130,17 @@ public enum InjectedBug {
   ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND("linearizable reads", atNodes(NodeBugs::unsequenced)),
   /** Records are timestamped with the primary's clock even if the other clocks disagree. */
   BELIEVE_ONE_CLOCK("true time", atNodes(NodeBugs::withOwnClock)),
-  /** A session name is opened whichever generation the request names (C2). */
+  /**
+   * A request to open a session name succeeds even if the request carries an outdated generation of that name (C2).
+   */
   SKIP_THE_GENERATION_CHECK("C2", atNodes(NodeBugs::ofCurrentGeneration)),
   /** The watchdog keeps a member that sends heartbeats but makes no progress (L1). */
   TRUST_HEARTBEATS_WITHOUT_PROGRESS("L1"),
   /** The hot standby relays nothing for a client that cannot reach the primary (L4). */
   RELAY_NOTHING("L4", atNodes(NodeBugs::withoutRelay)),
-  /** A standby watchdog keeps every promise, and overflows the frame of its first view (L3). */
+  /**
+   * A standby watchdog keeps every promise that it has ever received. After a takeover, its first view is too large for a frame (L3).
+   */
   KEEP_EVERY_PROMISE("L3", WatchdogBugs.KeepEveryPromise::new),
   /** The session of a client that has crashed never expires (L3). */
   NEVER_EXPIRE_SESSIONS("L3"),

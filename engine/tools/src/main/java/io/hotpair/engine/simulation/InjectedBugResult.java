@@ -18,10 +18,9 @@ public record InjectedBugResult(
   public static final String HEADING = row("injected bug", "rule", "seeds", "detected by");
 
   /**
-   * Finds the first seed that violates the expected invariant with the bug and passes without the
-   * bug.
+   * Searches for the first seed that detects the bug. Such a seed violates the expected invariant when the bug is injected, and passes otherwise.
    *
-   * @param from the first seed.
+   * @param from the first seed to try.
    * @param limit the maximum number of seeds to try.
    */
   public static InjectedBugResult search(InjectedBug what, long from, long limit) {

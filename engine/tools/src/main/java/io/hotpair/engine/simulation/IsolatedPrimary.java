@@ -3,10 +3,9 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Sets up a situation in which a takeover would be unsafe (W3), without injecting a bug. As soon as
- * the register has added a second member, the primary restarts without having received that view.
- * From then on, the primary reaches only the standby watchdog, which reaches no other process. The
- * standby watchdog must not take over, because the active watchdog may promote the new member.
+ * Sets up a situation in which a watchdog takeover would be unsafe (W3). This class injects no bug.
+ *
+ * <p>As soon as the active watchdog has added a second member to the view, the primary restarts without having received that view. From then on, the primary and the standby watchdog can reach only each other. The standby watchdog must not take over, because the active watchdog may promote the new member.
  */
 class IsolatedPrimary implements BugInjector {
   private static final long DOWN_NS = 1_000_000;
@@ -43,7 +42,9 @@ class IsolatedPrimary implements BugInjector {
     sim.network().cut(second, first, true);
   }
 
-  /** The same case, with a primary that does not store which node it is adding. */
+  /**
+   * Sets up the situation of {@link IsolatedPrimary}, and also injects a bug: the primary does not store which node it is adding to the view.
+   */
   static final class ForgettingTheNewcomer extends IsolatedPrimary {
     @Override
     public boolean injects(InjectedBug rule) {

@@ -9,14 +9,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * A failed simulation run, minimized. Kinds of fault, individual faults, operations and time are
- * removed for as long as the run still violates the same invariant.
+ * The smallest version of a failed simulation run that still violates the same invariant. Minimization removes kinds of fault, individual faults and operations, and shortens the run.
  *
- * @param kinds the kinds of fault that the failure needs.
+ * @param kinds the kinds of fault that are needed to reproduce the failure.
  * @param result the result of the minimized run, with its trace.
  */
 public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
-  /** Each round continues from the previous result. Further rounds rarely remove more. */
+  /**
+   * The number of minimization rounds. Each round starts from the result of the previous round. More rounds rarely make the run smaller.
+   */
   private static final int ROUNDS = 3;
 
   /** Tries one reduction after another, and keeps each reduction with which the run still fails. */
@@ -96,11 +97,10 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
   }
 
   /**
-   * Minimizes a failed run. The result is reproducible if the service is deterministic. Otherwise
-   * the minimized run may pass, and this method then returns the original run.
+   * Minimizes a failed run. If the service is deterministic, the result is reproducible. If the service is not deterministic, the minimized run may pass. In that case, this method returns the original run.
    *
    * @param options the options of the failed run.
-   * @param events how many of the last events to keep in the trace.
+   * @param events the number of most recent events to keep in the trace.
    */
   public static MinimizedRun of(SimRunResult failed, SimulationOptions options, int events) {
     Search search = new Search(failed, options);

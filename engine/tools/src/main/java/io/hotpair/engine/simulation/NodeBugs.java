@@ -23,17 +23,23 @@ import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Injected bugs that alter what nodes send and receive. {@link InjectedBug} names their rules. */
+/**
+ * Injected bugs that alter what nodes send and receive. {@link InjectedBug} names the protocol rule that each bug violates.
+ */
 final class NodeBugs {
   private static final long EVERYTHING = Long.MAX_VALUE / 2;
   private static final int ALL_RULES = 1_000;
 
-  /** Frequent enough to be detected, and rare enough for the run to make progress. */
+  /**
+   * One in this many outputs gets a duplicate number. That is frequent enough to be detected, and rare enough for the run to make progress.
+   */
   private static final int ONE_NUMBER_IN = 64;
 
   private NodeBugs() {}
 
-  /** Every member except the primary appears to have appended all records. */
+  /**
+   * Edits acks so that every member except the primary appears to have appended all records.
+   */
   static Frame holdingAll(SimNode node, Frame frame) {
     return FrameEdits.ack(
         frame,
@@ -43,14 +49,18 @@ final class NodeBugs {
                 : new Ack(ack.fromId(), ack.incarnation(), ack.epoch(), EVERYTHING));
   }
 
-  /** An ack of any epoch counts in the current one. */
+  /**
+   * Edits an ack from any epoch so that it counts in the current epoch.
+   */
   static Frame inThisEpoch(SimNode node, Frame frame) {
     long epoch = node.protocol().view().epoch();
     return FrameEdits.ack(
         frame, ack -> new Ack(ack.fromId(), ack.incarnation(), epoch, ack.held()));
   }
 
-  /** A node regards itself as a member of every view that names any of its incarnations. */
+  /**
+   * Edits a view that lists an earlier incarnation of the node, so that the view lists the current incarnation instead.
+   */
   static Frame namingThisIncarnation(SimNode node, Frame frame) {
     return node.incarnation() == 0
         ? frame
@@ -68,7 +78,9 @@ final class NodeBugs {
             });
   }
 
-  /** A node accepts views that were sent to an earlier incarnation. */
+  /**
+   * Edits a view that was addressed to an earlier incarnation of the node, so that the current incarnation accepts the view.
+   */
   static Frame toThisIncarnation(SimNode node, Frame frame) {
     return FrameEdits.view(
         frame,
@@ -78,23 +90,31 @@ final class NodeBugs {
                 : sent);
   }
 
-  /** Every other node seems to have the newest build. */
+  /**
+   * Edits heartbeats so that every other node appears to run the newest build.
+   */
   static Frame ofNewestBuild(SimNode node, Frame frame) {
     return FrameEdits.heartbeat(
         frame, (sent, copy) -> copy.hotpairRules(ALL_RULES).serviceRules(ALL_RULES));
   }
 
-  /** Every other host's clock seems to agree with this node's. */
+  /**
+   * Edits a frame so that the sender's wall clock appears to agree with this node's clock.
+   */
   static Frame withOwnClock(SimNode node, Frame frame) {
     return FrameEdits.hostTime(frame, node.clocks().hostTimeNs());
   }
 
-  /** Frames of another cluster pass the cluster filter. */
+  /**
+   * Changes the cluster id of a frame from another cluster, so that this node accepts the frame.
+   */
   static Frame ofThisCluster(SimNode node, Frame frame) {
     return frame.clusterId() == ClusterId.UNKNOWN ? frame : frame.from(RunParameters.CLUSTER_ID);
   }
 
-  /** A linearizable query is answered at once, from whatever state a node has. */
+  /**
+   * Edits a linearizable query so that the node answers it at once, from state that may be stale.
+   */
   static Frame unsequenced(SimNode node, Frame frame) {
     return FrameEdits.query(
         frame,
@@ -105,7 +125,9 @@ final class NodeBugs {
         });
   }
 
-  /** The Admit record reaches the other nodes with an obsolete view version, so they ignore it. */
+  /**
+   * Gives an Admit record an obsolete view version, so that the receiving node ignores the record.
+   */
   static Frame bindingNobody(SimNode node, Frame frame) {
     return FrameEdits.record(
         frame,
@@ -118,7 +140,9 @@ final class NodeBugs {
         });
   }
 
-  /** Now and then an output has the number of the previous one. */
+  /**
+   * Occasionally gives an output the same number as the previous output.
+   */
   static Frame numberedTwice(SimNode node, Frame frame) {
     return FrameEdits.output(
         frame,
@@ -143,7 +167,9 @@ final class NodeBugs {
         });
   }
 
-  /** Every request to open a name seems to replace the name's current generation. */
+  /**
+   * Edits a request to open a session name, so that the request always carries the name's current generation.
+   */
   static Frame ofCurrentGeneration(SimNode node, Frame frame) {
     return FrameEdits.nameRequest(
         frame,
@@ -154,17 +180,23 @@ final class NodeBugs {
         });
   }
 
-  /** The primary receives nothing that the standby relays. */
+  /**
+   * Makes the primary discard every client message that the standby relays.
+   */
   static Frame withoutRelay(SimNode node, Frame frame) {
     return frame.is(RelayedDecoder.TEMPLATE_ID) ? frame.from(RunParameters.CLUSTER_ID + 1) : frame;
   }
 
-  /** A retried operation gets no answer. */
+  /**
+   * Drops the answer to a retried operation.
+   */
   static Frame withoutRepeats(SimNode node, Frame frame) {
     return FrameEdits.isAnswer(frame, AnswerStatus.REPEAT) ? null : frame;
   }
 
-  /** A node's highest ack keeps counting for whichever of its incarnations the view names. */
+  /**
+   * Counts a node's highest ack for the incarnation that is in the view, even if an earlier incarnation sent that ack.
+   */
   static final class HoldsOfEarlierIncarnation implements BugInjector {
     private static final class Holds {
       private long receiver;
@@ -223,7 +255,9 @@ final class NodeBugs {
     }
   }
 
-  /** The primary replies that the journals match up to the end of the shorter journal. */
+  /**
+   * When a standby aligns its journal, the primary ignores the epochs and replies that the two journals match up to the end of the shorter one.
+   */
   static final class CutByLength implements BugInjector {
     @Override
     public Frame leaving(SimNode node, Frame frame) {
@@ -244,8 +278,7 @@ final class NodeBugs {
   }
 
   /**
-   * A standby treats the primary's first alignment reply as final. It keeps all of its records up
-   * to the epoch in that reply, as in Kafka's original KIP-101.
+   * A standby treats the primary's first alignment reply as final. The standby keeps all of its records up to the epoch in that reply. Kafka's original KIP-101 had the same flaw.
    */
   static final class AskForThePrefixOnce implements BugInjector {
     @Override
@@ -267,8 +300,7 @@ final class NodeBugs {
   }
 
   /**
-   * If an admission request is not granted at once, the primary cancels the Admit record and
-   * commits without the joining replica. It sends the same request again later.
+   * If the watchdog does not grant an admission request at once, the primary cancels the Admit record and commits without the joining replica. The primary later sends the same request again.
    */
   static final class GiveUpNewcomer implements BugInjector {
     private static final int PATIENCE = 2;

@@ -30,7 +30,9 @@ final class OperatorMistakes {
     }
   }
 
-  /** Starts a second process with the node's id, in a clone of its directory or in an empty one. */
+  /**
+   * Starts a second process with the node's id. The process runs in a clone of the node's directory or in an empty directory. Returns null if the run has no room for another process.
+   */
   SimNode startSecond(SimNode node) {
     if (!sim.hasRoomForAnother()) {
       return null;
@@ -51,7 +53,7 @@ final class OperatorMistakes {
   }
 
   /**
-   * Restarts the process without its volume, whose data stays intact. Returns false if it cannot.
+   * Restarts the process in an empty directory, as if its volume were not mounted. The data on the volume stays intact. Returns false if the process was stopped permanently or its volume is already unmounted.
    */
   boolean unmount(SimNode node) {
     if (node.isEnded() || !unmounted.add(node)) {
@@ -63,7 +65,7 @@ final class OperatorMistakes {
   }
 
   /**
-   * Restarts the process with its volume, unless the node has become a member without the volume.
+   * Undoes {@link #unmount} by restarting the process on its original volume. If the process has joined the view from its empty directory in the meantime, it keeps that directory.
    */
   void mount(SimNode node, SimDisk volume) {
     unmounted.remove(node);
@@ -74,8 +76,7 @@ final class OperatorMistakes {
   }
 
   /**
-   * Copies the node's directory, empties it, or restores it from an earlier copy. Data is destroyed
-   * only if another member has every acknowledged operation.
+   * Does one of three things at random: makes a copy of the node's directory, empties the directory, or restores it from an earlier copy. Data is destroyed only if another member has every acknowledged operation.
    */
   void destroy(SimNode node) {
     SimDisk disk = node.disk();
@@ -87,7 +88,9 @@ final class OperatorMistakes {
     }
   }
 
-  /** Replaces the content of a node's directory with a copy, or with nothing if that is null. */
+  /**
+   * Replaces the content of a node's directory with a copy. If {@code copy} is null, empties the directory.
+   */
   void restore(SimNode node, SimDisk copy) {
     isDestroyed = true;
     sim.watchdogs().forEach(SimWatchdog::dropCopy);
@@ -103,8 +106,7 @@ final class OperatorMistakes {
   }
 
   /**
-   * Returns whether every register has recorded a later fsynced position than the copy has.
-   * Otherwise the watchdog cannot detect that the copy is out of date.
+   * Returns whether the watchdogs would detect that a copy of the node's directory is out of date. They can detect this only if every register has recorded an fsynced position beyond the end of the copy.
    */
   private boolean isMissed(SimNode node, SimDisk copy) {
     return sim.watchdogs().stream().allMatch(watchdog -> watchdog.hasNotedMore(node, copy));
@@ -146,7 +148,7 @@ final class OperatorMistakes {
   }
 
   /**
-   * Leaves one process for each node: the member if there is one, and otherwise the first process.
+   * Stops duplicate processes, so that each node has one process. Keeps the process that is a member of the view, or the node's first process if none is a member.
    */
   void heal() {
     for (int id = 0; id < sim.parameters().nodes(); id++) {
@@ -159,7 +161,9 @@ final class OperatorMistakes {
     }
   }
 
-  /** Returns whether the current view names this process with its present directory. */
+  /**
+   * Returns whether this process is a member of the current view, and still runs in the directory with which it became a member.
+   */
   private boolean isMember(SimNode process) {
     long incarnation = sim.watchdog().view().incarnationOf(process.id());
     return process.past().diskOf(incarnation) == process.disk();

@@ -7,18 +7,22 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks progress while faults remain (L1). It repairs a {@link Core}, leaves every other fault in
- * place, adds permanent ones, and requires that the core's client keeps getting answers. No
- * operator helps.
+ * Checks that the cluster makes progress while faults remain (L1). The check repairs only a {@link Core}: one watchdog, one member and one client. It leaves every other fault in place and adds permanent faults. The core's client must then keep getting answers, without help from an operator.
  */
 final class PermanentFaults {
-  /** The longest time for which the core's client may go without an answer to a new operation. */
+  /**
+   * The maximum time for which the healthy client may go without an answer to a new operation.
+   */
   private static final long PROGRESS_BOUND_NS = 2_000_000_000L;
 
-  /** Progress must last this long, so that flapping processes return several times. */
+  /**
+   * How long the cluster must keep making progress. The time is long enough for a repeatedly crashing process to restart several times.
+   */
   private static final long OBSERVATION_NS = 600_000_000L;
 
-  /** For this long, the watchdog may still act on faults that the core had before its repair. */
+  /**
+   * The grace period after the healthy processes are repaired. During this period, the watchdog may still react to their earlier faults.
+   */
   private static final long SETTLING_NS = 100_000_000L;
 
   private static final long SEARCH_NS = 500_000_000L;
@@ -187,7 +191,9 @@ final class PermanentFaults {
     sim.line(NAME, "broken links: " + sim.network().brokenLinks());
   }
 
-  /** Returns whether the core's node can relay the client's messages to another one (L4). */
+  /**
+   * Returns whether the {@link Core}'s node can relay the client's messages to the given node (L4).
+   */
   private boolean canRelay(SimNode to) {
     int from = core.node().endpoint();
     return !sim.network().isBroken(from, to.endpoint())
@@ -199,7 +205,9 @@ final class PermanentFaults {
     sim.network().makeReliable(second, first);
   }
 
-  /** Returns false if the core ceased to exist in a way that L1 allows. */
+  /**
+   * Runs the simulation, and fails the run if the {@link Core}'s client stops getting answers. Returns false if the check ended early because {@link #hasCoreEnded} became true.
+   */
   private boolean awaitProgress() {
     long answeredUpToNs = startNs;
     while (answeredUpToNs - startNs < OBSERVATION_NS) {
@@ -231,10 +239,7 @@ final class PermanentFaults {
   }
 
   /**
-   * Returns whether the core has legitimately ceased to exist, in which case progress is not
-   * required (L1). Failure detection depends on timing, so the watchdog may remove the core's
-   * member after a late heartbeat. The watchdog may also choose another member, provided that this
-   * member then serves.
+   * Returns whether the {@link Core} has lost its member or its active watchdog for a legitimate reason. Progress is then not required (L1). For example, the watchdog may remove the core's member after a late heartbeat, because failure detection depends on timing. The watchdog may also keep another member instead, provided that the other member then serves.
    */
   private boolean hasCoreEnded() {
     long settledNs = startNs + SETTLING_NS;

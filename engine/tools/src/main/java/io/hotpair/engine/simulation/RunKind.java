@@ -7,10 +7,14 @@ public enum RunKind {
   /** Random faults come and go for up to a second. */
   TRANSIENT,
 
-  /** After random faults, only a core is repaired, and the core must keep committing (L1). */
+  /**
+   * After a phase of random faults, only one watchdog, one member and one client are repaired. These processes must keep committing (L1).
+   */
   PERMANENT,
 
-  /** Hundreds of restarts, failovers, takeovers and sessions, with size limits checked (L3). */
+  /**
+   * The cluster goes through hundreds of restarts, failovers, takeovers and sessions. The run checks that no table or file outgrows its limit (L3).
+   */
   LONG_LIFE;
 
   /** The name that {@code hotpair simulate} accepts and prints. */

@@ -24,13 +24,17 @@ final class RunParameters {
   static final String CLUSTER_NAME = "simulated";
   static final long CLUSTER_ID = 0x51;
 
-  /** How long a process without a cluster waits for a second cluster of the same name. */
+  /**
+   * How long a process that has no cluster id yet listens for a second cluster with the same name.
+   */
   static final long DISCOVERY_NS = 4_000_000;
 
   private static final long MS = 1_000_000;
   private static final long HEARTBEAT_NS = 2 * MS;
 
-  /** The background faults of a long life. {@link LongLife} causes the restarts itself. */
+  /**
+   * The faults that occur at random in a {@link RunKind#LONG_LIFE} run. Restarts are not among them, because {@link LongLife} causes the restarts itself.
+   */
   private static final Set<Fault> LONG_LIFE_FAULTS =
       Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
 
@@ -214,7 +218,9 @@ final class RunParameters {
     return durability;
   }
 
-  /** Returns how long a node delays the answers that another node sends immediately. */
+  /**
+   * Returns how long a node delays its copy of an answer when another node is expected to answer first.
+   */
   long secondAnswerNs() {
     return secondAnswerNs;
   }

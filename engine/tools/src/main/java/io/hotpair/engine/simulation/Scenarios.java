@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Scripted faults that lead to the rare situations for which single rules exist. A correct cluster
- * survives each script. The seed still decides latencies, load and what a power failure loses.
+ * Scripted sequences of faults. Each script creates a rare situation that one protocol rule exists to handle. A correct cluster survives every script. The seed still decides the latencies, the load, and which data a power failure loses.
  */
 final class Scenarios {
   private static final long MS = 1_000_000;
@@ -18,12 +17,16 @@ final class Scenarios {
   private final SimRandom random;
   private final SimWatchdog watchdog;
 
-  /** The roles when the script begins. */
+  /**
+   * The node that is primary when the script begins.
+   */
   private final SimNode primary;
 
   private final SimNode standby;
 
-  /** Runs until the cluster is fully redundant and has committed some operations. */
+  /**
+   * Prepares a script by running the simulation until the cluster is fully redundant and has committed some operations.
+   */
   Scenarios(SimRun sim, SimRandom random) {
     this.sim = sim;
     this.random = random;
@@ -35,7 +38,9 @@ final class Scenarios {
     standby = sim.node((primary.id() + 1) % sim.parameters().nodes());
   }
 
-  /** The primary changes again and again while links fail, so both nodes get uncommitted tails. */
+  /**
+   * Changes the primary repeatedly while links fail, so that both journals end in uncommitted records.
+   */
   void divergeJournals() {
     for (int round = 0; round < 40; round++) {
       setLink(primary, standby, random.happens(0.3));
@@ -45,7 +50,9 @@ final class Scenarios {
     }
   }
 
-  /** Acks of the old primary's uncommitted tail reach its successor, which then steps down. */
+  /**
+   * Delays the old primary's acks for its uncommitted records until they reach the new primary. Then makes the old primary the primary again.
+   */
   void delayOldAcks() {
     sim.network().cut(primary.endpoint(), standby.endpoint(), false);
     sim.network().cut(standby.endpoint(), primary.endpoint(), true);
@@ -58,14 +65,18 @@ final class Scenarios {
     run(20);
   }
 
-  /** The standby restarts while the watchdog cannot reach the primary, so the view stays. */
+  /**
+   * Restarts the standby while the watchdog cannot reach the primary, so that the view does not change.
+   */
   void restartStandbyWithoutFailover() {
     partition(primary.endpoint(), watchdog.endpoint());
     standby.crash(false, 20 * MS);
     run(100);
   }
 
-  /** A joining replica stops receiving records while the watchdog is slow to add it. */
+  /**
+   * Cuts a joining replica off from the primary's records, and stalls the watchdog before it adds that replica to the view.
+   */
   void interruptAdmission() {
     standby.crash(false, MS);
     await(() -> !isMember(standby));
@@ -75,7 +86,9 @@ final class Scenarios {
     run(60);
   }
 
-  /** The request that once added a node arrives again, after that node was removed. */
+  /**
+   * Removes a node from the view, and then redelivers the admission request that had originally added the node.
+   */
   void repeatAdmitRequest() {
     Frame request = watchdog.lastAdmitRequest();
     partition(primary.endpoint(), standby.endpoint());
@@ -86,7 +99,9 @@ final class Scenarios {
     run(10);
   }
 
-  /** The only member restarts, and receives an old view that names a deposed primary. */
+  /**
+   * Restarts the only member, and redelivers to it an old view in which a deposed node is still primary.
+   */
   void repeatOldView() {
     Frame oldView = watchdog.wire().lastViewTo(standby.id());
     isolate(primary.endpoint());
@@ -102,7 +117,9 @@ final class Scenarios {
     run(40);
   }
 
-  /** The standby is promoted, but loses power before it learns of that. */
+  /**
+   * Causes the standby's promotion, and cuts the standby's power before it receives the new view.
+   */
   void losePowerBeforePromotion() {
     sim.network().cut(watchdog.endpoint(), standby.endpoint(), true);
     isolate(primary.endpoint());
@@ -113,7 +130,9 @@ final class Scenarios {
     run(100);
   }
 
-  /** The primary is left alone, idle or under load, and loses power. The standby may not know. */
+  /**
+   * Makes the primary the only member, and then cuts its power. The primary may be idle or under load. The standby may not know that it was removed from the view.
+   */
   void losePowerAlone() {
     if (random.happens(0.4)) {
       Arrays.stream(sim.clients()).forEach(client -> client.crash(80 * MS));
@@ -128,7 +147,9 @@ final class Scenarios {
     run(100);
   }
 
-  /** A former primary truncates its tail, becomes the only member, and loses power. */
+  /**
+   * Makes a former primary truncate its uncommitted records, become the only member, and then lose power.
+   */
   void losePowerAfterTruncation() {
     partition(primary.endpoint(), standby.endpoint());
     run(10);
@@ -159,7 +180,9 @@ final class Scenarios {
     run(100);
   }
 
-  /** The primary takes a snapshot while a joining replica holds back pruning, and loses power. */
+  /**
+   * Makes the primary take a snapshot and then lose power. Meanwhile, a joining replica keeps the primary from pruning its journal.
+   */
   void losePowerAfterSnapshot() {
     standby.crash(false, 30 * MS);
     await(() -> standby.isUp() && primary.pipeline().heldFrom() != Long.MAX_VALUE);
@@ -171,7 +194,9 @@ final class Scenarios {
     run(20);
   }
 
-  /** The primary returns with an old copy of its directory while the standby is down. */
+  /**
+   * Restarts the primary with an old copy of its directory while the standby is down.
+   */
   void restoreOldDirectory() {
     SimDisk copy = primary.disk().copy(primary.disk().host());
     run(100);
@@ -182,7 +207,9 @@ final class Scenarios {
     }
   }
 
-  /** Two standbys draw their ballots unaware of each other, and then reach one node each. */
+  /**
+   * Makes two standby watchdogs choose their ballots without knowing of each other. Then partitions the network so that each watchdog reaches a different node.
+   */
   void takeOverTwice() {
     SimWatchdog first = sim.watchdogs().get(1);
     SimWatchdog second = sim.watchdogs().get(2);
@@ -195,7 +222,9 @@ final class Scenarios {
     split(first, second);
   }
 
-  /** After a takeover, the primary restarts and reaches only the deposed watchdog. */
+  /**
+   * Causes a watchdog takeover, and then restarts the primary so that it reaches only the deposed watchdog.
+   */
   void returnToDeposedWatchdog() {
     isolate(watchdog.endpoint());
     await(() -> sim.watchdog() != watchdog);
@@ -206,7 +235,9 @@ final class Scenarios {
     run(250);
   }
 
-  /** Each node reaches one watchdog only. */
+  /**
+   * Partitions the network so that the nodes cannot reach each other, and each node reaches a different watchdog.
+   */
   void splitCluster() {
     split(watchdog, sim.watchdogs().get(1));
   }
@@ -237,7 +268,9 @@ final class Scenarios {
     run(200);
   }
 
-  /** The standby is removed without learning of it, while clients still reach it. */
+  /**
+   * Partitions the standby so that it is removed from the view without knowing it. Clients can still reach the standby.
+   */
   void isolateStandby() {
     isolate(standby.endpoint());
     run(200);
@@ -291,7 +324,9 @@ final class Scenarios {
     await(condition, TIMEOUT_NS);
   }
 
-  /** A script continues if a condition stays false: this seed then misses the situation. */
+  /**
+   * Runs the simulation until the condition is true or the timeout passes. A timeout is not a failure: it means only that this seed does not reach the scripted situation.
+   */
   private void await(BooleanSupplier condition, long timeoutNs) {
     long deadlineNs = sim.nowNs() + timeoutNs;
     while (!condition.getAsBoolean() && sim.nowNs() < deadlineNs) {

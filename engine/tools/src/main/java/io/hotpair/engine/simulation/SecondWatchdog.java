@@ -46,7 +46,9 @@ final class SecondWatchdog implements ViewSender {
     }
   }
 
-  /** Delivers a frame, except a promise: no node receives this watchdog's requests for promises. */
+  /**
+   * Delivers a frame to this watchdog. Promises are dropped, because they are meant for the original watchdog: no node receives this watchdog's requests.
+   */
   void receive(Frame frame) {
     if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {
       wire.receive(frame);

@@ -21,14 +21,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A simulated client that follows the rules of the production client. It opens a session, offers
- * operations within its window, and accepts the first answer to each operation. {@link
- * RetransmitPolicy} decides what to retransmit, and the client sends that in batches of random
- * size. {@link AnswerAckPolicy} decides when to acknowledge answers.
+ * A simulated client that follows the rules of the production client. It opens a session, offers operations within the session's window, and accepts the first answer to each operation. {@link RetransmitPolicy} selects the operations to retransmit, and the client sends them in batches of random size. {@link AnswerAckPolicy} decides when to acknowledge answers.
  *
- * <p>A named client also simulates its callers, which survive the client's crashes. The callers
- * repeat every request that the reopened session reports as not applied. Request n therefore always
- * has client sequence n, and {@link History} checks all sessions of the name as one session.
+ * <p>A client with a session name also simulates the applications that call it. These callers survive the client's crashes, and repeat every request that the reopened session reports as not applied. The n-th request therefore always has client sequence n, and {@link History} checks all sessions of the name as one session.
  */
 final class SimClient {
   private static final long MS = 1_000_000;
@@ -48,7 +43,9 @@ final class SimClient {
   private final SimSubscriber subscriber;
   private final SimQueries queries;
 
-  /** Null for an anonymous client. */
+  /**
+   * The client's session name, or null if the client is anonymous.
+   */
   private final SimName sessionName;
 
   private final long[] atLeast = new long[RunParameters.SESSION_WINDOW];
@@ -166,7 +163,7 @@ final class SimClient {
   }
 
   /**
-   * Delays the frames that the action sends, probably until the next session has opened the name.
+   * Runs {@code sending}, and delays the frames that it sends. The frames usually arrive after the client's next session has opened the session name.
    */
   private void sendLate(Runnable sending) {
     isDelayingFrames = true;
@@ -191,7 +188,7 @@ final class SimClient {
   }
 
   /**
-   * Returns whether a request that an earlier session did not apply has yet to be offered again.
+   * Returns whether a request still has to be offered again because an earlier session did not apply it.
    */
   private boolean hasRetry() {
     return sessionName != null && next <= number;
@@ -403,7 +400,9 @@ final class SimClient {
     }
   }
 
-  /** Replaces a lost session. The outcome of its unanswered operations is unknown. */
+  /**
+   * Begins a new session after the current session was lost. The outcome of the lost session's unanswered operations is unknown.
+   */
   private void lose() {
     abandonUnanswered();
     begin();

@@ -15,8 +15,10 @@ final class SimClock {
   }
 
   /**
-   * Creates a clock. One generator chooses the monotonic offset and drift, the other the wall
-   * clock's offset.
+   * Creates a clock with random offsets and drift.
+   *
+   * @param ofBoot the generator for the monotonic clock's offset and for the drift.
+   * @param ofWallClock the generator for the wall clock's offset.
    */
   static SimClock random(SimRandom ofBoot, SimRandom ofWallClock) {
     return new SimClock(

@@ -25,7 +25,9 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
     registerId = disk.registerId();
   }
 
-  /** Increments the directory's open count, and returns the identity of the process. */
+  /**
+   * Increments the count of how often the directory was opened, and returns the registration request that identifies the process.
+   */
   RegistrationRequest open(long processId) {
     EpochTable epochs = node.journal().epochs();
     return new RegistrationRequest(

@@ -65,8 +65,7 @@ final class SimDisk {
   }
 
   /**
-   * Deletes everything, including the lock file, whose inode number may be reused. The directory
-   * must not be in use.
+   * Deletes everything in the directory, including the lock file. The next lock file may get the same inode number. The directory must not be in use.
    */
   void empty() {
     restoreFrom(new SimDisk(host, random.split()));
@@ -75,7 +74,9 @@ final class SimDisk {
     }
   }
 
-  /** Sets the journal and its snapshots aside. The directory keeps its identity and membership. */
+  /**
+   * Removes the journal and the snapshots, as if they had been moved aside. The directory keeps its identity and membership.
+   */
   void setAside() {
     SimDisk nothing = new SimDisk(host, random.split());
     nothing.volumeId = volumeId;
@@ -134,7 +135,7 @@ final class SimDisk {
   }
 
   /**
-   * Returns whether this is the directory that a storage identity names, and was not emptied since.
+   * Returns whether the storage identity refers to this directory. Returns false if the directory was emptied after the identity was taken.
    */
   boolean isAt(StorageIdentity storage) {
     return storage.fileSystem() == host.number()
@@ -215,8 +216,7 @@ final class SimDisk {
   }
 
   /**
-   * Returns a record's digest. It excludes the payload of admission records, which the service
-   * never sees.
+   * Returns a record's digest. For an admission record, the digest excludes the payload, because the service never sees that payload.
    */
   long digest(long sequence) {
     return stored(sequence).digest();
@@ -273,7 +273,9 @@ final class SimDisk {
       at = end;
     }
 
-    /** Saves the records that a truncation is about to remove. Further truncations may follow. */
+    /**
+     * Saves the records after sequence {@code last} before a truncation removes them. May be called again for further truncations.
+     */
     void keep(long last) {
       for (long sequence = at; sequence > last; sequence--) {
         tail.add(0, stored(sequence));
@@ -300,7 +302,7 @@ final class SimDisk {
   }
 
   /**
-   * Empties the journal so that it continues after the given history. This is atomic and durable.
+   * Empties the journal so that its next record follows the last sequence of {@code history}. The change is atomic and durable.
    */
   void resetTo(EpochTable history) {
     records.clear();
@@ -381,7 +383,11 @@ final class SimDisk {
     }
   }
 
-  /** Makes a record unreadable. Opening a journal verifies only some of its records. */
+  /**
+   * Makes a record unreadable.
+   *
+   * @param isVerifiedAtOpening whether the corruption is detected as soon as the journal is opened. Opening a journal verifies only some of its records.
+   */
   void corrupt(long sequence, boolean isVerifiedAtOpening) {
     corruptAt = sequence;
     isFoundAtOpening = isVerifiedAtOpening;
@@ -400,7 +406,9 @@ final class SimDisk {
     }
   }
 
-  /** Returns the corrupt record, or 0 if there is none or it was pruned. */
+  /**
+   * Returns the sequence of the corrupt record. Returns 0 if no record is corrupt, or if the corrupt record was pruned.
+   */
   long corruptAt() {
     return corruptAt >= first ? corruptAt : 0;
   }

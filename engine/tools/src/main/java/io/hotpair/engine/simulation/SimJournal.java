@@ -22,9 +22,10 @@ final class SimJournal implements Journal {
   private boolean isBroken;
 
   /**
-   * Recovers the journal from the disk and, unless a bug is injected, fsyncs it (P9).
+   * Recovers the journal from the disk.
    *
-   * @param forcing performs all later fsyncs.
+   * @param isForcedAtOpening whether to fsync the recovered records, as a correct node must (P9). Only an injected bug passes false.
+   * @param forcing the action that performs every later fsync.
    */
   SimJournal(SimDisk disk, CrashPoints points, boolean isForcedAtOpening, Runnable forcing) {
     this.disk = disk;

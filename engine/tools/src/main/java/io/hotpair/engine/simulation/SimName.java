@@ -10,8 +10,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The session name of one simulated client, opened with the production {@link NameClaim}. Only one
- * process of that client lives at a time, so that process must never be fenced (C2).
+ * The session name of one simulated client. The name is opened with the production {@link NameClaim}. The client runs only one process at a time, so the cluster must never fence the running process (C2).
  */
 final class SimName implements NamedSessionListener {
   private final String name;
@@ -26,19 +25,24 @@ final class SimName implements NamedSessionListener {
     this.onOpened = onOpened;
   }
 
-  /** Resets the claim when the client begins a new session. */
+  /**
+   * Discards the pending claim on the session name when the client begins a new session.
+   */
   void onBegin() {
     claim = null;
   }
 
-  /** Forgets the previous session, because the next process knows only the name. */
+  /**
+   * Handles a crash of the client by forgetting its previous session. The restarted client knows only the session name.
+   */
   void onCrash() {
     previous = null;
   }
 
   /**
-   * Starts claiming the name for an open session. The caller has all answers up to {@code
-   * answered}.
+   * Starts claiming the session name for a session that has just opened.
+   *
+   * @param answered the client sequence up to which the client has received all answers.
    */
   void onSessionOpened(long sessionId, long answered) {
     if (claim == null) {
@@ -49,12 +53,16 @@ final class SimName implements NamedSessionListener {
     }
   }
 
-  /** Returns the request to send, or null until the session exists. */
+  /**
+   * Returns the next request of the claim on the session name, or null if the session is not open yet.
+   */
   NameRequest request() {
     return claim == null ? null : claim.request();
   }
 
-  /** Returns true if a new request is due at once. */
+  /**
+   * Handles the cluster's reply to a name request. Returns true if the client must send the next request immediately.
+   */
   boolean onReply(byte[] bytes) {
     return claim.onReply(NameReply.decode(new UnsafeBuffer(bytes), 0, bytes.length));
   }

@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 final class SimNetwork {
   private static final long MAX_LATENCY_NS = 300_000_000;
 
-  /** How many of the latest views sent to an endpoint may be redelivered to its next process. */
+  /**
+   * The number of recent views that the network remembers for each endpoint. One of these views may be delivered again after the endpoint's process restarts.
+   */
   private static final int OLD_VIEWS = 48;
 
   private final int endpoints;
@@ -140,8 +142,7 @@ final class SimNetwork {
   }
 
   /**
-   * Handles the start of a process. Frames that arrived earlier are lost, but frames in flight may
-   * reach it.
+   * Handles the start of a process at an endpoint. Frames that arrived before the start are lost. Frames that are still in flight may reach the new process.
    */
   void restart(int endpoint, long nowNs) {
     strayViews(endpoint, nowNs);
@@ -179,7 +180,9 @@ final class SimNetwork {
     return isLosing[from][to] || isHolding[from][to];
   }
 
-  /** Returns the partitioned links, by endpoint numbers. */
+  /**
+   * Returns the partitioned links. Each entry contains the endpoint numbers of the sender and the receiver.
+   */
   List<String> brokenLinks() {
     List<String> broken = new ArrayList<>();
     for (int from = 0; from < endpoints; from++) {

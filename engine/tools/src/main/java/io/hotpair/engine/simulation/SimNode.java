@@ -76,7 +76,9 @@ final class SimNode {
   private boolean isServiceFailing;
   private Hang hang = Hang.NOTHING;
 
-  /** The thread that is blocked permanently, even after a restart, while the duty cycle runs. */
+  /**
+   * Identifies which of a node's threads is blocked permanently while the duty cycle keeps running. The thread stays blocked after a restart.
+   */
   enum Hang {
     NOTHING,
     BACKGROUND_WRITES,
@@ -328,7 +330,9 @@ final class SimNode {
     repairTrigger.onDuty(monotonicNs());
   }
 
-  /** Records for the checks that the watchdog has registered this process. */
+  /**
+   * Updates the {@link IncarnationHistory} if the watchdog has given this process a new incarnation.
+   */
   private void noteIncarnation() {
     long given = protocol().incarnation();
     if (given != past.incarnation()) {
@@ -419,15 +423,15 @@ final class SimNode {
     }
   }
 
-  /** Makes the process crash at the given crash point, counted from now. */
+  /**
+   * Makes the process crash when it has passed {@code atPoint} more crash points.
+   */
   void armCrash(int atPoint, boolean losesPower) {
     points.arm(atPoint, losesPower);
   }
 
   /**
-   * Returns whether the exception is a legitimate refusal to run an old build. A new cluster may
-   * start with a newer service version than this node supports. Later upgrades wait for every node,
-   * but not for an observer or for a node's second process.
+   * Returns whether the exception means that this node's build is legitimately too old for the cluster's service version. This can happen in two cases. A new cluster may start with a newer service version than this node supports. Also, an upgrade does not wait for an observer or for a second process with a node's id.
    */
   private boolean isTooOld(RuntimeException e) {
     boolean isAwaited = !isObserver() && endpoint == id;
@@ -473,7 +477,9 @@ final class SimNode {
     nextNs = Math.max(nextNs, SimRun.FOREVER_NS);
   }
 
-  /** Repairs the process, and completes a rolling upgrade. */
+  /**
+   * Repairs the faults of this process. If the run includes upgrades, also installs the newer build, so that the rolling upgrade can complete.
+   */
   void heal() {
     if (sim.parameters().has(Fault.UPGRADE)) {
       upgrade();
@@ -506,7 +512,9 @@ final class SimNode {
     return clock.wallNs(localNs());
   }
 
-  /** Returns this node's knowledge of the hosts' clocks. */
+  /**
+   * Returns this node's estimates of the wall clocks of all hosts.
+   */
   HostClocks clocks() {
     return clocks;
   }

@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Carries out the first possible remedy of a blocked watchdog, and nothing else (L2). It knows only
- * what the watchdog reports and which directories exist, so a wrong or incomplete remedy fails the
- * run.
+ * A simulated operator who unblocks the watchdog (L2). The operator carries out the first feasible remedy that the watchdog suggests, and does nothing else. The operator knows only what the watchdog reports and which directories exist, so a wrong or incomplete remedy fails the run.
  */
 final class SimOperator {
   private static final String NAME = "operator";
@@ -22,7 +20,9 @@ final class SimOperator {
 
   private final SimRun sim;
 
-  /** The blocker at the previous check. The operator acts only on one that persists. */
+  /**
+   * The reason why the watchdog was blocked at the previous check, or null. The operator acts only if two consecutive checks find the same reason.
+   */
   private Blocker previous;
 
   SimOperator(SimRun sim) {
@@ -66,7 +66,9 @@ final class SimOperator {
         .orElse(null);
   }
 
-  /** Returns false if the remedy is impossible. */
+  /**
+   * Carries out a remedy that the watchdog suggests. Returns false if the remedy is impossible.
+   */
   private boolean carryOut(Remedy remedy, SimWatchdog watchdog) {
     if (remedy instanceof Remedy.StartNodes start) {
       return startNodes(start.nodes());
@@ -95,7 +97,9 @@ final class SimOperator {
     return true;
   }
 
-  /** Starts what can be started first, even if another directory is gone. */
+  /**
+   * Starts each awaited node whose directory still exists. Returns false if a directory is missing and there was nothing else to start.
+   */
   private boolean startNodes(List<AwaitedNode> nodes) {
     boolean isComplete = true;
     boolean hasActed = false;
@@ -111,7 +115,9 @@ final class SimOperator {
     return isComplete || hasActed;
   }
 
-  /** Runs a node in a directory and nowhere else. Returns false if it does so already. */
+  /**
+   * Makes a node run in the given directory, and stops the node's other processes. Returns false if nothing had to change.
+   */
   private boolean runOnly(int nodeId, SimDisk directory) {
     boolean hasActed = false;
     for (SimNode process : sim.processes()) {
@@ -137,7 +143,9 @@ final class SimOperator {
     sim.processes().forEach(process -> process.restartOn(process.disk()));
   }
 
-  /** Repeats a forced promotion until it is complete, as {@code hotpair promote} does. */
+  /**
+   * Repeats an operator's decision, such as a forced promotion, until the watchdog has completed it. {@code hotpair promote} does the same.
+   */
   private void confirm(SimWatchdog watchdog, Supplier<OperatorDecision> plan) {
     try {
       OperatorDecision decision = plan.get();

@@ -59,7 +59,9 @@ final class SimQueries {
     ingress.query(sessionId, number, atLeast, isAgain, buffer, 0);
   }
 
-  /** Records the answer to an operation or a query. */
+  /**
+   * Records the sequence and the operation count in an answer that the client has received. Later queries must not return an older state.
+   */
   void onSeen(long sequence, byte[] answer) {
     buffer.wrap(answer);
     long count = buffer.getLong(0, ByteOrder.LITTLE_ENDIAN);

@@ -48,7 +48,9 @@ final class SimRegister implements Register {
 
   private boolean isMoved;
 
-  /** Receives the cluster metadata before each write. The view is null except during a takeover. */
+  /**
+   * Is notified before each write of the cluster metadata. The {@code takenOver} view is null unless the write is part of a takeover.
+   */
   interface MetadataListener {
     void on(ClusterMetadata before, ClusterMetadata next, View takenOver);
   }
@@ -226,8 +228,7 @@ final class SimRegister implements Register {
   }
 
   /**
-   * Returns the node's last recorded state that would survive a power failure of the watchdog's
-   * host.
+   * Returns what the register has durably recorded about a node. Newer entries, which a power failure of the watchdog's host would lose, are ignored.
    */
   LastSeen lastSeenOnDisk(int nodeId) {
     return seenOnDisk.getOrDefault(nodeId, LastSeen.NOTHING);
@@ -239,7 +240,11 @@ final class SimRegister implements Register {
     seen.put(nodeId, noted);
   }
 
-  /** Handles a watchdog crash, which may undo the changes that were not fsynced. */
+  /**
+   * Handles a watchdog crash.
+   *
+   * @param comesBack whether the crash undoes the changes that were not fsynced.
+   */
   void onCrash(boolean comesBack) {
     if (comesBack && forgotten.view().equals(read())) {
       entry = forgotten;

@@ -8,8 +8,7 @@ import io.hotpair.transport.ControlAdapter;
 import io.hotpair.transport.FrameReceiver;
 
 /**
- * Corrupts the fsynced data of one node, and takes the place of {@code StorageRepair} when that
- * node starts (B3). The decisions are those of the production {@link RepairProbe}.
+ * Simulates corruption of one node's fsynced data, and the repair of that data (B3). This class replaces {@code StorageRepair} when the node starts. The production {@link RepairProbe} decides whether a repair is possible.
  */
 final class SimRepair {
   private static final long SEARCH_NS = 200_000_000;
@@ -18,7 +17,9 @@ final class SimRepair {
   private final SimRun sim;
   private final SimNode node;
 
-  /** The directory whose repair the last process has requested, or null. */
+  /**
+   * The directory that the node's previous process asked to have repaired, or null.
+   */
   private SimDisk requested;
 
   private boolean isFatal;
@@ -54,7 +55,9 @@ final class SimRepair {
     isFatal = cannotRun;
   }
 
-  /** Does one step of a launch. Returns whether the node may open its files now. */
+  /**
+   * Performs one step of the repair check that precedes a node's start. Returns whether the node may open its files now.
+   */
   boolean mayStart() {
     SimDisk disk = node.disk();
     if (requested != disk && !disk.isUnopenable()) {
@@ -118,8 +121,7 @@ final class SimRepair {
   }
 
   /**
-   * Corruption of the only copy is outside L1, so the operator restores the file from a backup. The
-   * operator never does that while another member serves: the node must then repair itself.
+   * Simulates an operator who restores a corrupt file from a backup. The operator does so only if no other member is serving, because the progress guarantee (L1) does not cover corruption of the only copy. If another member is serving, the node must repair itself.
    */
   void restoreIfOnlyCopy() {
     if (sim.faults().isHealed() && !isAnotherMemberServing()) {

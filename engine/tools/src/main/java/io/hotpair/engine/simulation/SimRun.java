@@ -15,7 +15,9 @@ final class SimRun {
   /** A node id that matches no node. */
   static final int NOBODY = -1;
 
-  /** Longer than any run. */
+  /**
+   * A duration that is longer than any run.
+   */
   static final long FOREVER_NS = 3_600_000_000_000L;
 
   /** In one of this many runs, an upstream component also feeds the nodes. */
@@ -38,7 +40,9 @@ final class SimRun {
   private static final long POLL_NS = 2_000_000;
   private static final long LIVENESS_NS = 5_000_000_000L;
 
-  /** The maximum number of processes in addition to the first process of each node. */
+  /**
+   * The maximum number of extra processes in a run. The first process of each node does not count as extra.
+   */
   private static final int MAX_EXTRA_PROCESSES = 6;
 
   private final long seed;
@@ -194,9 +198,9 @@ final class SimRun {
   }
 
   /**
-   * Runs to the end.
+   * Runs the simulation to its end.
    *
-   * @throws Violation if an invariant fails.
+   * @throws Violation if an invariant is violated.
    */
   void run() {
     if (kind == RunKind.LONG_LIFE) {
@@ -259,7 +263,9 @@ final class SimRun {
     return next;
   }
 
-  /** Counts an occurrence for the summary. */
+  /**
+   * Counts one occurrence of the named event, for the run's summary.
+   */
   void count(String what) {
     counts.merge(what, 1L, Long::sum);
   }
@@ -269,8 +275,7 @@ final class SimRun {
   }
 
   /**
-   * Checks that every node has the true time once the network is repaired and a wrong clock is
-   * outvoted.
+   * Checks that every node has the correct time. Call this after the network is repaired, when the correct clocks have outvoted any wrong clock.
    */
   private void checkTime() {
     for (SimNode node : processes) {
@@ -357,7 +362,9 @@ final class SimRun {
     trace.event(nowNs, who, what, numbers);
   }
 
-  /** Traces a line of text that does not affect the digest. */
+  /**
+   * Adds a line of text to the trace. The line does not affect the trace's digest.
+   */
   void line(String who, String text) {
     trace.line(nowNs, who, text);
   }
@@ -386,7 +393,9 @@ final class SimRun {
     return checks;
   }
 
-  /** Returns the first process of a node. */
+  /**
+   * Returns the first process that was started with the given node id.
+   */
   SimNode node(int id) {
     return processes.get(id);
   }

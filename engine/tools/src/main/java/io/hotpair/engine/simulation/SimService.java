@@ -16,15 +16,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * so any divergence between two histories shows immediately.
  */
 final class SimService implements ReplicatedService {
-  /** Length of an operation in bytes: client, number, key, value. */
+  /**
+   * The length of an operation in bytes. An operation consists of four longs: client, number, key and value.
+   */
   static final int OPERATION_LENGTH = 4 * Long.BYTES;
 
-  /** The number of registers. Each register also has a timer that can be rescheduled and reused. */
+  /**
+   * The number of values that the service stores. Each value also has a timer that can be rescheduled and reused.
+   */
   static final int KEYS = 8;
 
   /**
-   * The number of kinds of timer request. An operation's key is the register index plus the kind
-   * times {@link #KEYS}.
+   * The number of kinds of timer request. An operation encodes the kind in its key, as {@code index + kind * KEYS}.
    */
   static final int TIMER_REQUESTS = 4;
 
@@ -32,15 +35,12 @@ final class SimService implements ReplicatedService {
   static final int LONG_ANSWER = KEYS * (1 + TIMER_REQUESTS);
 
   /**
-   * The oldest build that any node runs. From this service version on, timers must not fire early.
-   * Each service version produces different digests, so replaying a record under the wrong version
-   * is detected.
+   * The service version of the oldest build that any node runs. In this version and later ones, timers must not fire early. Each service version produces different digests, so replaying a record under the wrong version is detected.
    */
   static final int FIRST_BUILD = 2;
 
   /**
-   * The stream to which the state hash is published after each operation. The client's own stream
-   * gets the hash too.
+   * The name of the output stream that receives the state hash after each operation. The hash is also published to the stream of the client that sent the operation.
    */
   static final String STREAM = "states";
 

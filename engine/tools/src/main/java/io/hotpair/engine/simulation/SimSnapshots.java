@@ -43,11 +43,9 @@ final class SimSnapshots {
   }
 
   /**
-   * Deletes old snapshots. Keeps the given number of snapshots at or before {@code lastSequence},
-   * and all later ones.
+   * Deletes old snapshots. Keeps every snapshot after {@code lastSequence}, and the {@code newest} most recent snapshots at or before that sequence.
    *
-   * @return the oldest remaining snapshot, or null if there are fewer snapshots than the given
-   *     number.
+   * @return the oldest remaining snapshot, or null if fewer than {@code newest} snapshots are at or before {@code lastSequence}.
    */
   SimSnapshot keep(int newest, long lastSequence) {
     int ahead = 0;
@@ -77,7 +75,9 @@ final class SimSnapshots {
     partial = other.partial;
   }
 
-  /** Simulates a power failure, which may truncate the partial snapshot or zero its tail. */
+  /**
+   * Simulates a power failure. A partly received snapshot may be truncated, or its end may be replaced with zeros.
+   */
   void losePower(SimRandom random) {
     if (partial != null && random.happens(0.5)) {
       byte[] left = partial.bytes().clone();

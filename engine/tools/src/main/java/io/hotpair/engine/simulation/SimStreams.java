@@ -22,9 +22,7 @@ import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
- * The streams of one node process, in place of its {@code NodeTransport}. As in production, every
- * other node receives every frame, and the adapters discard what is not addressed to them. The
- * process may crash at each send.
+ * The simulated streams of one node process, which replace the production {@code NodeTransport}. As in production, every other node receives every frame, and discards the frames that are not addressed to it. The process may crash at each send.
  */
 final class SimStreams implements NodeStreams {
   private static final long CONNECT_NS = 2_000_000;
@@ -69,7 +67,9 @@ final class SimStreams implements NodeStreams {
     return sim.network().poll(node.endpoint(), stream, limit, node.localNs(), receiver);
   }
 
-  /** While the node does not receive from clients, their frames are lost. */
+  /**
+   * Sets whether the node receives frames from clients. While this is off, client frames are lost.
+   */
   void receiveClients(boolean isReceiving) {
     isReceivingClients = isReceiving;
   }

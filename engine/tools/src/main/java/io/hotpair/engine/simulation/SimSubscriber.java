@@ -8,9 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A subscriber that follows the rules of the production subscriber and checks each output against
- * the {@link History}. It stores its position atomically with each output's effect, so it resumes
- * at the same position after a crash.
+ * A simulated subscriber that follows the rules of the production subscriber and checks each output against the {@link History}. The subscriber stores its position atomically with each output's effect, so it resumes at the same position after a crash.
  */
 final class SimSubscriber implements OutputMerge.Taker {
   private final SimRun sim;
@@ -27,7 +25,11 @@ final class SimSubscriber implements OutputMerge.Taker {
   private long nextNs;
   private int asked;
 
-  /** Subscribes to a public stream if the id is negative, and otherwise to an owner's stream. */
+  /**
+   * Creates a subscriber.
+   *
+   * @param streamId the id of the owner whose stream to receive, or a negative value for the service's public stream.
+   */
   SimSubscriber(SimRun sim, String name, long streamId) {
     this.sim = sim;
     this.name = name;
@@ -43,7 +45,9 @@ final class SimSubscriber implements OutputMerge.Taker {
     asked = 0;
   }
 
-  /** Reports its position if that is due. */
+  /**
+   * Sends the subscriber's position to the nodes if a report is due.
+   */
   void onTime(IngressPublisher ingress, String channel) {
     long nowNs = sim.nowNs();
     merge.onTime(nowNs);

@@ -108,8 +108,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Checks that no wait outlasts its deadline unreported (L2). A tick may be one poll interval
-   * late.
+   * Checks that the watchdog does not stay in a waiting state beyond that state's deadline (L2). The check allows some slack, because a tick may be one poll interval late.
    */
   private void checkDeadline() {
     if (protocol.state().hasDeadline()
@@ -182,9 +181,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Starts a second watchdog with a copy of the register. If a second watchdog is already running,
-   * the operator stops it instead. The operator may then replace this watchdog's register with the
-   * copy, provided that the copy is current.
+   * Simulates an operator who copies the register. The first call starts a second watchdog with the copy. The next call stops the second watchdog. If the copy is still current at that point, it may replace this watchdog's register.
    */
   void copyRegister() {
     if (!isUp) {
@@ -214,8 +211,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Discards all copies of the register. They lack the latest recorded positions, without which a
-   * directory that was restored from an old copy cannot be detected.
+   * Discards all copies of the register. A copy lacks the nodes' latest journal positions. The watchdog needs those positions to detect a node directory that was restored from an old backup.
    */
   void dropCopy() {
     second = null;
@@ -223,8 +219,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Replaces the register with an empty directory or an old copy. The first call only makes the
-   * copy.
+   * Simulates the loss of the register. The first call only saves a copy of the register. Each later call restarts the watchdog with that old copy or in an empty directory.
    */
   void loseRegister() {
     if (!isViewStoredByMembers()) {
@@ -237,7 +232,9 @@ final class SimWatchdog {
     }
   }
 
-  /** Returns whether the cluster could be rebuilt without this register. */
+  /**
+   * Returns whether every member has fsynced a view, so that a lost register could be rebuilt from the members.
+   */
   boolean isViewStoredByMembers() {
     return view().version() > 0
         && view().members().stream()
@@ -245,8 +242,9 @@ final class SimWatchdog {
   }
 
   /**
-   * Restarts the watchdog in an empty directory. It creates a new register if {@code creates} is
-   * true.
+   * Restarts the watchdog in an empty directory.
+   *
+   * @param creates whether this watchdog creates the register of the new cluster.
    */
   void restartForNewCluster(boolean creates) {
     restartWith(creates ? register.created() : register.lost());
@@ -273,8 +271,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns whether the register has recorded a later fsynced position for a node than the copy
-   * has.
+   * Returns whether the register has recorded an fsynced position for the node that is beyond the end of the journal in {@code copy}.
    */
   boolean hasNotedMore(SimNode node, SimDisk copy) {
     return register.lastSeenOnDisk(node.id()).forced().sequence() > copy.last();
@@ -286,7 +283,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Sends a view from another cluster's watchdog, whose primary has this node's id and incarnation.
+   * Sends the node a view that comes from another cluster's watchdog. The primary in that view has the same id and incarnation as the node.
    */
   void sendForeignView(SimNode node) {
     Frame lastView = wire == null ? null : wire.lastViewTo(node.id());
@@ -302,7 +299,9 @@ final class SimWatchdog {
     }
   }
 
-  /** Accepts a moved register, as the operator must. */
+  /**
+   * Simulates the operator's confirmation that the watchdog may use a register that was moved.
+   */
   private void accept() {
     if (!isAccepted && register.isMoved()) {
       isAccepted = true;
@@ -337,8 +336,9 @@ final class SimWatchdog {
   }
 
   /**
-   * Requests the next wire version without waiting for the given processes. The watchdog often
-   * rejects the request.
+   * Asks the watchdog to raise the wire version by one. The watchdog often rejects the request.
+   *
+   * @param without a bit mask of the processes that the watchdog need not wait for.
    */
   void raiseWire(long without) {
     try {
@@ -383,8 +383,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns whether its settings list every node, and its build supports the cluster's wire
-   * version.
+   * Returns whether this watchdog's node list contains every node, and its build supports the cluster's wire version.
    */
   boolean isFullyConfigured() {
     return register.nodeIds().size() == sim.parameters().nodes() && !hasWrongBuild();
@@ -398,7 +397,9 @@ final class SimWatchdog {
     return lastAdmitRequest;
   }
 
-  /** Makes another member the primary whatever its journal contains, which is safe (P5, P6). */
+  /**
+   * Makes the given member the primary, regardless of what its journal contains. The protocol makes this safe for any member (P5, P6).
+   */
   void reassignPrimary(SimNode node) {
     View view = register.read();
     if (view.incarnationOf(node.id()) != 0 && view.primaryId() != node.id()) {
@@ -434,7 +435,9 @@ final class SimWatchdog {
     return true;
   }
 
-  /** Returns whether this build does not support the cluster's wire version. */
+  /**
+   * Returns true if this watchdog's build does not support the cluster's wire version.
+   */
   boolean hasWrongBuild() {
     return roster.objection(register.metadata().wireVersion()) != null
         || roster.objection(protocol.wireVersion()) != null;
@@ -450,8 +453,7 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns the current register. After a loss, returns the lost register until the new one has
-   * caught up.
+   * Returns the register that has this watchdog's newest view. If the register was lost, returns the lost register until its replacement has reached the same view version.
    */
   SimRegister register() {
     newest = register.read().version() >= newest.read().version() ? register : newest;

@@ -31,16 +31,16 @@ public final class Simulation {
   /**
    * Creates a simulation of a service, with 1,000 seeds and two nodes by default.
    *
-   * @param services must return a new, empty instance on each call.
+   * @param services a supplier that returns a new, empty instance of the service on each call.
    */
   public static Simulation of(Supplier<ReplicatedService> services) {
     return new Simulation(services);
   }
 
   /**
-   * Sets the operations that the service receives. They are repeated as often as needed.
+   * Sets the operations that the service receives. The list is repeated as often as needed.
    *
-   * @param value at least one operation.
+   * @param value the encoded operations. The list must not be empty.
    */
   public Simulation operations(List<byte[]> value) {
     operations = List.copyOf(value);

@@ -41,8 +41,7 @@ final class SnapshotTask implements SnapshotTransfers {
   }
 
   /**
-   * Returns the newest snapshot that the journal continues, or null if there is none and the
-   * journal is complete.
+   * Returns the newest snapshot from which the journal can be replayed. Returns null if there is no such snapshot and the journal starts at sequence 1.
    */
   SimSnapshot found(Journal journal) {
     for (SimSnapshot snapshot : snapshots.newestFirst()) {
@@ -238,7 +237,9 @@ final class SnapshotTask implements SnapshotTransfers {
     received = null;
   }
 
-  /** Selects the snapshot that a joining replica prefers, or else the newest snapshot. */
+  /**
+   * Selects the snapshot to send to a joining replica. This is the snapshot at sequence {@code preferred} if it exists, and otherwise the newest snapshot.
+   */
   private void serve(long preferred) {
     List<SimSnapshot> all = snapshots.newestFirst();
     for (int i = 0; i < all.size(); i++) {

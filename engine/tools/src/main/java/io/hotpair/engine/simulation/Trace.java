@@ -15,7 +15,9 @@ final class Trace {
   private final Deque<String> lines = new ArrayDeque<>();
   private long digest;
 
-  /** Keeps the given number of last lines; 0 keeps the digest only. */
+  /**
+   * Creates a trace that keeps the last {@code kept} lines as text. If {@code kept} is 0, the trace computes only its digest.
+   */
   Trace(int kept) {
     this.kept = kept;
   }

@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Injected bugs that alter what a watchdog receives and decides. {@link InjectedBug} names their
- * rules.
+ * Injected bugs that alter what a watchdog receives and decides. {@link InjectedBug} names the protocol rule that each bug violates.
  */
 final class WatchdogBugs {
   private WatchdogBugs() {}
 
-  /** An admission request from an earlier view appears to belong to the current view. */
+  /**
+   * Edits an admission request from an earlier view so that it appears to belong to the current view.
+   */
   static Frame ofThisView(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.peer(
         frame,
@@ -34,12 +35,16 @@ final class WatchdogBugs {
                 request.from(), watchdog.view().version(), request.newcomer()));
   }
 
-  /** Every process that registers seems to support all wire versions up to its own. */
+  /**
+   * Edits a registration request so that the process appears to support every older wire version too.
+   */
   static Frame ofAnyBuild(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.join(frame, join -> join.oldestWire(SimBuilds.FIRST));
   }
 
-  /** Every node appears to have stored the first wire version. */
+  /**
+   * Edits a promise so that the node appears to have stored the oldest simulated wire version.
+   */
   static Frame keepingFirstWire(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.promise(
         frame,
@@ -56,7 +61,7 @@ final class WatchdogBugs {
   }
 
   /**
-   * A member that sends a promise appears to be the only member, so no other promise is awaited.
+   * Edits a promise so that its sender appears to be the only member. The watchdog then does not wait for the other members' promises.
    */
   static Frame asIfAlone(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.promise(
@@ -127,7 +132,9 @@ final class WatchdogBugs {
     }
   }
 
-  /** A restarted node's first heartbeat counts as if it answered the current roll call. */
+  /**
+   * In a cold start, the watchdog uses the journal position from a restarted node's first heartbeat, instead of waiting for the node's current position.
+   */
   static final class NoRollCall implements BugInjector {
     private final Map<Member, Position> first = new HashMap<>();
 
@@ -151,7 +158,9 @@ final class WatchdogBugs {
     }
   }
 
-  /** A standby keeps the promise of every process, and its first view lists them all. */
+  /**
+   * A standby watchdog keeps the promise of every process that it has ever heard from. After a takeover, its first view lists all of those processes.
+   */
   static final class KeepEveryPromise implements BugInjector {
     private final Map<Integer, Set<ProcessRegistration>> promised = new HashMap<>();
 

@@ -10,7 +10,9 @@ import io.hotpair.engine.protocol.View;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Traces a watchdog's events, and fails the run if it is blocked without cause. */
+/**
+ * Traces a watchdog's events, and fails the run if the watchdog is blocked without a valid reason.
+ */
 final class WatchdogTrace implements WatchdogEvents {
   private final SimRun sim;
   private final SimWatchdog watchdog;
