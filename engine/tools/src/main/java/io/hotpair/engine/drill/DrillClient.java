@@ -43,7 +43,9 @@ final class DrillClient {
             "drill-client-" + index);
   }
 
-  /** Opens the client's operations from the beginning. */
+  /**
+   * Opens a new source that yields this client's operations from the beginning.
+   */
   OperationSource openSource() {
     OperationSource flow =
         FlowSources.open(

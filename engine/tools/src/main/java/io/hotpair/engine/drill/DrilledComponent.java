@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tracks one component during a drill, using the event logs and counters of its processes. Records
- * each kill and the resulting failover, and prints them. Not thread-safe.
+ * Tracks one component during a drill, using the event logs and counters of the component's processes. Records and prints each kill and the resulting failover. Not thread-safe.
  */
 public final class DrilledComponent {
-  /** The time allowed for recording the answers after a failover. */
+  /**
+   * How long to wait after a failover before reporting the gap in answers. The wait gives the client time to record its answers.
+   */
   private static final long NOTICE_NS = 100_000_000;
 
   private final PairSite site;
@@ -52,8 +53,7 @@ public final class DrilledComponent {
   }
 
   /**
-   * Returns the name of the process that currently has the given {@link Fault} role. The client
-   * role is returned unchanged.
+   * Returns the name of the process that currently has the given role, such as {@link Fault#PRIMARY}. For {@link Fault#CLIENT}, returns the role itself.
    */
   String processOf(String role) {
     return switch (role) {
@@ -68,7 +68,9 @@ public final class DrilledComponent {
     observer.poll().forEach(timeline::onEvent);
   }
 
-  /** Records the death of a watchdog or a node, and returns its component and role as text. */
+  /**
+   * Records the death of a watchdog or a node. Returns a label that names the dead process's component and role.
+   */
   String onDeath(String name, long atNs, boolean isExternal) {
     int nodeId = PairObserver.nodeOf(name);
     String role = nodeId < 0 ? Site.WATCHDOG : observer.role(nodeId);
@@ -85,7 +87,9 @@ public final class DrilledComponent {
     return observer.isFullyRedundant() && kills.stream().allMatch(kill -> failover(kill).isOver());
   }
 
-  /** Returns whether the work of every killed process has been taken over. */
+  /**
+   * Returns whether service has resumed after every kill.
+   */
   boolean isServiceResumed() {
     return kills.stream().allMatch(kill -> failover(kill).isServiceResumed());
   }
@@ -104,8 +108,7 @@ public final class DrilledComponent {
   }
 
   /**
-   * Prints the client's gap in answers for each failover, once the failover is complete and answers
-   * have resumed.
+   * Prints how long the client went without answers during each failover. A failover is printed only once, after it has completed and answers have resumed.
    */
   void printGaps(LoadRunner load, AnswerLog answers) {
     long nowNs = System.nanoTime();

@@ -66,7 +66,9 @@ public final class DrilledSystem implements AutoCloseable {
     return catchUp;
   }
 
-  /** Returns the id of a link's stream in the source component. Public stream n has the id -n. */
+  /**
+   * Returns the id of the output stream that feeds a link. The source component's n-th public stream has the id -n.
+   */
   long streamOf(SystemSettings.Link link) {
     ServiceKind source = ServiceKind.of(component(link.from()).site().settings());
     return -1L - StreamNames.of(source.newService()).indexOf(link.stream());

@@ -23,8 +23,7 @@ public record FailoverGap(Failover failover, AnswerGap gap) {
   }
 
   /**
-   * Returns the time from the kill to the first answer after the gap. If the kill caused no gap,
-   * that is simply the next answer.
+   * Returns the time from the kill until answers resumed, or null if that time is unknown. If the kill did not interrupt the answers, returns the time until the next answer.
    */
   Double firstAnswerMicros() {
     return gap.isKnown() ? microsAfterKill(gap.toNs()) : null;

@@ -25,7 +25,9 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     KILL,
     /** Sends SIGSTOP, then SIGCONT when the fault ends. */
     STOP,
-    /** Sends SIGKILL repeatedly, each time soon after the restart. */
+    /**
+     * Kills the process repeatedly with SIGKILL. Each kill comes soon after the process has restarted.
+     */
     STORM,
     /** Drops all frames. */
     CUT,

@@ -79,7 +79,7 @@ final class FaultDriver {
   }
 
   /**
-   * Performs the action that is due. Call this until {@link #isDone} returns true.
+   * Starts or ends a fault if that is due. Call this method repeatedly until {@link #isDone} returns true.
    *
    * @param isFlowing whether the client is sending operations
    * @param isSettled whether all processes are running and the cluster is fully redundant

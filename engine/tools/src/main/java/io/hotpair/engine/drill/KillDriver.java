@@ -22,7 +22,9 @@ final class KillDriver {
   private static final double NS_PER_MS = 1e6;
   private static final int SIGKILL_EXIT = 137;
 
-  /** How long a successor serves before it is killed too. */
+  /**
+   * How long a newly promoted primary serves before it is killed too, in a drill with consecutive kills.
+   */
   private static final long SUCCESSOR_SERVES_NS = 1_000_000_000;
 
   private final DrillPlan plan;
@@ -106,8 +108,7 @@ final class KillDriver {
   }
 
   /**
-   * Returns whether the last kill's failover is complete, answers have flowed for {@link
-   * #SUCCESSOR_SERVES_NS}, and the next successor is ready.
+   * Returns whether the next of several consecutive kills may happen. This requires that the last failover is complete, that answers have flowed for {@link #SUCCESSOR_SERVES_NS}, and that the surviving nodes are in the view.
    */
   private boolean isSucceeded() {
     return system.components().stream().allMatch(DrilledComponent::isServiceResumed)
@@ -126,8 +127,7 @@ final class KillDriver {
   }
 
   /**
-   * Returns the process to kill. In a system, this is the host of the entry component's primary,
-   * because its failure affects clients most.
+   * Returns the name of the process to kill. If the drill kills a host, it chooses the host of the primary to which clients connect, because that failure affects clients most.
    */
   private String target() {
     List<Integer> replicas = entry.site().replicaIds();

@@ -6,7 +6,9 @@ public enum KillTarget {
   PRIMARY,
   /** A hot standby. */
   HOT,
-  /** The primary, then each new primary, until no node is left. */
+  /**
+   * The primary, and then each newly promoted primary, until no node is left.
+   */
   SUCCESSION,
   /** All processes on one host of a system, at the same time. */
   HOST,
@@ -14,7 +16,9 @@ public enum KillTarget {
   OBSERVER,
   /** The active watchdog. */
   WATCHDOG,
-  /** The active watchdog and its register, then the primary once another watchdog is active. */
+  /**
+   * The active watchdog, which also loses its register. After another watchdog has become active, the primary is killed too.
+   */
   WATCHDOG_PRIMARY,
   /** No process is killed. */
   NONE;
@@ -26,8 +30,9 @@ public enum KillTarget {
   }
 
   /**
-   * Returns whether this target is valid for a system, or for a single cluster if {@code isSystem}
-   * is false.
+   * Returns whether this target can be used in the given kind of drill.
+   *
+   * @param isSystem true for a drill of a system, or false for a drill of a single cluster
    */
   public boolean isIn(boolean isSystem) {
     return switch (this) {

@@ -21,14 +21,12 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * The final state of a component's nodes, compared with a reference run over their journal. The
- * maps are keyed by node letter.
+ * The final state of a component's nodes, and the result of a reference run over their journal. The maps are keyed by each node's display letter.
  *
- * @param prefix the prefix of each printed line about the component
+ * @param prefix the text that precedes each printed line about the component
  * @param lastSequence the sequence number up to which all journals match
  * @param digests each node's digest in hexadecimal, as in the event log
- * @param level the last record that all nodes had applied before the first node stopped. Timers may
- *     have added later records.
+ * @param level the sequence of the last record that all nodes had applied before the first node stopped. The journals may contain later records, which timers have added.
  */
 record NodeEvidence(
     String prefix,
@@ -42,8 +40,9 @@ record NodeEvidence(
     ReferenceRun.Result reference) {
 
   /**
-   * Collects the evidence. Calls {@code reference} with the last applied record of each node to
-   * perform the reference run.
+   * Collects the final state of a component's nodes.
+   *
+   * @param reference a function that performs the reference run. Its argument contains the last applied sequence of each node.
    */
   static NodeEvidence of(
       DrilledComponent component,
@@ -90,8 +89,7 @@ record NodeEvidence(
   }
 
   /**
-   * Describes the first difference between the journals, if any. A journal may be a prefix of
-   * another journal, provided that it includes the record {@code level}.
+   * Describes the first difference between the journals, if any. A shorter journal does not count as different if it is a prefix of the other journal and reaches at least sequence {@code level}.
    */
   static Optional<String> difference(List<Comparison> comparisons, long level) {
     return comparisons.stream()

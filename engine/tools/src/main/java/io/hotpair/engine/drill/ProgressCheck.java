@@ -9,19 +9,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks that service resumes while a fault lasts (L1), and not only after the drill has ended it.
+ * Checks that service resumes while a fault is still present (L1), and not only after the drill has removed the fault.
  *
- * @param boundNs the time that recovery from the fault may take.
+ * @param boundNs the maximum time that the cluster may take to resume service.
  */
 record ProgressCheck(Fault fault, long boundNs) {
-  /** A margin that allows for a register write, a client's retransmission and a busy machine. */
+  /**
+   * Extra time that is added to the recovery limit. It allows for a register write, a client's retransmission and a busy machine.
+   */
   private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** The watchdog waits twice as long for a node whose peer still receives its messages. */
+  /**
+   * The number of failure-detection timeouts to allow for. The watchdog waits for two timeouts before it removes a node that can still reach its peer.
+   */
   private static final int DETECTION_TIMEOUTS = 2;
 
   /**
-   * Returns the check for a fault, or nothing if no service is promised during that fault.
+   * Returns the check for a fault. Returns an empty result if the cluster is not expected to serve during that fault.
    *
    * @param intervalNs the time between two operations of the client.
    */
@@ -51,8 +55,7 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Returns whether both nodes may keep sending heartbeats during the fault. The watchdog then
-   * detects the fault only by their lack of progress.
+   * Returns whether both nodes may keep sending heartbeats during the fault. In that case, the watchdog can detect the fault only because the nodes make no progress.
    */
   private static boolean mayHideFromWatchdog(Fault fault) {
     return fault.action() != Fault.Action.CUT
@@ -64,10 +67,9 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Describes the problem if service did not resume in time. A fault that is shorter than the bound
-   * always passes.
+   * Returns a description of the problem if service did not resume in time. A fault that lasts less than {@code boundNs} always passes.
    *
-   * @param atEnd the client's gap between answers around the end of the fault
+   * @param atEnd the client's gap between answers at the time when the fault ended
    */
   Optional<String> problem(long startNs, long endNs, AnswerGap atEnd) {
     long silentNs = atEnd.isKnown() ? endNs - Math.max(startNs, atEnd.fromNs()) : 0;

@@ -38,16 +38,14 @@ import java.util.function.BooleanSupplier;
 /**
  * Tests backup and restore with real processes. Not thread-safe.
  *
- * <p>The drill backs up a cluster under load and across a failover, deletes all its directories,
- * and restores it to an earlier sequence. It then checks the state, the service and two
- * subscribers.
+ * <p>The drill backs up a cluster under load, both before and after a failover. It then deletes all of the cluster's directories, and restores the cluster to an earlier sequence. Finally, it checks the restored state, checks that the cluster serves, and resumes two subscribers.
  */
 public final class RestoreDrill {
   private static final long TIMEOUT_S = 120;
   private static final long STEP_MS = 5;
 
   /**
-   * The number of parts into which the load is divided. Each step of the drill follows one part.
+   * The number of parts into which the load is divided. The drill runs one part of the load before each of its steps, such as a backup or the failover.
    */
   private static final int PARTS = 5;
 
@@ -134,8 +132,7 @@ public final class RestoreDrill {
   }
 
   /**
-   * Takes several backups under load and across a failover. Returns a restore point that was
-   * committed after the failover and precedes the end of the backup.
+   * Takes several backups under load, both before and after a failover. Returns the sequence to restore to. That sequence was committed after the failover, and is earlier than the end of the backup.
    */
   private long backUpUnderLoad() throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
@@ -201,8 +198,7 @@ public final class RestoreDrill {
   }
 
   /**
-   * Deletes all directories, then restores each one separately, as an operator would on separate
-   * hosts.
+   * Deletes the directories of all nodes and watchdogs. Then restores each directory separately, as an operator would on separate hosts.
    */
   private void deleteAndRestore(long sequence) throws IOException {
     for (String name : system.site().processes()) {
@@ -235,7 +231,9 @@ public final class RestoreDrill {
     }
   }
 
-  /** Runs a load until the restored cluster has more outputs than the original had. */
+  /**
+   * Runs a load until the restored cluster has published more outputs than the original cluster had.
+   */
   private void serveUntilPast(Position beyond) throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
     LoadRunner load = client.load();
@@ -281,8 +279,7 @@ public final class RestoreDrill {
   }
 
   /**
-   * Checks that each node's final state equals the reference state plus the records added since the
-   * restore.
+   * Checks each node's final state. The expected state is the original cluster's state at the restore point, plus the records that were added after the restore.
    */
   private void checkFinalStates(RestoreReference reference) {
     observer.poll();

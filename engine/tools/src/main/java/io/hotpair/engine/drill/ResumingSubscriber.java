@@ -16,8 +16,7 @@ final class ResumingSubscriber implements OutputListener {
   private ResumingSubscriber() {}
 
   /**
-   * Subscribes and describes the outcome. Returns the text of {@link #continuesWith} if an output
-   * arrives, or else the reason why no output arrived.
+   * Subscribes to a stream at the given position, and returns a description of what happened. If an output arrives, the description is the text from {@link #continuesWith}. Otherwise, it states why no output arrived.
    */
   static String outcome(Settings settings, String stream, RestoreReference.Position position)
       throws InterruptedException {

@@ -6,11 +6,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one
- * at a time. Not thread-safe.
+ * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one at a time. Not thread-safe.
  *
- * <p>The last primary is restarted first, because only that node is certain to have all committed
- * operations. The other nodes would have to wait for it.
+ * <p>The node that was primary last is restarted first, because only that node is certain to have all committed operations. If another node were restarted first, it would have to wait.
  */
 final class Succession {
   private final int nodeCount;
@@ -33,7 +31,9 @@ final class Succession {
     return !dead.isEmpty() && !isReturning;
   }
 
-  /** Returns whether a killed node must not be restarted yet. */
+  /**
+   * Returns whether the node was killed and is still waiting for its turn to restart.
+   */
   boolean isHeldBack(String node) {
     return dead.contains(node);
   }

@@ -17,15 +17,13 @@ record Timeline(Screen screen, PairSite site) {
   private static final double NS_PER_MS = 1e6;
 
   /**
-   * The events to print for a system with several components. They are limited to those that
-   * determine which nodes serve.
+   * The names of the events that are printed for a system with several components. Only events that determine which nodes serve are included.
    */
   private static final Set<String> OF_SYSTEM =
       Set.of("granted", "sequencing", "divergence", "registerFailed", "refused");
 
   /**
-   * Prints when answers resumed after a kill. Prints nothing for a killed watchdog, because answers
-   * never wait for a watchdog.
+   * Prints the time at which answers resumed after a kill. Prints nothing if a watchdog was killed, because that does not interrupt the answers.
    */
   void onGap(FailoverGap each) {
     if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {

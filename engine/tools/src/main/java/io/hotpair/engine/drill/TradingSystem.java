@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The drill's built-in system. Clients send orders to the risk component, which forwards them to
- * matching. Matching sends its executions to risk and to clearing.
+ * The drill's built-in system, which has three components: risk, matching and clearing. Clients send orders to the risk component, which forwards them to the matching component. The matching component sends its executions to the other two components.
  */
 public final class TradingSystem {
   /** The name that {@code --system} accepts. */
@@ -26,9 +25,7 @@ public final class TradingSystem {
   private TradingSystem() {}
 
   /**
-   * Returns the system's layout. There is one host for each node in the settings, named a, b and so
-   * on. Each component has a replica on every host, and the preferred primaries rotate across the
-   * hosts.
+   * Returns the system's layout. The layout has one host for each node in the settings. The hosts are named a, b and so on. Each component has a replica on every host. The components' preferred primaries are assigned to the hosts in turn.
    */
   public static SystemLayout layout(Settings settings) {
     List<String> hosts = new ArrayList<>();

@@ -19,15 +19,13 @@ import java.util.Optional;
 /**
  * The result of a drill, with all its evidence.
  *
- * @param load the load of the drill's first client, which connects to the first component
+ * @param load the result of the load that the drill's first client sent to the first component
  * @param clients the evidence for each client, starting with the drill's first client
- * @param outputs the evidence for the first component's outputs, or empty if its service publishes
- *     none
- * @param misplaced describes an operation whose journal order contradicts the order that clients
- *     observed
+ * @param outputs the evidence for the first component's outputs, or empty if its service publishes none
+ * @param misplaced a description of an operation whose position in the journal contradicts the order that clients observed, or empty if there is none
  * @param faults the longest gap between answers for each injected fault
- * @param falseSuspicions the number of suspicions that the watchdog withdrew
- * @param troubles all other problems
+ * @param falseSuspicions the number of times that the watchdog suspected a node that turned out to be alive
+ * @param troubles descriptions of any other problems that occurred during the drill
  */
 public record Verdict(
     LoadResult load,
@@ -62,8 +60,7 @@ public record Verdict(
   }
 
   /**
-   * Adds a hint about CPU starvation to a failed drill, because starved nodes and clients explain
-   * many failures.
+   * If the drill has failed and a thread waited long for a core, adds a hint about CPU starvation. Starved nodes and clients explain many failures.
    */
   private void judgeMachine(List<String> problems) {
     double longestS = runQueue.maxMicros() / MICROS_PER_S;

@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Accumulates the results of one matrix cell's runs. Not thread-safe. */
+/**
+ * Accumulates the results of the drills for one combination of a fault and a service. Not thread-safe.
+ */
 final class CellResult {
   private final MatrixCell cell;
   private final List<Verdict> verdicts = new ArrayList<>();

@@ -9,8 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One combination of a fault and a service. If the fault is empty, {@code kill} specifies processes
- * to kill in sequence.
+ * One combination of a fault and a service. If {@code fault} is empty, the drill instead kills the processes that {@code kill} specifies, one after another.
  */
 public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind service) {
   private static final List<String> OF_PROCESSES =
@@ -72,8 +71,7 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
           "reorder:all");
 
   /**
-   * Returns all cells. The key-value service is tested with every fault, because its history can be
-   * checked.
+   * Returns all cells of the fault matrix. The key-value service is combined with every fault, because its history can be checked. The order book is combined with only a few faults.
    */
   public static List<MatrixCell> all() {
     List<MatrixCell> cells = of(ServiceKind.KV);

@@ -42,7 +42,9 @@ public final class AccountsProof implements OutputSink {
       money = money.subtract(paid);
     }
 
-    /** Returns the nonzero positions. Clearing reports only those. */
+    /**
+     * Returns the nonzero positions, because the clearing service omits positions that are zero.
+     */
     Map<Integer, BigInteger> open() {
       Map<Integer, BigInteger> open = new TreeMap<>(positions);
       open.values().removeIf(position -> position.signum() == 0);

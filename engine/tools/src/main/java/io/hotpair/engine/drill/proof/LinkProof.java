@@ -28,7 +28,11 @@ public final class LinkProof implements OutputSink {
   private final List<String> problems = new ArrayList<>();
   private long taken;
 
-  /** Creates the checker. {@code streamId} is -n for the source's public stream n. */
+  /**
+   * Creates the checker.
+   *
+   * @param streamId the id of the stream that feeds the link. The source's n-th public stream has the id -n.
+   */
   public LinkProof(SystemSettings.Link link, long streamId) {
     this.link = link;
     this.streamId = streamId;

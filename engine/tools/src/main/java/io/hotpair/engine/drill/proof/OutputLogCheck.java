@@ -41,7 +41,11 @@ public final class OutputLogCheck implements AutoCloseable {
     return node;
   }
 
-  /** Looks up an output of the reference run, which is given as an output log record. */
+  /**
+   * Checks whether the node's output log contains an output that the reference run has published.
+   *
+   * @param record the output, encoded as an output log record
+   */
   Finding find(OutputRecord output, DirectBuffer record, int length) {
     long position = output.position();
     if (position < log.firstSequence()) {

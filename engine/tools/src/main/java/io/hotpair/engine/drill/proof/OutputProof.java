@@ -46,8 +46,7 @@ public class OutputProof implements OutputSink {
   }
 
   /**
-   * Checks an output against the nodes' logs. One copy is enough, because a subscriber tries each
-   * node in turn.
+   * Checks an output against the nodes' output logs. The output counts as missed only if no node has it, because a subscriber tries each node in turn.
    */
   private void compareLogs(DirectBuffer record, int length) {
     boolean isKept = logs.isEmpty();

@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's journal, and the snapshot from which its verification starts.
+ * A node's journal, and the snapshot from which the journal's verification starts.
  *
- * @param snapshot empty if the journal starts at record 1. Otherwise, the oldest intact snapshot
- *     that covers the pruned records.
+ * @param snapshot the oldest intact snapshot that covers the pruned records, or empty if the journal starts at record 1
  */
 public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapshot) {
   public static ProvenJournal open(Path directory) {
@@ -46,7 +45,9 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
             + ", and no intact snapshot covers the pruned records");
   }
 
-  /** Returns the journal that starts earliest. Ties go to the journal that ends latest. */
+  /**
+   * Returns the journal that starts earliest. If several journals start at the same record, returns the one that ends latest.
+   */
   public static ProvenJournal longest(List<ProvenJournal> journals) {
     return journals.stream()
         .min(
@@ -55,7 +56,9 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
         .orElseThrow();
   }
 
-  /** Returns the last record that the snapshot covers, or 0 if there is no snapshot. */
+  /**
+   * Returns the sequence of the last record that the snapshot covers, or 0 if there is no snapshot.
+   */
   public long begin() {
     return snapshot.map(SnapshotFile::sequence).orElse(0L);
   }

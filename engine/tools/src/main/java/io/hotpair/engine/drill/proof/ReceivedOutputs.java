@@ -55,7 +55,11 @@ public final class ReceivedOutputs implements OutputListener {
     }
   }
 
-  /** Creates an empty recorder. {@code streamId} is -n for public stream n, or else an owner id. */
+  /**
+   * Creates an empty recorder.
+   *
+   * @param streamId an owner's id, or -n for the service's n-th public stream
+   */
   public ReceivedOutputs(long streamId, String name) {
     this.streamId = streamId;
     this.name = name;

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * A node's disk and memory use, and its total number of snapshots and prunings.
+ * A node's disk and memory use, and the number of times that the node has taken a snapshot or pruned its journal.
  *
- * @param memoryBytes resident memory, excluding mapped files
- * @param residentBytes resident memory, including mapped files
+ * @param memoryBytes the resident memory, excluding mapped files
+ * @param residentBytes the resident memory, including mapped files
  */
 record NodeUsage(
     long journalBytes,

@@ -113,8 +113,7 @@ public final class Soak implements LoadObserver {
   }
 
   /**
-   * Records a latency on the load thread. The main thread collects the recorded values after each
-   * window.
+   * Records a latency. Called on the load thread. The main thread collects the recorded values periodically.
    */
   @Override
   public void onLatency(long intendedNs, long latencyNs) {

@@ -22,20 +22,22 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs many client sessions against an order book cluster, with an equal number of subscribers to
- * its trades. All of them share one media driver, and the calling thread polls them.
+ * Runs many client sessions against an order book cluster, together with an equal number of subscribers to its trades. The sessions and subscribers share one media driver, and are polled on the calling thread.
  */
 public final class Crowd implements AutoCloseable {
   /**
-   * The minimum number of orders in one {@link #trade} call. It is large enough for some orders to
-   * match.
+   * The minimum number of orders in one {@link #trade} call. The number is large enough for some orders to match.
    */
   private static final int ORDERS_PER_ROUND = 1_024;
 
-  /** How many sessions connect, or have an order in flight, at a time. */
+  /**
+   * The maximum number of sessions that connect at the same time, or that have an order in flight at the same time.
+   */
   private static final int GROUP = 64;
 
-  /** The pause between polls of one session, which leaves the cores to the driver and the nodes. */
+  /**
+   * The pause after each round of polling, per session. The pause leaves the cores to the driver and the nodes.
+   */
   private static final long PAUSE_NS_PER_SESSION = TimeUnit.MICROSECONDS.toNanos(20);
 
   private final Settings settings;
@@ -57,7 +59,9 @@ public final class Crowd implements AutoCloseable {
     void await(String what, BooleanSupplier condition);
   }
 
-  /** Starts the media driver. The seed selects the orders. */
+  /**
+   * Creates a crowd without any sessions, and starts its media driver. The seed determines which orders are generated.
+   */
   public Crowd(Settings settings, long seed, Waiter waiter) {
     this.settings = settings;
     this.waiter = waiter;
@@ -78,7 +82,9 @@ public final class Crowd implements AutoCloseable {
     }
   }
 
-  /** Tries one more session and one more subscriber, and returns why both were refused. */
+  /**
+   * Tries to connect one more session and one more subscriber than the cluster allows. Returns the reasons for the two refusals.
+   */
   public List<String> connectOneTooMany() {
     add();
     waiter.await(

@@ -3,13 +3,12 @@ package io.hotpair.engine.harness.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of a load. The offered and answered counts include the warm-up. The late count, the
- * answer rate and the latencies cover the measured period.
+ * The result of a load. The offered and answered counts include the warm-up. The late count, the answer rate and the latencies cover only the measured period.
  *
  * @param givenUp the number of operations that the system dropped without an answer
- * @param late the number of operations that met back pressure when they were due
+ * @param late the number of operations that could not be sent on time because of back pressure
  * @param measuredRate the actual send rate, in operations per second
- * @param latencies the latencies, measured from each intended send time
+ * @param latencies the time from each operation's intended send time to its answer
  */
 public record LoadResult(
     long offered,

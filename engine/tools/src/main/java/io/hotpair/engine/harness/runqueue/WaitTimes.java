@@ -17,9 +17,7 @@ final class WaitTimes {
   private final Histogram waits = new Histogram(LONGEST_NS, DIGITS);
 
   /**
-   * Records a thread's waits between two samples. The kernel reports only their sum and count. Any
-   * excess of the sum over the sampling interval must belong to a single wait that began before the
-   * interval.
+   * Records how long a thread waited for a core between two samples. The kernel reports only the total wait time and the number of waits. If the total is longer than the sampling interval, the excess must belong to a single wait that began before the interval.
    */
   void add(long waitedNs, long turns, long betweenNs) {
     if (waitedNs <= 0) {
@@ -49,8 +47,7 @@ final class WaitTimes {
   }
 
   /**
-   * Returns the total time during which the remaining part of a wait was longer than {@code
-   * restNs}.
+   * Returns the total length of the periods in which a newly arriving operation would have waited longer than {@code restNs}.
    */
   private double beyond(long restNs) {
     double sum = 0;
