@@ -28,7 +28,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class DeterminismCheck {
   private static final int LONGEST_VALUE = 300;
 
-  /** The number of extra identical runs. A random result may repeat once, but rarely this often. */
+  /**
+   * The number of extra, identical runs that look for random behavior. A random result may repeat once by chance, but rarely this many times.
+   */
   private static final int MORE_RUNS = 3;
 
   private static final String ROW = "%-40s %s%n";
@@ -135,7 +137,7 @@ public final class DeterminismCheck {
   }
 
   /**
-   * Repeats the first run unchanged, to detect intermittent nondeterminism up to the given call.
+   * Repeats the baseline run unchanged, to check whether the service behaves randomly at or before the call with the given index.
    */
   private void probeRandomness(long index) throws IOException, InterruptedException {
     for (; moreRuns > 0 && index < firstRandomIndex; moreRuns--) {

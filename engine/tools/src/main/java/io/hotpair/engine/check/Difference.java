@@ -9,8 +9,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The first service call at which two runs differ. The index refers to the first run. The event and
- * the number have the same meaning as in {@link Step}.
+ * The first service call at which two runs differ.
+ *
+ * @param index the position of the call in the first run's trace
+ * @param event the reason for the call, as in {@link Step}
+ * @param number the operation number, as in {@link Step}
  */
 record Difference(long index, String event, long number, String what, String first, String second) {
   /** The value of {@link #what} when the snapshots of two runs differ. */

@@ -10,11 +10,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the answer and the outputs of one service call, for comparison with another run or build.
- * Recording does not allocate. Not thread-safe.
+ * Records the answer and the outputs of one service call, for comparison with another run or build. Recording does not allocate. Not thread-safe.
  *
- * <p>Each output is stored as its destination, its length and its bytes. The destination is a
- * stream if it is negative, and an owner otherwise.
+ * <p>Each output is stored as its destination, its length and its bytes. A negative destination identifies a stream. Any other destination identifies an owner.
  */
 public final class Effects implements AnswerOutput {
   private static final int HEADER = Long.BYTES + Integer.BYTES;
@@ -78,8 +76,7 @@ public final class Effects implements AnswerOutput {
   }
 
   /**
-   * Finds the first output that differs between two results of {@link #outputs}, and returns both
-   * versions as text. The text is "none" for a result that has no more outputs.
+   * Compares two results of {@link #outputs}, and finds the first output that differs. Returns that output from each result, as text. The text is "none" for a result that has fewer outputs.
    */
   public static String[] firstDifferentOutput(byte[] one, byte[] other, ServiceCodec codec) {
     int at = 0;

@@ -28,9 +28,7 @@ record Variation(
       of("the same again", "a clock, a random source, other threads, the process id");
 
   /**
-   * The baseline run. All objects have the same identity hash code, so a dependency on those codes
-   * shows only in the run that varies them. The time zone is UTC-12, so its date always differs
-   * from the date in the other tested zone.
+   * The baseline run, with which all other runs are compared. In this run, all objects have the same identity hash code. A dependency on identity hash codes therefore shows only in the run that varies those codes. The time zone is UTC-12, so that the local date always differs from the date in the run that varies the time zone.
    */
   static final Variation FIRST =
       of(

@@ -6,7 +6,9 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Asks the running watchdog to accept moved directories, or its own moved register. */
+/**
+ * Tells the running watchdog to accept node directories that were moved, or to accept its own register after the register was moved.
+ */
 @Command(
     name = "accept",
     description = {

@@ -7,7 +7,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Lists the commands in {@code hotpair --help} by purpose, each with its first sentence. */
+/**
+ * Groups the commands in {@code hotpair --help} by purpose. Each command is listed with the first sentence of its description.
+ */
 final class CommandGroups {
   private static final int NAME_WIDTH = 12;
 

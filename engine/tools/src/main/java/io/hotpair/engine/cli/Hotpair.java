@@ -51,8 +51,7 @@ public final class Hotpair {
   private Hotpair() {}
 
   /**
-   * A reduced root command for the processes whose startup time matters. Loading the options of all
-   * commands would delay their start.
+   * A root command that has only the subcommands whose startup time matters. Loading the options of all subcommands would delay their start.
    */
   @Command(
       name = "hotpair",
@@ -71,7 +70,9 @@ public final class Hotpair {
             arguments));
   }
 
-  /** Returns the parser for all commands, from which the command reference is generated. */
+  /**
+   * Returns the parser for all commands. The command reference in the manual is generated from this parser.
+   */
   public static CommandLine commandLine() {
     CommandLine command = new CommandLine(new Hotpair());
     CommandGroups.install(command);

@@ -85,8 +85,7 @@ final class LoadCommand extends Subcommand {
   }
 
   /**
-   * Handles a termination signal. The first signal waits for the answers to operations in flight. A
-   * second signal stops the load immediately.
+   * Handles a termination signal. After the first signal, the load stops sending and waits for the outstanding answers. A second signal stops the load immediately.
    */
   private void end(LoadRunner load) {
     if (isEnding) {

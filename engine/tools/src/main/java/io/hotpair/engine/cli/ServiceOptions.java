@@ -32,8 +32,7 @@ final class ServiceOptions {
   }
 
   /**
-   * Applies these options to the settings. Also resolves the service, so that an invalid service
-   * fails here.
+   * Returns the settings with these options applied. Also loads the service, so that an invalid service is reported immediately.
    */
   Settings over(Settings settings) {
     Settings all = service == null ? settings : settings.with(Setting.SERVICE, service);

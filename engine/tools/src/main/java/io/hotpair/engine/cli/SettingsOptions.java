@@ -52,8 +52,7 @@ final class SettingsOptions {
   private Settings inForce;
 
   /**
-   * Returns the effective settings. Settings that have no effect are omitted, and the first call
-   * prints a warning for each of them.
+   * Returns the effective settings. Any setting that would have no effect is omitted. The first call prints a warning for each omitted setting.
    */
   Settings settings() {
     if (inForce == null) {
@@ -96,8 +95,7 @@ final class SettingsOptions {
   }
 
   /**
-   * Returns the defaults with the {@code --set} overrides applied. They apply to all components of
-   * a built-in system.
+   * Returns the default settings with the {@code --set} overrides applied. All components of a built-in system use these settings.
    */
   Settings settingsOfAll() {
     return overridden(Settings.defaults());
@@ -124,9 +122,7 @@ final class SettingsOptions {
   }
 
   /**
-   * Returns the settings of every process that may run on this host, filtered by the options. Each
-   * key is a display prefix that names the component and the host. The key is empty if the options
-   * select a single process.
+   * Returns the settings of every process that may run on this host and that the options select. Each map key is a display prefix that names the process's component and host. If the options select a single process, its key is the empty string.
    */
   Map<String, Settings> onThisHost() {
     if (!isOfSystem() || (component != null && host != null)) {
@@ -171,7 +167,7 @@ final class SettingsOptions {
   /**
    * Returns the settings of a watchdog on this host.
    *
-   * @param named a component that overrides {@code --component}, or null
+   * @param named the name of the component to use instead of {@code --component}, or null
    */
   Settings watchdogSettings(String named) {
     component = named == null ? component : named;

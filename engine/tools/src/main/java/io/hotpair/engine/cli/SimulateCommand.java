@@ -154,8 +154,7 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Returns one batch for each kind of run and cluster size. All batches are validated before any
-   * of them runs.
+   * Returns the options for each combination of run kind and cluster size that is to be simulated. All combinations are validated before any run starts.
    */
   private List<SimulationOptions> batches() {
     Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
@@ -188,7 +187,9 @@ final class SimulateCommand extends Subcommand {
     return batches;
   }
 
-  /** Runs one batch, and returns the number of failed runs. */
+  /**
+   * Runs the range of seeds in the given options, and returns the number of failed runs.
+   */
   private int simulate(SimulationOptions options) {
     AtomicLong done = new AtomicLong();
     SimulationReport report =
@@ -211,7 +212,9 @@ final class SimulateCommand extends Subcommand {
     return failures.size();
   }
 
-  /** Loads the user's service, if any, with no more operations than a run can use. */
+  /**
+   * Loads the user's service, if any, and its operations. Loads only as many operations as one run can use.
+   */
   private UserService userService() {
     if (!serviceOptions.isGiven()) {
       return UserService.NONE;
@@ -234,8 +237,7 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Prints a failed run. The run is minimized first, unless it is a long-life run or its failure is
-   * not reproducible.
+   * Prints a failed run. The run is minimized before it is printed, except if it is a long-life run or its failure is not reproducible.
    */
   private void show(SimRunResult failed, SimulationOptions options) {
     out().println();

@@ -143,8 +143,7 @@ final class SoakCommand extends Subcommand {
   }
 
   /**
-   * Schedules snapshots often enough for disk use to level off within the test. Explicit settings
-   * are kept.
+   * Returns settings that schedule snapshots often enough for disk use to level off within the test. Values that the user has set explicitly are not changed.
    */
   private Settings withSchedule(Settings settings, long seconds) {
     long operations = Math.max(1, rate * seconds / SNAPSHOTS_PER_SOAK);

@@ -21,8 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Builds the console's responses. Each request reads fresh data, except that data from disk is
- * cached.
+ * Builds the console's HTTP responses. Data that comes from disk is cached. All other data is read again for each request.
  */
 final class Console {
   private final Map<String, Settings> processes;

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Extracts failover steps from the event log of one process. Each step is tagged with the epoch
- * that the failover starts. A complete timeline needs the steps from all hosts. Not thread-safe.
+ * Extracts the steps of each failover from the event log of one process. Each step is tagged with the new epoch that results from the failover. A complete timeline needs the steps from all hosts. Not thread-safe.
  */
 final class FailoverSteps {
   private static final int MOST = 200;

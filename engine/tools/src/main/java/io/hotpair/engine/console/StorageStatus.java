@@ -46,8 +46,7 @@ record StorageStatus(
   private static final String SEGMENTS = "segments";
 
   /**
-   * The last backup and its age. The age is measured from the time up to which the backup is
-   * complete.
+   * The last backup and its age. The age is the time since the backup's restore point: the time up to which the backup contains every committed record.
    */
   record BackupAge(LastBackup last, long seconds) {
     static BackupAge of(LastBackup last, long nowMs) {

@@ -66,8 +66,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Throws if the process has exited. The message includes the last line of its output, which
-   * should give the cause.
+   * Throws if the process has exited. The exception's message includes the last line of the process's output, which usually gives the cause.
    */
   public void requireAlive() {
     if (!isAlive()) {

@@ -40,8 +40,7 @@ public record NodeProgress(PairSite site) {
   }
 
   /**
-   * Returns the number of records between the highest append position and the lowest applied
-   * position of the running nodes.
+   * Returns how many records the slowest running node lags behind: the highest append position minus the lowest applied position.
    */
   public long lag() {
     List<Reading> all = readings(site.nodeIds());

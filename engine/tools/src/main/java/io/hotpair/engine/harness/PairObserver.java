@@ -19,7 +19,9 @@ public final class PairObserver {
   private final List<Long> versions = new ArrayList<>();
   private LoggedEvent lastGrant;
 
-  /** Creates an observer that reads the event logs in the site's directories. */
+  /**
+   * Creates an observer that reads the event logs of the given component's nodes and watchdogs.
+   */
   public PairObserver(PairSite site) {
     nodeIds = site.nodeIds();
     logs = new EventLogs(site.names(), site::eventsOf);

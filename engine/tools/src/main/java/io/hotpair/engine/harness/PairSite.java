@@ -36,8 +36,7 @@ public final class PairSite {
   }
 
   /**
-   * Creates the site of a standalone cluster. Each node has its own process and directory, and is
-   * displayed as A, B and so on.
+   * Describes a standalone cluster. Each node has its own process and directory. The nodes are displayed as A, B and so on.
    */
   public static PairSite alone(Settings settings, Path directory) {
     PairSite site = new PairSite("", settings);
@@ -53,8 +52,7 @@ public final class PairSite {
   }
 
   /**
-   * Creates the site of a system's component. Each host is one process, and each node is displayed
-   * under its host's name.
+   * Describes one component of a system. Each host is one process, and each node is displayed under its host's name.
    */
   static PairSite of(SystemSettings system, String component) {
     PairSite site = new PairSite(component, system.component(component));
@@ -128,7 +126,7 @@ public final class PairSite {
   }
 
   /**
-   * Returns the name of this component's node or watchdog in the given process, if there is one.
+   * Returns the name of this component's node or watchdog that runs in the given process. The result is empty if the process runs neither.
    */
   public Optional<String> nameOn(String process) {
     return parts.keySet().stream()

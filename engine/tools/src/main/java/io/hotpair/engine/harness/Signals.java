@@ -9,7 +9,9 @@ import java.util.List;
 
 /** Sends child processes the signals for which Java has no API. */
 public final class Signals {
-  /** The Linux process states for running, sleeping and waiting for disk. */
+  /**
+   * The Linux state letters of a process that has not stopped: running, sleeping and waiting for disk.
+   */
   private static final String RUNNING = "RSD";
 
   private Signals() {}
@@ -28,8 +30,7 @@ public final class Signals {
   }
 
   /**
-   * Returns whether a process has not stopped yet. A process that is waiting for a core stops only
-   * after it is scheduled.
+   * Returns true if a process has not stopped yet. SIGSTOP can take a while to act, because a process that is waiting for a core stops only after it is scheduled.
    */
   private static boolean isRunning(ChildProcess process) {
     try {
@@ -50,9 +51,7 @@ public final class Signals {
   }
 
   /**
-   * Sends a signal with a single {@code kill} command, so that all processes receive it at almost
-   * the same time. Waits for the command, but ignores its exit code. The command fails if a process
-   * has just died, and the process's owner reports that.
+   * Sends a signal with a single {@code kill} command, so that all processes receive the signal at almost the same time. Waits for the command, but ignores its exit code. The command fails if a process has just died, which the code that started the process detects and reports.
    */
   private static void send(String signal, List<ChildProcess> processes) {
     List<String> command = new ArrayList<>(List.of("kill", signal));

@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A local deployment of a cluster or a system, for a test or a benchmark. It has a directory for
- * settings, journals and logs, and a command line for each process.
+ * A local deployment of a cluster or a system, for a test or a benchmark. The deployment has a directory for settings, journals and logs, and a command line for each process.
  */
 public final class Site {
   /** The name of the first watchdog's process. */
@@ -39,8 +38,7 @@ public final class Site {
   }
 
   /**
-   * Creates the site for a standalone cluster. Free ports are chosen unless the settings specify a
-   * port base.
+   * Prepares a local deployment of a standalone cluster. Free ports are chosen unless the settings specify a port base.
    */
   public static Site ofPair(Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
@@ -64,7 +62,9 @@ public final class Site {
     return site.servingClients(testbed.adapt(Testbed.CLIENT, own));
   }
 
-  /** Creates the site for a system. Each of the system's hosts is one process on this machine. */
+  /**
+   * Prepares a local deployment of a system. Each of the system's hosts is one process on this machine.
+   */
   public static Site ofSystem(
       SystemLayout layout, Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
@@ -193,16 +193,14 @@ public final class Site {
   }
 
   /**
-   * Creates a fleet for the site's processes, without starting them. Their output goes to the
-   * site's directory.
+   * Creates a fleet for this deployment's processes, without starting them. Their output goes to the deployment's directory.
    */
   public ProcessFleet newFleet() {
     return new ProcessFleet(directory, this::command);
   }
 
   /**
-   * Returns a process's command line. Only the first start of the first watchdog creates the
-   * register.
+   * Returns a process's command line. The command line creates the register only for the first start of the first watchdog.
    */
   public List<String> command(String name, boolean isFirst) {
     List<String> all = new ArrayList<>(arguments.get(name));

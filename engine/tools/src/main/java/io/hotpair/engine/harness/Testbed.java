@@ -10,9 +10,7 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
- * The network on which a site's processes run. This is either the loopback interface or a {@link
- * NetworkLab}. In a lab, each process and the client have their own host, which is named after the
- * process. Override the default methods to start processes in another way.
+ * The network on which the processes of a local deployment run. This is either the loopback interface or a {@link NetworkLab}. In a {@code NetworkLab}, each process runs on its own simulated host, which is named after the process. The client has its own host too. Override the default methods to start processes in another way.
  */
 public interface Testbed extends AutoCloseable {
   /** The name of the client's host. */
@@ -21,7 +19,9 @@ public interface Testbed extends AutoCloseable {
   /** Runs all processes on this host's loopback interface. */
   Testbed LOOPBACK = new Testbed() {};
 
-  /** Returns a testbed that uses the lab's hosts. Closing the testbed closes the lab. */
+  /**
+   * Returns a testbed that runs processes on the simulated hosts of the given network. Closing the testbed closes that network.
+   */
   static Testbed in(NetworkLab lab) {
     return new Testbed() {
       @Override
@@ -31,14 +31,18 @@ public interface Testbed extends AutoCloseable {
     };
   }
 
-  /** Returns the names of the lab hosts that a standalone cluster needs. */
+  /**
+   * Returns the names of the simulated hosts that a standalone cluster needs in a {@link NetworkLab}.
+   */
   static List<String> hostsOf(Settings pair) {
     return hostsOf(
         pair, TopologySettings.nodesOf(pair).keySet().stream().map(Site::nameOf).toList());
   }
 
   /**
-   * Returns the names of the lab hosts that are needed when the nodes run in the given processes.
+   * Returns the names of the simulated hosts that a deployment needs in a {@link NetworkLab}.
+   *
+   * @param carriers the names of the processes that run nodes
    */
   static List<String> hostsOf(Settings settings, List<String> carriers) {
     List<String> hosts = new ArrayList<>(Site.watchdogsOf(settings));
@@ -47,7 +51,9 @@ public interface Testbed extends AutoCloseable {
     return hosts;
   }
 
-  /** Returns the lab, or null for the loopback testbed. */
+  /**
+   * Returns the simulated network, or null if this testbed uses the loopback interface.
+   */
   default NetworkLab lab() {
     return null;
   }
@@ -92,8 +98,7 @@ public interface Testbed extends AutoCloseable {
   }
 
   /**
-   * Permanently moves the calling thread to the client's host. Threads that it starts later inherit
-   * that host.
+   * Permanently moves the calling thread to the client's host. Any thread that the calling thread starts afterwards runs on that host too.
    */
   default void enterClient() {
     if (lab() != null) {

@@ -1,9 +1,7 @@
 package io.hotpair.engine.plan;
 
 /**
- * Reliability formulas that ignore repairs. They give the probability that a system survives one
- * period. The system has n components with r replicas each, and each replica fails during the
- * period with probability p.
+ * Reliability formulas that give the probability that a system survives one period without any repairs. The system has n components with r replicas each. Each replica fails during the period with probability p.
  */
 record Formulas(int components, double probability, int replicas) {
 
@@ -12,12 +10,16 @@ record Formulas(int components, double probability, int replicas) {
     return Math.pow(1 - probability, (double) components * replicas);
   }
 
-  /** Returns the simple model's mean time between failures, in periods. */
+  /**
+   * Returns the mean time between failures, in periods, for the model of {@link #simpleReliability}.
+   */
   double simpleMtbf() {
     return 1 / probability;
   }
 
-  /** Returns the simple model's mean time to repair, in periods. */
+  /**
+   * Returns the mean time to repair, in periods, for the model of {@link #simpleReliability}.
+   */
   double simpleMttr() {
     return 1 / simpleReliability();
   }

@@ -46,7 +46,9 @@ record SystemState(
     return isWatched && serving > 1 ? serving * ownFailuresPerS(system) : 0;
   }
 
-  /** Returns the cause of the outage. Call this only for a state that is not serving. */
+  /**
+   * Returns why the system is down in this state. Call this only for a state in which the system does not serve.
+   */
   Outage outage() {
     if (isCommonFailure) {
       return Outage.ALL_HOSTS;

@@ -37,8 +37,7 @@ public final class Lifetime {
   }
 
   /**
-   * Returns a lifetime for one of several servers in this process. It can fail independently, and
-   * also ends when the process is asked to stop.
+   * Returns a separate lifetime for one of several servers in this process. The new lifetime can fail without affecting the other servers. It also ends when the process is asked to stop.
    */
   public Lifetime part() {
     return new Lifetime(this);
@@ -78,13 +77,9 @@ public final class Lifetime {
   }
 
   /**
-   * Waits for the end, and returns the failure, or null after a requested shutdown. A caller that
-   * recovers from a failure can call this again to wait for the next outcome.
+   * Waits until this lifetime ends. Returns the failure, or null after a requested shutdown. A caller that recovers from a failure can call this method again to wait for the next outcome.
    *
-   * <p>Call this after startup is complete, because it first runs a garbage collection to clear the
-   * startup garbage. Otherwise the first collection would happen under load, when the small amount
-   * of steady-state garbage finally fills eden. In measurements, that collection stopped each
-   * node's heartbeats for 49 to 63 ms, 50 s after startup.
+   * <p>Call this method after startup is complete, because it begins with a garbage collection that clears the startup garbage. Without that collection, eden would eventually fill up and be collected under load. In measurements, such a collection occurred 50 s after startup, and stopped each node's heartbeats for 49 to 63 ms.
    */
   public Throwable await() throws InterruptedException {
     System.gc();

@@ -72,9 +72,7 @@ final class ServiceJars {
   }
 
   /**
-   * Returns an exception that explains a failed lookup. A class loader silently skips unusable
-   * jars, so the exception reports such a jar if there is one. Otherwise it reports the given
-   * symptom.
+   * Returns an exception that explains why a lookup in the jars failed. If one of the jars is unusable, the exception names that jar, because a class loader would skip it silently. Otherwise the exception reports the given symptom.
    */
   SettingsException explain(String symptom) {
     for (Path file : files) {

@@ -91,8 +91,7 @@ public final class ServiceKind {
   /**
    * Returns a built-in service by name, or loads a service class.
    *
-   * @param name a built-in name or a class name. If null, the service declared in the jars is used,
-   *     or the order book if there are no jars.
+   * @param name the name of a built-in service, a class name, or null. Null selects the service that the jars declare, or the order book if there are no jars.
    * @param classPath the jars to search in addition to this process's class path
    */
   public static ServiceKind of(String name, String classPath) {
@@ -122,7 +121,9 @@ public final class ServiceKind {
     return kind;
   }
 
-  /** Like {@link #inJars}, but the jars may instead supply a generator for an installed service. */
+  /**
+   * Like {@link #inJars}, but also accepts jars that contain only an operation generator. The service itself must then be on this process's class path.
+   */
   public static ServiceKind inJarsOrGenerated(String name, String classPath) {
     ServiceKind kind = of(name, classPath);
     if (kind.type != null && !kind.type.hasOwnGenerator()) {
@@ -168,8 +169,7 @@ public final class ServiceKind {
   }
 
   /**
-   * Returns the operations file to use. If {@code given} is null, a file is created with the
-   * service's generator. The result is empty if there is no generator either.
+   * Returns the operations file to use. If {@code given} is null, creates a file with the service's operation generator. The result is empty if no file was given and the service has no generator.
    */
   public Optional<Path> recorded(Path given) {
     return given != null || type == null
@@ -199,9 +199,7 @@ public final class ServiceKind {
   }
 
   /**
-   * Opens {@code count} operations for this service. They are read from the file if it is present,
-   * and generated otherwise. For the risk service, every order is given an owner. For clearing, the
-   * orders are converted to executions.
+   * Opens a source of {@code count} operations for this service. The operations are read from the file if one is given, and are generated otherwise. For the risk service, every order is given an owner. For the clearing service, the orders are converted to executions.
    */
   public OperationSource open(Optional<Path> file, long seed, long count) {
     if (this == CLEARING) {

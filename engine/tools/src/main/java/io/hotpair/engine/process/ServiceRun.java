@@ -135,8 +135,7 @@ public final class ServiceRun {
   }
 
   /**
-   * Closes all client sessions, then advances time by several minutes in doubling steps to fire the
-   * remaining timers.
+   * Closes all client sessions, and then fires the remaining timers. To fire them, this method advances the simulated time by several minutes, in steps that double in length.
    */
   public void end() {
     if (link.isEmpty()) {

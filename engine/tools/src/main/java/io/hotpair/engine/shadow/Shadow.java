@@ -250,8 +250,7 @@ public final class Shadow implements AutoCloseable {
   }
 
   /**
-   * Returns the number of records whose results differed. A state difference without any different
-   * result counts as one.
+   * Returns the number of records for which the two builds gave different results. If only the builds' states differ, that counts as one difference.
    */
   public long differences() {
     return differences;

@@ -16,7 +16,9 @@ import java.lang.management.ManagementFactory;
  * record.
  */
 final class ShadowBuild {
-  /** Selects the service version that is recorded in the journal. */
+  /**
+   * A placeholder for a service version, which means "use the version that is recorded in the journal".
+   */
   static final int RECORDED = -1;
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -172,8 +172,7 @@ final class JournalStatistics {
   }
 
   /**
-   * Returns the label for a session id. In an output log, that field identifies a stream or an
-   * owner instead.
+   * Returns the display label for the value of a record's session id field. In an output log, that field identifies a stream or an owner instead of a session.
    */
   private String sessionOrStream(long id) {
     if (!kinds.containsKey(RecordKind.OUTPUT)) {

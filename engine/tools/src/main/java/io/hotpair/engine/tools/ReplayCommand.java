@@ -114,8 +114,7 @@ final class ReplayCommand extends Tool.OfNode {
   }
 
   /**
-   * Consumes the next argument as a snapshot file, unless it is an option or a directory. A
-   * directory is the node's directory, so the newest snapshot is used in that case.
+   * Parses the optional snapshot file after an option. The next argument is taken as that file unless it is another option or a directory. A directory is taken to be the node's directory, and the replay then starts from the newest snapshot.
    */
   static final class SnapshotConsumer implements IParameterConsumer {
     @Override

@@ -48,9 +48,7 @@ final class ServiceOption {
   }
 
   /**
-   * Returns the service for decoding a journal. If no service was specified, the order book is
-   * assumed only if the first operation or output belongs to it. Otherwise another service's
-   * records would appear as malformed orders, and its streams would have the wrong names.
+   * Returns the service with which to decode a journal. If no service was specified, returns the order book only if the journal's first operation or output is an order book message. Assuming the order book for any other journal would show its records as malformed orders, and would give its streams the wrong names.
    */
   ServiceKind choiceIn(Path directory) {
     boolean isNamed = name != null || !classPath.isEmpty();
@@ -73,8 +71,7 @@ final class ServiceOption {
   }
 
   /**
-   * Returns the sequence number of the first operation or output if it does not belong to the order
-   * book, and 0 otherwise.
+   * Checks whether the first operation or output in a directory is an order book message. Returns 0 if so, and otherwise that record's sequence number.
    */
   private static long firstOfOthers(Path directory) {
     try (JournalScan scan = JournalScan.open(directory)) {

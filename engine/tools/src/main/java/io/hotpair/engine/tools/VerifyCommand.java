@@ -30,8 +30,7 @@ import picocli.CommandLine.Command;
     })
 final class VerifyCommand extends Tool.OfNode {
   /**
-   * The first snapshot corruption found. It is reported after the logs are verified, because their
-   * state determines how serious it is.
+   * The first snapshot corruption found, or null. It is reported only after the journal and the output log are verified, because their condition determines how serious the corruption is.
    */
   private RuntimeException snapshotDamage;
 
