@@ -156,8 +156,7 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * Makes {@link #follow} return soon, and makes a long {@link #run} fail. A stopped backup cannot
-   * be restarted.
+   * Stops the backup. {@link #follow} then returns soon, and an unfinished {@link #run} may fail. A stopped backup cannot be restarted.
    */
   public void stop() {
     stopped.countDown();

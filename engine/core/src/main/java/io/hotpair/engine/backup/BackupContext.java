@@ -95,11 +95,9 @@ public final class BackupContext {
   }
 
   /**
-   * Limits how far back the backup can be restored. Files that only older restore points need are
-   * deleted.
+   * Limits how far back the backup can be restored. The backup deletes a file once no restore point within this limit needs the file.
    *
-   * @param age the age of the oldest restore point to keep. With null, the default, everything is
-   *     kept.
+   * @param age the age of the oldest restore point to keep. With null, the default, everything is kept.
    */
   public BackupContext keep(@Nullable Duration age) {
     if (age != null && age.isNegative()) {

@@ -35,8 +35,7 @@ public final class BackupException extends RuntimeException {
   }
 
   /**
-   * Describes a cause. Hotpair's exceptions have complete messages, but a JDK exception may only
-   * name a file.
+   * Returns a sentence that describes an exception. If the exception's message is missing or is only a file name, the sentence includes the exception's type.
    */
   static String describe(Exception cause) {
     Throwable inner = cause instanceof UncheckedIOException ? cause.getCause() : cause;

@@ -30,7 +30,9 @@ final class BackupStore implements AutoCloseable {
           Log.JOURNAL.directory(),
           Log.OUTPUTS.directory());
 
-  /** The names of the files that a backup writes. It never deletes any other file. */
+  /**
+   * Matches the names of the files that a backup writes. A backup never deletes a file with any other name.
+   */
   private static final Pattern OWN_NAME =
       Pattern.compile("\\.draft|[0-9]{15}|[0-9]{15,}-[0-9]{15,}\\.gz|s[0-9]+-e[0-9]+");
 
@@ -39,7 +41,9 @@ final class BackupStore implements AutoCloseable {
   private final Clock clock;
   private final LockFile lock;
 
-  /** The kept manifests by number. They never change, and the lock excludes other writers. */
+  /**
+   * A cache of the retained manifests, keyed by number. The cache cannot become stale, because manifests are immutable and the directory is locked.
+   */
   private final Map<Long, BackupManifest> manifests = new HashMap<>();
 
   BackupStore(Path directory, DiskHook hook, Clock clock) throws IOException {
@@ -64,7 +68,9 @@ final class BackupStore implements AutoCloseable {
                     null));
   }
 
-  /** Other tools also use directories named "manifests", so that name alone proves nothing. */
+  /**
+   * Returns whether a directory contains a Hotpair backup, which may be unfinished. A subdirectory named "manifests" is not enough, because other tools also use that name.
+   */
   private static boolean isOwn(Path directory) throws IOException {
     if (!BackupManifests.isBackup(directory)) {
       return false;
@@ -127,7 +133,9 @@ final class BackupStore implements AutoCloseable {
     draft.publish(directory.resolve(file.name()));
   }
 
-  /** Makes a manifest the newest one. All of its files must be fsynced. */
+  /**
+   * Writes a manifest, which becomes the backup's newest manifest. The caller must already have fsynced every file that the manifest lists.
+   */
   void commit(BackupManifest manifest) throws IOException {
     long number = ManifestRetention.nextNumber(BackupManifests.numbers(directory), clock.instant());
     try (DraftFile draft = newFile(BackupManifests.DIRECTORY)) {
@@ -137,7 +145,9 @@ final class BackupStore implements AutoCloseable {
     manifests.put(number, manifest);
   }
 
-  /** Deletes old manifests, the files that only they list, and what an interrupted run left. */
+  /**
+   * Deletes old manifests, and every backup file that no remaining manifest lists. This includes the leftovers of an interrupted run.
+   */
   void deleteUnlisted() throws IOException {
     Set<String> listed = new HashSet<>();
     Set<BackupFile> files = new HashSet<>();

@@ -29,10 +29,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the backup of one cluster up to date. */
 final class ClusterBackup implements AutoCloseable {
-  /** The work is done in short slices, so a thread that shares the core gets it back soon. */
+  /**
+   * The share of one core that a backup may use. The backup works in short bursts, so it only briefly delays other threads on that core.
+   */
   private static final int CPU_PERCENT = 50;
 
-  /** How often a run starts over because the node pruned records before they were copied. */
+  /**
+   * The maximum number of copy attempts in one backup run. Another attempt is needed if the node prunes records before they are copied.
+   */
   private static final int MAX_INCREMENTS = 5;
 
   private static final Duration SNAPSHOT_INTERVAL = Duration.ofHours(1);
@@ -56,9 +60,9 @@ final class ClusterBackup implements AutoCloseable {
   }
 
   /**
-   * Adds what is new, in one or more increments.
+   * Copies the node's data that the backup does not have yet.
    *
-   * @param skipsSnapshots whether to copy a new snapshot only if it is worth its space.
+   * @param skipsSnapshots true to skip a new snapshot if the backup already has a recent snapshot, and only a short journal follows that snapshot.
    */
   BackupResult run(boolean skipsSnapshots) {
     try {
@@ -154,7 +158,9 @@ final class ClusterBackup implements AutoCloseable {
     }
   }
 
-  /** A large state may be snapshotted far more often than a backup needs it. */
+  /**
+   * Returns whether to copy a new snapshot, which is the case if the backup's newest snapshot is old or is followed by a long journal. A node may take snapshots far more often than a backup needs them.
+   */
   private boolean isWorthCopying(SnapshotStore.Entry entry, BackupManifest backup, Instant now) {
     if (backup.snapshots().isEmpty()) {
       return true;
@@ -185,7 +191,9 @@ final class ClusterBackup implements AutoCloseable {
     return kept;
   }
 
-  /** Warns at once, because the run may still fail, and no later run sees these gaps as new. */
+  /**
+   * Warns the listener of new gaps in the backup. The warning cannot wait for the end of the run: if the run failed, later runs would not report these gaps.
+   */
   private void warnOfGaps(BackupManifest before, BackupManifest after) {
     for (SequenceRange gap : Coverage.gapsAfter(after, Log.JOURNAL, before.lastSequence())) {
       warnOfGap(
@@ -226,7 +234,9 @@ final class ClusterBackup implements AutoCloseable {
     }
   }
 
-  /** Gaps are taken from {@code after}, because old history may be dropped in the same run. */
+  /**
+   * Builds the result of a backup run. Gaps are read from {@code after} instead of {@code kept}, because {@code kept} omits the history that has expired.
+   */
   private BackupResult result(BackupManifest before, BackupManifest after, BackupManifest kept) {
     Set<BackupFile> known = new HashSet<>(before.files());
     long records =

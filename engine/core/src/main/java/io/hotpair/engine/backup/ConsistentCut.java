@@ -23,13 +23,11 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Chooses restore points for the components of a system that fit together.
+ * Chooses mutually consistent restore points for the components of a system.
  *
- * <p>Each component is backed up at a slightly different moment. So a receiver may have applied an
- * output that the sender, at its own restore point, has not produced. The receiver is then moved
- * back to just before that output, which may in turn affect the components that it feeds. The
- * opposite case is harmless as long as the sender still has the outputs: the link delivers them
- * after the restore (O9).
+ * <p>A link feeds the outputs of one component (the sender) to another component (the receiver). Each component is backed up at a slightly different moment. The receiver's backup may therefore contain an output that the sender's backup has not produced yet. The receiver's restore point then moves back to just before that output, which may in turn move other components back.
+ *
+ * <p>A sender that is ahead of its receiver is harmless, provided that the sender still has the undelivered outputs. The link delivers them after the restore (O9).
  */
 final class ConsistentCut {
   private final Map<String, RestorePoint> points;
@@ -37,14 +35,21 @@ final class ConsistentCut {
   private final Map<String, List<String>> streams = new HashMap<>();
   private final Map<Path, SnapshotPositions> snapshots = new HashMap<>();
 
-  /** How far a receiver may go: its last record, and the last output that it has applied then. */
+  /**
+   * The latest point to which a link's receiving component may be restored.
+   *
+   * @param sequence the sequence number of the receiver's last record.
+   * @param number the number of the last output from the link that the receiver has applied at that record.
+   */
   private record Received(long sequence, long number) {}
 
   private ConsistentCut(Map<String, RestorePoint> wanted) {
     points = new LinkedHashMap<>(wanted);
   }
 
-  /** Returns the latest consistent points that are not after the wanted ones, by component. */
+  /**
+   * Returns consistent restore points, keyed by component. Each point is as late as possible, but no later than the component's point in {@code wanted}.
+   */
   static Map<String, RestorePoint> of(
       Map<String, RestorePoint> wanted, List<Link> links, Function<String, List<String>> streams) {
     ConsistentCut cut = new ConsistentCut(wanted);
@@ -88,7 +93,9 @@ final class ConsistentCut {
     return number;
   }
 
-  /** Finds the last record of the receiver that depends on no output above the given number. */
+  /**
+   * Returns the latest point at which a link's receiving component has applied no output with a number above {@code maxNumber}.
+   */
   private Received received(Link link, long maxNumber) {
     RestorePoint receiver = points.get(link.to());
     long sessionId = LinkSession.idOf(link.source());
@@ -111,7 +118,9 @@ final class ConsistentCut {
     return new Received(sequence, number);
   }
 
-  /** Replay recreates the outputs after the sender's snapshot. Earlier ones must be restored. */
+  /**
+   * Extends the restore of a link's sending component to include the outputs that the link has not delivered yet. This only concerns outputs from before the sender's snapshot, because replay recreates the later outputs.
+   */
   private void keepUndeliveredOutputs(Link link) {
     RestorePoint sender = points.get(link.from());
     long next = received(link, Long.MAX_VALUE).number() + 1;

@@ -13,7 +13,9 @@ final class CorruptSnapshots {
   private final BackupListener listener;
   private final Set<Version> corrupt = new HashSet<>();
 
-  /** A file that was replaced is tried again. */
+  /**
+   * Identifies a snapshot file by path and modification time, so that the replacement of a corrupt file does not count as corrupt.
+   */
   private record Version(Path path, long modifiedMs) {
     static Version of(Entry entry) {
       return new Version(entry.path(), entry.path().toFile().lastModified());

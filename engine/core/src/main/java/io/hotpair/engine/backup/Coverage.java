@@ -27,7 +27,9 @@ final class Coverage {
     return ranges;
   }
 
-  /** Returns the ranges that a log lacks after a sequence; none if that sequence is 0. */
+  /**
+   * Returns the gaps in the backup's copy of a log, after the given sequence number. Returns an empty list if the log has no such gaps. With sequence number 0, records missing before the first segment do not count as a gap.
+   */
   static List<SequenceRange> gapsAfter(BackupManifest manifest, Log log, long sequence) {
     List<SequenceRange> gaps = new ArrayList<>();
     long last = sequence;
@@ -49,8 +51,7 @@ final class Coverage {
   }
 
   /**
-   * Returns the manifest without the files that only moments before a cutoff need. The outputs that
-   * the node still retains stay, because subscribers and links may need them after a restore.
+   * Returns a manifest that omits the files that are needed only to restore a time before the cutoff. Outputs that the node still retains are never omitted, because subscribers and links may need them after a restore.
    */
   static BackupManifest since(BackupManifest manifest, long cutoffNs, long firstRetainedOutput) {
     Snapshot base =

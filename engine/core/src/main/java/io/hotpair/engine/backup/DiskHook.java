@@ -3,7 +3,9 @@ package io.hotpair.engine.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Runs before each change on the disk, so that tests can fail or crash at every one of them. */
+/**
+ * A hook that runs before each change to the disk, so that tests can inject a failure or a crash at any step.
+ */
 @FunctionalInterface
 interface DiskHook {
   DiskHook NONE = path -> {};

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 final class EpochNanos {
   private EpochNanos() {}
 
-  /** Saturates outside the range of a long. */
+  /**
+   * Converts an instant to nanoseconds since 1970. The result is clamped to the range of a long.
+   */
   static long of(Instant instant) {
     return TimeUnit.NANOSECONDS.convert(Duration.between(Instant.EPOCH, instant));
   }

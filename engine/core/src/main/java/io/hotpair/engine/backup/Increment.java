@@ -23,11 +23,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies what a backup lacks, up to the record that the node had applied at the start.
+ * One pass of a backup run. It copies the data that the backup lacks, up to the last record that the node had applied when the pass began.
  *
- * <p>The node never waits for this copy. Snapshots are opened first, so that they stay readable.
- * The logs are copied next, because the node may prune them. If the node prunes records that are
- * still needed, the increment ends early but is still consistent.
+ * <p>The node never waits for the copy, and may delete files meanwhile. The pass therefore first opens the snapshots, which keeps them readable, and then copies the logs before the snapshots. If the node prunes records that are still needed, the pass ends early, but its result is consistent.
  */
 final class Increment {
   private final SourceNode node;
@@ -44,7 +42,9 @@ final class Increment {
   /** The last record that the backup can restore. */
   private long last;
 
-  /** Until the node's output log is read, the node may retain any output. */
+  /**
+   * The position of the oldest output in the node's output log. It is 0 until that log has been read, so that no output is assumed to be pruned.
+   */
   private long firstRetainedOutput;
 
   Increment(
@@ -66,12 +66,11 @@ final class Increment {
   }
 
   /**
-   * Copies the files.
+   * Copies the node's new records, outputs and snapshots into the backup. If the node has pruned records that the backup lacks, the backup resumes from one of the node's snapshots.
    *
-   * @param isHurried whether to resume at the newest snapshot after a gap, and not at the oldest.
-   * @param isWanted decides whether to copy a snapshot that the backup could do without.
-   * @return false if the snapshot at which the backup resumes is corrupt. Nothing that was copied
-   *     can be restored then, so discard this increment.
+   * @param isHurried true to resume from the node's newest snapshot, false to resume from its oldest snapshot.
+   * @param isWanted decides whether to copy an optional snapshot.
+   * @return false if the snapshot from which the backup resumes is corrupt. The copied data cannot be restored then, so discard this increment.
    */
   boolean copy(boolean isHurried, Predicate<SnapshotStore.Entry> isWanted) throws IOException {
     long first = node.journal().firstSequence();
@@ -171,7 +170,9 @@ final class Increment {
     }
   }
 
-  /** After a power failure, the end of the output log may belong to a discarded history (O4). */
+  /**
+   * Returns whether an output was produced by a committed record that the backup covers. After a power failure, the output log may end with outputs of discarded records (O4).
+   */
   private boolean isCommitted(OutputRecord output) {
     return output.madeBy() <= last && output.epoch() == epochs.epochOf(output.madeBy());
   }
@@ -236,7 +237,9 @@ final class Increment {
     return firstRetainedOutput;
   }
 
-  /** Describes the result; it covers at least the time up to {@code untilNs}. */
+  /**
+   * Returns a manifest of the backup, including the files that this increment copied. The manifest covers at least the time up to {@code untilNs}.
+   */
   BackupManifest manifest(long untilNs) {
     long lastNs =
         Math.max(

@@ -6,23 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides which manifests stay, and thereby which files. A manifest's number is the time of its
- * commit in milliseconds, so the decision needs only the names.
+ * Decides which of a backup's manifests are kept. A data file is kept as long as a manifest lists it. The decision needs only the manifests' numbers, which are their commit times in milliseconds.
  *
- * <p>The first manifest of each period is a checkpoint. It stays until the next checkpoint is older
- * than {@link #COPY_TIME}. So the checkpoint that is the newest when a copy starts outlives that
- * copy, and the copy has all of its files, in whatever order it lists and reads them.
+ * <p>An external tool may copy the backup directory while the backup changes. To make this safe, the first manifest of each {@link #PERIOD} is a checkpoint. A checkpoint is kept until the next checkpoint is older than {@link #COPY_TIME}. A copy that finishes within that time therefore contains one checkpoint with all its files, in whatever order the tool reads them.
  *
- * <p>At most 13 checkpoints and {@link #RECENT} other manifests stay (L3).
+ * <p>At most 13 checkpoints and {@link #RECENT} other manifests are kept (L3).
  */
 final class ManifestRetention {
   static final Duration COPY_TIME = Duration.ofHours(1);
   static final Duration PERIOD = Duration.ofMinutes(5);
 
-  /** These serve as a fallback for a corrupt manifest, and let a short copy lose less. */
+  /**
+   * The number of recent manifests to keep. They are a fallback if the newest manifest is corrupt. They also let a quick copy of the backup directory be restored to a more recent point.
+   */
   private static final int RECENT = 5;
 
-  /** The newest manifest and one spare stay even if runs are rare. */
+  /**
+   * The minimum number of manifests to keep, however old they are: the newest manifest and one fallback.
+   */
   private static final int ALWAYS = 2;
 
   private ManifestRetention() {}

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * The directory of a node during a restore. The files are built in the subdirectory RESTORING and
- * then moved up. A node refuses to start while that subdirectory exists.
+ * The directory of a node during a restore. The restore writes its files to the subdirectory RESTORING, and finally moves them into the node's directory. A node refuses to start while that subdirectory exists.
  */
 final class NodeDirectory implements AutoCloseable {
   private static final List<String> RESTORED =
@@ -29,7 +28,9 @@ final class NodeDirectory implements AutoCloseable {
   private final DiskHook hook;
   private final LockFile lock;
 
-  /** Marks and locks the directory, and deletes what an interrupted restore left. */
+  /**
+   * Creates the RESTORING subdirectory, locks the node's directory, and deletes any files left by an interrupted restore.
+   */
   NodeDirectory(Path directory, DiskHook hook) throws IOException {
     this.directory = directory;
     this.hook = hook;
@@ -70,7 +71,9 @@ final class NodeDirectory implements AutoCloseable {
     return staging;
   }
 
-  /** Deletes the restored files, unless the restore is complete. The mark stays. */
+  /**
+   * Deletes the restored files, unless the restore is complete. The RESTORING subdirectory remains, so that no node can start here.
+   */
   void clear() throws IOException {
     if (!Files.exists(staging)) {
       return;
@@ -82,7 +85,9 @@ final class NodeDirectory implements AutoCloseable {
     }
   }
 
-  /** Moves the files into place and removes the mark. */
+  /**
+   * Moves the restored files into the node's directory. Then deletes the RESTORING subdirectory, so that the node can start.
+   */
   void complete() throws IOException {
     for (String name : RESTORED) {
       if (Files.exists(staging.resolve(name))) {

@@ -21,7 +21,9 @@ import java.util.List;
 
 /** Writes the snapshot, the journal and the output log of one restored node. */
 final class NodeWriter {
-  /** The node prunes whole segments, so they must be small compared with its limits. */
+  /**
+   * The maximum size of a restored log segment. A node prunes only whole segments, so a segment must be small compared with the retention limits.
+   */
   private static final long MAX_SEGMENT_BYTES = 64 << 20;
 
   private static final int OUTPUT_SEGMENTS_PER_LIMIT = 32;
@@ -142,7 +144,9 @@ final class NodeWriter {
     }
   }
 
-  /** A node takes an output log that ends before its snapshot for corrupt (B3). */
+  /**
+   * Writes an empty output log that continues after the snapshot's last output. A node would treat its output log as corrupt if the log ended before the snapshot (B3).
+   */
   private void writeEmptyOutputLog() throws IOException {
     Path logDirectory = directory.resolve(NodeFiles.OUTPUTS);
     long epoch = point.manifest().epochs().epochOf(point.baseSequence());
@@ -154,7 +158,9 @@ final class NodeWriter {
     }
   }
 
-  /** A backup may have far more outputs than a node retains. */
+  /**
+   * Returns the position of the first output to restore. Older outputs are skipped, because a backup may contain far more outputs than a node retains.
+   */
   private long firstOutput(List<Segment> run, long maxBytes) {
     long needed = Math.min(point.neededOutput(), point.baseOutputs() + 1);
     int index = run.size() - 1;

@@ -52,8 +52,7 @@ final class PointChoice {
   }
 
   /**
-   * Falls back on an earlier manifest. This works for an explicit point, which is the same in every
-   * manifest that covers it. It does not work for the end of the backup.
+   * Looks for the restore point in the backup's second-newest manifest. Returns empty if the restore is to the end of the backup, because an older manifest has a different end. An explicit sequence number or time means the same in every manifest that covers it.
    */
   private static Optional<RestorePoint> fromEarlierManifest(
       RestoreContext context, Path backup, String clusterName) throws IOException {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RestoreContext {
   /**
-   * A value for {@link #restoreId} that creates a new id, regardless of which nodes are restored.
+   * A value for {@link #restoreId} that starts a new restore with a new id. With this value, the restore can start on any node's host.
    */
   public static final String NEW_ID = "new";
 

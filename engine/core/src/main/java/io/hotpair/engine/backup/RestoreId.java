@@ -12,19 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ties together the directories of one restore, which may be filled on different hosts.
+ * Identifies one restore. All directories of the new cluster are restored with the same id, even if they are on different hosts.
  *
- * @param nonce random, so that each restore creates a different cluster.
+ * @param nonce a random number, so that each restore creates a different cluster.
  * @param ballot the upper half of the new register's id.
- * @param points a hash of the restore points, so that no host restores a different one.
- * @param lineages of the original clusters, in the order of the system's components.
+ * @param points a hash of the restore points, which ensures that all hosts restore to the same points.
+ * @param lineages the lineage part of each original cluster's id, in the order of the system's components.
  */
 record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
   private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{8}){3,}");
 
   /**
-   * The original cluster may have drawn more ballots after the backup. A subscriber learns the
-   * exact output at which the histories differ only if the new epochs are above its own (O6).
+   * The number of ballots that a restored cluster skips, because the original cluster may have used more ballots after the backup. Skipping them puts the new epochs above any epoch that a subscriber has seen. Only then can the subscriber find the exact output at which the two histories diverge (O6).
    */
   private static final int SKIPPED_BALLOTS = 8;
 
@@ -73,7 +72,11 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
         .hashCode();
   }
 
-  /** Returns the id of the new cluster for a component; the index is 0 without a system. */
+  /**
+   * Returns the id of a restored cluster.
+   *
+   * @param index the index of the cluster's component in its system, or 0 for a single cluster.
+   */
   long clusterId(int index) {
     // Every part counts, so hosts with different restore ids never form a cluster.
     int member = (this + ":" + index).hashCode();
@@ -81,8 +84,7 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
   }
 
   /**
-   * Returns the new register's id. Its random part is 0: the cold start then takes its epoch from
-   * the clock alone, so a later restore of the same backup gets higher epochs than an earlier one.
+   * Returns the id of the restored cluster's register. The random part of the id is 0, so the first epoch depends only on the clock. A later restore of the same backup therefore gets higher epochs than an earlier restore.
    */
   long registerId() {
     return (long) ballot << Integer.SIZE;

@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A restore that has passed every check that can be made before anything is written.
+ * The plan for a restore, which has passed all checks that are possible before files are written.
  *
- * @param points by cluster name; empty if only watchdogs are restored.
+ * @param points the restore points, keyed by cluster name. The map is empty if only watchdogs are restored.
  */
 record RestorePlan(
     RestoreId id,

@@ -12,10 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence to which a backup can be restored.
+ * A sequence number to which a backup can be restored.
  *
- * @param base the snapshot from which replay starts; null for record 1.
- * @param neededOutput position of the first output that a link still needs.
+ * @param base the snapshot from which replay starts, or null to replay from record 1.
+ * @param neededOutput the position of the first output that a link to another component still has to deliver.
  */
 record RestorePoint(
     Path backup,
@@ -24,7 +24,9 @@ record RestorePoint(
     @Nullable Snapshot base,
     long neededOutput) {
 
-  /** Chooses the newest snapshot below {@code snapshotBefore} from which a sequence is reached. */
+  /**
+   * Returns the restore point for a sequence number, or empty if the backup does not cover that number. The point uses the newest suitable snapshot that is older than the record {@code snapshotBefore}.
+   */
   static Optional<RestorePoint> find(
       Path backup, BackupManifest manifest, long sequence, long snapshotBefore) {
     Snapshot base =
@@ -37,7 +39,9 @@ record RestorePoint(
         : Optional.empty();
   }
 
-  /** Returns the last record at or before a time; 0 if the backup does not show which that is. */
+  /**
+   * Returns the sequence number of the last record at or before a time, or 0 if the backup does not cover that time.
+   */
   static long sequenceAt(Path backup, BackupManifest manifest, long timeNs) {
     if (timeNs > manifest.untilNs()) {
       return 0;
@@ -90,8 +94,7 @@ record RestorePoint(
   }
 
   /**
-   * Returns the outputs that connect to the snapshot without a gap. Replay recreates any later ones
-   * that are missing.
+   * Returns the contiguous output log segments around this restore point's snapshot. Replay recreates any outputs after these segments.
    */
   List<Segment> outputRun() {
     List<Segment> run = manifest.runAround(Log.OUTPUTS, baseOutputs());

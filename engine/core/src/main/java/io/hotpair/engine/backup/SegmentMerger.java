@@ -6,8 +6,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Merges the small segments that frequent runs leave, so that the number of files grows with the
- * data and not with the number of runs. Concatenated gzip files are a valid gzip file.
+ * Merges the small log segments that frequent backup runs create. The number of files then depends on the amount of data, not on the number of runs. A merge only concatenates the files, because concatenated gzip files form a valid gzip file.
  */
 final class SegmentMerger {
   static final int MIN_SEGMENTS = 32;
@@ -16,7 +15,9 @@ final class SegmentMerger {
 
   private SegmentMerger() {}
 
-  /** Replaces the small segments at the end of the list by one, if there are enough of them. */
+  /**
+   * Merges the small segments at the end of the list into one segment, if there are at least {@link #MIN_SEGMENTS} of them.
+   */
   static void mergeTail(BackupStore store, List<Segment> segments, Throttle throttle)
       throws IOException {
     int from = segments.size();

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Compresses the records of one log into new segments of a backup. */
 final class SegmentWriter implements AutoCloseable {
-  /** Small enough to find a record quickly, and large enough to keep the manifest short. */
+  /**
+   * The target size of a segment. It is small enough to find a record quickly, and large enough to keep the manifest short.
+   */
   static final long TARGET_BYTES = 32 << 20;
 
   private static final int BUFFER_BYTES = 16 << 10;
@@ -27,7 +29,9 @@ final class SegmentWriter implements AutoCloseable {
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private @Nullable OpenSegment open;
 
-  /** Adds each finished segment to the list. */
+  /**
+   * Creates a writer that adds each finished segment to {@code segments}.
+   */
   SegmentWriter(BackupStore store, Log log, List<Segment> segments) {
     this.store = store;
     this.log = log;
@@ -115,7 +119,9 @@ final class SegmentWriter implements AutoCloseable {
       def.setLevel(Deflater.BEST_SPEED);
     }
 
-    /** Frees the native memory. Unlike close, this writes nothing to a disk that may be full. */
+    /**
+     * Frees the compressor's native memory. Unlike {@code close}, this method writes nothing, so it also works on a full disk.
+     */
     void release() {
       def.end();
     }

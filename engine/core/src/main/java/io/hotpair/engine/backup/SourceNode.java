@@ -93,7 +93,9 @@ final class SourceNode {
     return JournalReader.open(directory).firstSequence() > sequence;
   }
 
-  /** Returns the archive if it has all records from a sequence up to the journal; else null. */
+  /**
+   * Opens the node's journal archive. Returns null unless the archive has every record from the given sequence number to the start of the node's journal.
+   */
   @Nullable JournalReader archiveFrom(long sequence) {
     String configured = settings.get(Setting.RETENTION_ARCHIVE_DIR);
     if (configured.isEmpty()) {
@@ -115,7 +117,9 @@ final class SourceNode {
     }
   }
 
-  /** Returns the committed snapshots that the journal continues, newest first. */
+  /**
+   * Returns the node's committed snapshots, newest first. A snapshot is omitted if there is a gap between the snapshot and the start of the journal.
+   */
   List<SnapshotStore.Entry> snapshots() {
     return new SnapshotStore(directory)
         .list().stream()
@@ -124,7 +128,9 @@ final class SourceNode {
             .toList();
   }
 
-  /** Returns null if the node has just deleted the snapshot. */
+  /**
+   * Opens a snapshot, so that it stays readable if the node deletes it. Returns null if the snapshot is already deleted.
+   */
   static @Nullable PinnedSnapshot pin(SnapshotStore.Entry entry) throws IOException {
     try {
       return new PinnedSnapshot(entry, FileChannel.open(entry.path()));
@@ -133,7 +139,9 @@ final class SourceNode {
     }
   }
 
-  /** A restarted node may have replaced records, for example after a forced promotion. */
+  /**
+   * Throws an exception if the node has restarted since this object was created. A restarted node may have replaced records, for example after a forced promotion.
+   */
   void requireNotRestarted() throws IOException {
     if (!NodeFiles.read(directory).opening().equals(files.opening())) {
       throw restarted();

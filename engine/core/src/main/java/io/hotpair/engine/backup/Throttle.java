@@ -8,12 +8,16 @@ import java.util.function.Consumer;
 
 /** Limits the disk rate and the CPU share of a copy, reports its progress, and cancels it. */
 final class Throttle {
-  /** The clock is read once per this many bytes. */
+  /**
+   * The number of bytes to process between two checks of the rate limit.
+   */
   private static final int STEP_BYTES = 8 << 10;
 
   private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** After a stall, the copy may catch up by at most this much. */
+  /**
+   * The maximum lost time that a stalled copy may make up for by exceeding its rate limit.
+   */
   private static final long MAX_CREDIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String cluster;
@@ -31,7 +35,9 @@ final class Throttle {
     private static final long serialVersionUID = 1L;
   }
 
-  /** A rate of 0 means no limit. */
+  /**
+   * Creates a throttle. If {@code bytesPerSecond} is 0, the disk rate is unlimited.
+   */
   Throttle(
       String cluster,
       long bytesPerSecond,
@@ -69,7 +75,9 @@ final class Throttle {
     }
   }
 
-  /** For work that reads from the page cache, and so only needs the limit on the CPU. */
+  /**
+   * Returns the CPU limiter. Use it for work that reads only from the page cache, and so needs no limit on the disk rate.
+   */
   Pacer pacer() {
     return pacer;
   }

@@ -46,7 +46,9 @@ final class AsyncSession {
   /** Null between two connections. */
   private Connection connection;
 
-  /** Set during a poll, but handled only after the poll, which may still deliver responses. */
+  /**
+   * How the current connection ended, or null if it has not ended. The end is handled only after the current poll, because that poll may still deliver responses.
+   */
   private Ending ending;
 
   /** Why the last connection ended. Null while the session is open. */
@@ -62,7 +64,9 @@ final class AsyncSession {
       Reconnector reconnector,
       Connector connector) {}
 
-  /** Opens the first connection on the calling thread, so that bad settings throw. */
+  /**
+   * Creates the session and opens its first connection. This happens on the calling thread, so that invalid settings cause an exception in the caller.
+   */
   AsyncSession(Parts parts, SessionName name, long sessionTimeoutNs, long nowNs) {
     completer = parts.completer;
     operations = parts.operations;
@@ -89,8 +93,7 @@ final class AsyncSession {
   }
 
   /**
-   * Queues a request. A request that is added after {@link #stop} fails in the next call of that
-   * method.
+   * Queues a request. If the session has already stopped, the request fails in the next call of {@link #stop}.
    */
   void add(Request request) {
     deadlines.add(request);
@@ -180,7 +183,9 @@ final class AsyncSession {
     }
   }
 
-  /** Enters a final state, unless the session has already stopped, and settles every request. */
+  /**
+   * Stops the session, and completes the futures of all pending requests. A session that has already stopped keeps its earlier final state.
+   */
   void stop(State finalState, String problem) {
     if (isStopped()) {
       stop(state, OperationQueue.UNKNOWN, lastProblem);
@@ -231,7 +236,9 @@ final class AsyncSession {
     return connection;
   }
 
-  /** Any thread may call this method. */
+  /**
+   * Returns a future that completes when the first session is open. Any thread may call this method.
+   */
   CompletableFuture<SessionInfo> opened() {
     return opened.copy();
   }

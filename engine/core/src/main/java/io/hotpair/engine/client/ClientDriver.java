@@ -28,8 +28,7 @@ import org.agrona.ErrorHandler;
  */
 public final class ClientDriver implements AutoCloseable {
   /**
-   * The maximum wait in {@code close}. A client has nothing to fsync, so there is no reason to let
-   * a blocked callback delay a shutdown hook for longer.
+   * The maximum time that {@code close} waits for a blocked callback. A longer wait would only delay the shutdown, because a client has no data to fsync.
    */
   static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -38,8 +37,7 @@ public final class ClientDriver implements AutoCloseable {
   private volatile boolean isClosed;
 
   /**
-   * The driver stops only when its last user is gone, because a polling thread must never find its
-   * buffers unmapped.
+   * The clients and subscribers that use the driver. The driver stops only when this set is empty, because stopping unmaps buffers that a polling thread may still be using.
    */
   private final Set<Object> users = new HashSet<>();
 
@@ -73,7 +71,7 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /**
-   * Wraps a handler, because an exception from it would end the media driver thread that called it.
+   * Wraps an error handler to catch its exceptions. An uncaught exception would end the media driver thread that called the handler.
    */
   static ErrorHandler guarded(ErrorHandler handler) {
     return error -> {
@@ -107,8 +105,7 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /**
-   * Accepts no more clients, and stops once its clients and subscribers are closed. Any thread may
-   * call it, more than once.
+   * Closes this driver, so that it accepts no more clients. The driver stops once all of its clients and subscribers are closed. Any thread may call this method, more than once.
    */
   @Override
   public void close() {

@@ -28,9 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientSession {
   /**
-   * The maximum number of answers per poll, from both nodes. It must cover the answers that arrive
-   * while this thread is descheduled. A client with many unanswered operations polls at most once
-   * per {@link PollPace} interval.
+   * The maximum number of answers to read in one poll, from all nodes together. The limit must be high enough for the answers that arrive while this thread is descheduled. A client with many unanswered operations polls at most once per {@link PollPace} interval.
    */
   private static final int POLL_LIMIT = 1024;
 
@@ -196,8 +194,7 @@ final class ClientSession {
   }
 
   /**
-   * Completes discovery. Later messages carry the cluster's id. Earlier messages reach every
-   * cluster on the network.
+   * Completes the discovery of the cluster, and starts using the session. From now on, this client's messages carry the cluster's id. Until now, they reached every cluster on the network.
    */
   private void finishDiscovery() {
     if (finder.isAmbiguous()) {
@@ -394,7 +391,9 @@ final class ClientSession {
     return requests;
   }
 
-  /** Updates this client before the application learns of a change of the name. */
+  /**
+   * Handles the events of a named session. Each method updates the session's state, and then calls the application's listener.
+   */
   private final class NameEvents implements NamedSessionListener {
     @Override
     public void onNameOpened(NamedSession session) {

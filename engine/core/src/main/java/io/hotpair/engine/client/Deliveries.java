@@ -34,10 +34,14 @@ final class Deliveries {
     END
   }
 
-  /** A listener call, with a copy of its arguments. The output is null for other kinds. */
+  /**
+   * A queued listener call, with a copy of its arguments. {@code output} is null unless the call delivers an output.
+   */
   private record Call(Kind kind, OutputCopy output, Runnable invocation) {}
 
-  /** No listener is called once the client is closed, even if a listener closed it. */
+  /**
+   * Creates an empty queue. Once {@code isClosed} returns true, no more listener calls are made.
+   */
   Deliveries(BooleanSupplier isClosed) {
     this.isClosed = isClosed;
   }
@@ -58,7 +62,9 @@ final class Deliveries {
     failure = thrown;
   }
 
-  /** Makes an infrequent call now if possible, and otherwise queues it. */
+  /**
+   * Calls a listener at once. If the listener throws or cannot be called yet, queues the call for a later poll. Use this method only for infrequent events.
+   */
   void deliver(Kind kind, Runnable invocation) {
     if (isClear()) {
       try {

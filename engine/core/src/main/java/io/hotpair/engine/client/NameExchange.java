@@ -16,8 +16,7 @@ import org.agrona.DirectBuffer;
  */
 final class NameExchange {
   /**
-   * The resend interval. Every resent request becomes a journal record, so the interval is longer
-   * than a typical failover.
+   * The maximum interval between resends of a request. It is longer than a typical failover, because every resent request adds a journal record.
    */
   private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 

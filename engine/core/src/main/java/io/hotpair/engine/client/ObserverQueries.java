@@ -20,7 +20,9 @@ final class ObserverQueries {
   private boolean isTried;
   private long triedNs;
 
-  /** The timeout is the delay after which the client resends a query. */
+  /**
+   * Creates a router for one observer. {@code timeoutNs} is the time after which the client resends an unanswered query.
+   */
   ObserverQueries(int observerId, IngressPublisher publisher, long timeoutNs) {
     this.observerId = observerId;
     this.publisher = publisher;

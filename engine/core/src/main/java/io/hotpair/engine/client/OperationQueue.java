@@ -14,12 +14,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the caller (C1). Use this class only on the session's thread.
  */
 final class OperationQueue {
-  /** Stands for a last applied client sequence that is not known. */
+  /**
+   * The value of the last applied client sequence when it is unknown.
+   */
   static final long UNKNOWN = -1;
 
   /**
-   * After this long without a response, new operations are held back. They then time out as "not
-   * applied", which is far more useful to a caller than "unknown".
+   * How long the primary may be silent before the client stops sending new operations. An operation that is never sent times out as "not applied", which is far more useful to the caller than "outcome unknown".
    */
   private static final long HOLD_BACK_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -31,10 +32,14 @@ final class OperationQueue {
   /** Operations that may still be withdrawn. */
   private final Deque<Request> waiting = new ArrayDeque<>();
 
-  /** Operations that a lost session did not apply, but whose numbers the caller has stored. */
+  /**
+   * Operations that were sent in a lost session but not applied. They must be resent with the same client sequences, because the caller has stored those numbers.
+   */
   private final Deque<Request> toResend = new ArrayDeque<>();
 
-  /** Operations in flight, in order. The session window bounds them. */
+  /**
+   * The operations in flight, oldest first. The session window limits their number.
+   */
   private final Deque<Request> sent = new ArrayDeque<>();
 
   /** The client sequence of the first waiting operation. */
@@ -42,12 +47,13 @@ final class OperationQueue {
 
   private long generation;
 
-  /** Null unless a recorder is running, or its result has not been taken yet. */
+  /**
+   * The current call of a {@link SequenceRecorder}, or null. The field stays set until the call's result has been processed.
+   */
   private Recording recording;
 
   /**
-   * Set if the current {@link #send} has withdrawn an operation whose number was recorded. The
-   * number is reused only in the next call, so that waiting lookups first see it unassigned.
+   * Whether the current call of {@link #send} has withdrawn an operation whose client sequence the caller had already stored. That number is not reused until the next call, so that pending outcome lookups can see that the operation was never sent.
    */
   private boolean isNumberFreed;
 
@@ -80,7 +86,9 @@ final class OperationQueue {
     return clientSequence < next || (clientSequence == next && isNextTaken);
   }
 
-  /** Sends as many operations as the session accepts, and returns how many it dealt with. */
+  /**
+   * Sends as many operations as the session accepts. Returns the amount of work done.
+   */
   int send(Connection connection, long nowNs) {
     int count = 0;
     for (; !toResend.isEmpty(); count++) {
@@ -102,7 +110,9 @@ final class OperationQueue {
     return isNumberFreed ? count + 1 : count;
   }
 
-  /** Withdraws, records or sends the first waiting operation. Returns false if it has to wait. */
+  /**
+   * Advances the first waiting operation by one step: withdraws the operation, starts its recorder, or sends it. Returns false if the connection cannot accept the operation now.
+   */
   private boolean advanceFirst(Connection connection, long nowNs) {
     Request operation = waiting.getFirst();
     int maxLength = connection.config().maxOperationLength();
@@ -192,8 +202,7 @@ final class OperationQueue {
   }
 
   /**
-   * Fails all operations in flight as unknown, because an anonymous session cannot recover their
-   * outcomes.
+   * Fails all operations in flight with an {@link OutcomeUnknownException}, because the outcomes of a lost anonymous session cannot be recovered.
    */
   void onAnonymousSessionLost(String detail) {
     settleSent(UNKNOWN, Reason.CLOSED, detail);
@@ -234,8 +243,9 @@ final class OperationQueue {
   }
 
   /**
-   * Settles all operations, because the client is stopping. {@code lastApplied} may be {@link
-   * #UNKNOWN}.
+   * Fails all operations, because the client is stopping.
+   *
+   * @param lastApplied the client sequence of the last applied operation, or {@link #UNKNOWN}.
    */
   void failAll(long lastApplied, Reason reason, String detail) {
     settleSent(lastApplied, reason, detail);

@@ -43,7 +43,7 @@ final class OutputListenerAdapter implements OutputMerge.Taker, Output {
   }
 
   /**
-   * The merge needs the listener's decision at once, so this call cannot be queued for redelivery.
+   * Asks the listener whether to continue after missing outputs. Unlike other listener calls, this call is never queued, because the caller needs the decision at once. If the listener throws or cannot be called yet, the result is {@code ASK_AGAIN}.
    */
   @Override
   public OutputMerge.Gone decideOnGone(long from, long to) {

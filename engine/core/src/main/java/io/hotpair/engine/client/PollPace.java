@@ -13,8 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class PollPace {
   /**
-   * The backlog at which pacing starts. A client at 100,000 operations per second stays below it
-   * while answers take less than 2.5 ms.
+   * The number of unanswered operations at which the client starts to limit its poll rate. At 100,000 operations per second, a client stays below this number as long as answers take less than 2.5 ms.
    */
   static final long MANY = 256;
 

@@ -14,9 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores a subscriber's position as text of a fixed length, so that one write replaces it. Files of
- * earlier releases lack the second line, which has the cluster id. The file survives a crash of the
- * process, but not a power failure. Not thread-safe.
+ * Stores a subscriber's position in a text file. The text has a fixed length, so a single write replaces it. The second line contains the cluster id, and is missing in files from earlier releases. The file survives a crash of the process, but not a power failure. Not thread-safe.
  */
 final class PositionFile implements AutoCloseable {
   private static final Pattern LINE =
@@ -84,7 +82,9 @@ final class PositionFile implements AutoCloseable {
     return epoch;
   }
 
-  /** Returns the cluster that the position came from when the file was opened; 0 if unknown. */
+  /**
+   * Returns the cluster id that the file contained when it was opened, or 0 if it contained none.
+   */
   long clusterId() {
     return clusterId;
   }

@@ -24,12 +24,13 @@ final class Request {
    */
   long clientSequence;
 
-  /** For a lookup, the generation that gave out the client sequence. */
+  /**
+   * For an outcome lookup, the generation of the named session in which the client sequence was assigned.
+   */
   long generation;
 
   /**
-   * Null until the operation times out in flight. It then receives the outcome instead of {@link
-   * #future}.
+   * The future for the eventual outcome of an operation that timed out in flight. Null until such a timeout, which completes {@link #future}.
    */
   private CompletableFuture<Response> lateOutcome;
 
@@ -67,7 +68,9 @@ final class Request {
     }
   }
 
-  /** Reports "unknown" once, for an operation that stays in flight and is settled later. */
+  /**
+   * Handles the timeout of an operation in flight, by failing its future with an {@link OutcomeUnknownException}. The operation stays in flight, and the exception's own future receives the eventual outcome. Repeated calls do nothing.
+   */
   void timeOutInFlight(Completer completer) {
     if (lateOutcome == null) {
       CompletableFuture<Response> outcome = new CompletableFuture<>();

@@ -29,7 +29,9 @@ final class SessionHistory {
 
   private NamedSession latest;
 
-  /** Null until the cached responses of earlier processes have arrived. */
+  /**
+   * The results of earlier processes that used this session name. Null until their cached responses have arrived.
+   */
   private SessionInfo inherited;
 
   /** {@code lookUpAgain} repeats a lookup without a timeout. Any thread may call that function. */
@@ -85,7 +87,9 @@ final class SessionHistory {
     return !lookups.isEmpty();
   }
 
-  /** Completes the lookups whose operation is settled, or does not exist. */
+  /**
+   * Completes each outcome lookup whose result is now known: its operation was either applied or never sent.
+   */
   void resolve(LongPredicate isAssigned) {
     if (latest != null) {
       lookups.removeIf(lookup -> tryResolve(lookup, isAssigned));
@@ -127,8 +131,7 @@ final class SessionHistory {
   }
 
   /**
-   * Settles all lookups, because the client is stopping. An operation that is still unsettled is
-   * reported as unknown.
+   * Completes all outcome lookups, because the client is stopping. A lookup whose result is not known yet fails with an {@link OutcomeUnknownException}.
    */
   void failAll(String detail) {
     resolve(number -> true);

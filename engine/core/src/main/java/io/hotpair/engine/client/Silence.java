@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
  * polled counts, because a client that does not poll cannot receive anything.
  */
 final class Silence {
-  /** The threshold for reporting silence. It is far longer than a failover. */
+  /**
+   * How long the cluster must be silent before the client reports a problem. This is far longer than a failover takes.
+   */
   static final long LONG_NS = TimeUnit.SECONDS.toNanos(5);
 
   private static final String ACTION =

@@ -58,7 +58,9 @@ public final class StreamFollower implements AutoCloseable {
   private final OutputMerge merge;
   private final PositionFile positionFile;
 
-  /** The cluster that the position came from; 0 if unknown. */
+  /**
+   * The id of the cluster to which this subscriber's position refers, or 0 if it is unknown.
+   */
   private long clusterId;
 
   private boolean isFound;
@@ -279,8 +281,7 @@ public final class StreamFollower implements AutoCloseable {
   }
 
   /**
-   * Returns whether the subscription has ended. This is the case once the listener has received the
-   * reason, and after {@link #close}.
+   * Returns whether the subscription has ended. This is the case after {@link OutputListener#onStopped} has been called, and after {@link #close}.
    */
   public boolean isStopped() {
     boolean hasEnded = (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;

@@ -31,12 +31,16 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class TransactionalSubscriber implements AutoCloseable {
-  /** Outputs can be large, so a batch also ends once it has about this many bytes. */
+  /**
+   * The approximate maximum size of a batch. A limit on the number of outputs is not enough, because outputs can be large.
+   */
   private static final int MAX_BATCH_BYTES = 16 << 20;
 
   private static final int POLL_LIMIT = 64;
 
-  /** A retry counts as successful if it runs for this long with nothing to commit. */
+  /**
+   * How long a retry must run without an exception to count as successful, when it has no outputs to commit.
+   */
   private static final long RECOVERED_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long SINK_BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
@@ -127,8 +131,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
   }
 
   /**
-   * Runs one attempt. It starts a new subscription at the sink's position, so that no stale state
-   * remains.
+   * Subscribes at the sink's committed position, and commits outputs until the subscriber stops or an exception occurs. Each call creates a new subscription, so no state remains from a failed attempt.
    */
   private void subscribe() throws Exception {
     StreamPosition position =

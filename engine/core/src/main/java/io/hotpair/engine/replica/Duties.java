@@ -8,14 +8,11 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Watches the end of the sequencing and apply agents. When the first one ends, for any reason, the
- * replica stops reporting its role. When the last one ends, every pending in-process operation gets
- * its callback.
+ * Handles the termination of a replica's sequencing agent and apply agent. When either agent ends, for any reason, the replica stops reporting its role. When both agents have ended, every pending in-process operation gets its callback.
  */
 final class Duties {
   /**
-   * How long to wait for pending operations. A healthy cluster needs less than a millisecond. This
-   * timeout also covers a failure of the standby.
+   * How long a shutdown waits for pending in-process operations. A healthy cluster answers them in less than a millisecond. The timeout is long enough even if the standby fails meanwhile.
    */
   private static final long DRAIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -31,7 +28,9 @@ final class Duties {
     this.failure = failure;
   }
 
-  /** Wraps an agent. Wrap both before either starts. */
+  /**
+   * Wraps an agent to detect its termination. Wrap both the sequencing agent and the apply agent before starting either of them.
+   */
   Agent watch(Agent agent) {
     running.incrementAndGet();
     return new Watched(agent);
@@ -42,7 +41,9 @@ final class Duties {
     isEndExpected = true;
   }
 
-  /** Gives the running agents a moment to answer the in-process operations that were accepted. */
+  /**
+   * Waits up to one second for the accepted in-process operations to be answered.
+   */
   void drain() {
     long deadlineNs = System.nanoTime() + DRAIN_TIMEOUT_NS;
     while (node.hasInProcessPending()

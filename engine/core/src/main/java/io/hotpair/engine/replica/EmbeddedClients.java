@@ -13,9 +13,7 @@ import java.util.List;
 /**
  * Tracks the clients that {@link Replica#client} creates. Thread-safe.
  *
- * <p>These clients send to all nodes, like remote clients, instead of writing into this node's
- * ring. The standby therefore has every operation in flight, and a role change leaves no outcome
- * unknown. It also keeps client code off the node's threads.
+ * <p>These clients send to all nodes, like remote clients, instead of writing into this node's ring buffer. The standby therefore receives every operation, so no outcome becomes unknown in a role change. This design also keeps client code off the node's threads.
  */
 final class EmbeddedClients implements AutoCloseable {
   private final List<AsyncClient> clients = new ArrayList<>();
@@ -33,8 +31,7 @@ final class EmbeddedClients implements AutoCloseable {
   }
 
   /**
-   * Returns whether a client has stopped for good. A fenced or failed client never reports CLOSED.
-   * Closing it waits until it has released the media driver, which may be this node's.
+   * Closes a client that is fenced, failed or closed, and returns whether the client was in one of these states. Closing waits until the client has released its media driver, which may be this node's driver.
    */
   private static boolean closeIfStopped(AsyncClient client) {
     ClientStatus.State state = client.status().state();

@@ -41,7 +41,9 @@ final class FailureLatch {
     }
   }
 
-  /** Ends every agent as a failure does, but without calling the failure handler. */
+  /**
+   * Stops all agents of the replica, without calling the failure handler.
+   */
   void silence() {
     failure.compareAndSet(null, new AgentTerminationException());
   }

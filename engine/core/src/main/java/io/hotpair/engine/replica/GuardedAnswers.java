@@ -8,8 +8,7 @@ import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps an exception in the application's answer callback away from the apply thread. The operation
- * has been applied completely by then, so the replicated state is intact.
+ * Wraps the application's answer callbacks, so that their exceptions do not stop the apply thread. Continuing is safe, because an operation is fully applied before its callback runs.
  */
 record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProcessAnswers {
   @Override
@@ -81,7 +80,9 @@ record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProce
     guard("onSessionLost", "The session has ended", () -> answers.onSessionLost(reason));
   }
 
-  /** Guards an infrequent call. This path may allocate. */
+  /**
+   * Runs a callback, and reports any exception as a notice. This method may allocate, so use it only for infrequent callbacks.
+   */
   private void guard(String method, String outcome, Runnable call) {
     try {
       call.run();

@@ -35,7 +35,9 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
    */
   record Source(String component, String stream, Settings settings) {}
 
-  /** Call this constructor only where the Aeron client may be used. */
+  /**
+   * Creates a subscriber. Call this constructor only on a thread that is allowed to use the Aeron client.
+   */
   LinkSubscriber(Source source, String taker, Aeron aeron) {
     this.source = source;
     followerId = LinkHolds.newFollowerId(LinkHolds.nameOf(source.stream(), taker));

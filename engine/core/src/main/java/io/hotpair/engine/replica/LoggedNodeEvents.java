@@ -122,7 +122,9 @@ final class LoggedNodeEvents implements NodeEvents {
     log.event("rules", "hotpair", inForce.hotpair(), "service", inForce.service());
   }
 
-  /** Raises the notice only if the wait lasts, because every upgrade passes through this state. */
+  /**
+   * Updates the notice about a blocked service upgrade. The notice is raised only after a delay, because every normal upgrade is blocked briefly.
+   */
   @Override
   public void onRulesAwaited(BlockedUpgrade awaited) {
     if (awaited == BlockedUpgrade.NOTHING) {
@@ -214,8 +216,7 @@ final class LoggedNodeEvents implements NodeEvents {
   }
 
   /**
-   * Clears the divergence notice once the diverged node has restarted and rejoined, because it then
-   * has this node's state.
+   * Records a new view. If the view shows that a diverged node has restarted and rejoined, clears the divergence notice. The rejoined node has the same state as this node.
    */
   private void noteView(View view) {
     known = view;

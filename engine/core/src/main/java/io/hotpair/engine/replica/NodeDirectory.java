@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** The membership file of a replica's directory, and the periodic fsync of its journal (I2). */
+/**
+ * Maintains the membership file in a replica's directory, and periodically fsyncs the replica's journal (I2).
+ */
 final class NodeDirectory implements MembershipKeeper.Store {
   private static final long FORCE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -31,8 +33,7 @@ final class NodeDirectory implements MembershipKeeper.Store {
   }
 
   /**
-   * Returns the identity with which this process registers. It covers the host, the directory and
-   * the journal.
+   * Returns the request with which this process registers with the watchdog. The request identifies the host, the directory and the journal.
    */
   RegistrationRequest registrationRequest(ReplicaSettings settings) {
     Topology topology = settings.host.topology();

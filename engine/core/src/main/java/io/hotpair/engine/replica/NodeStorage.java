@@ -10,8 +10,7 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's journal, snapshots and output log. They are opened together before the service is
- * touched, so that the opening can be repeated after a repair.
+ * A node's journal, snapshots and output log. All three are opened before any state is loaded into the service. If a file is corrupt, the node can therefore repair its files and open them again.
  */
 final class NodeStorage {
   static final String OUTPUTS_NAME = "outputs";
@@ -28,7 +27,9 @@ final class NodeStorage {
   private @Nullable RuntimeException missingOutputs;
   private @Nullable RuntimeException reported;
 
-  /** Opens everything or nothing. After success, {@code resources} closes the files. */
+  /**
+   * Opens all of the node's files, and adds them to {@code resources} for closing. If this constructor fails, no file stays open.
+   */
   NodeStorage(ReplicaContext context, StorageHealth health, ReplicaResources resources) {
     settings = context.checked;
     this.health = health;
@@ -58,8 +59,7 @@ final class NodeStorage {
   }
 
   /**
-   * Checks that the output log reaches the snapshot. A replay cannot regenerate earlier outputs, so
-   * only a peer can supply them.
+   * Records a corruption if the output log ends before the snapshot's last output. Replay cannot recreate outputs from before the snapshot, so only another node can supply them.
    */
   private void checkOutputsReachSnapshot() {
     long last = outputLog == null ? 0 : outputLog.lastSequence();

@@ -18,7 +18,9 @@ final class OutputRetention {
   private static final long MAX_SEGMENT_RECORDS = 500_000;
   private static final long MAX_SEGMENT_BYTES = 256 << 20;
 
-  /** A block must be four times as long as the longest record, which holds 64 KiB of output. */
+  /**
+   * The minimum block size of the output log. A block must be four times as long as the longest record, which contains 64 KiB of output.
+   */
   private static final long MIN_BLOCK_BYTES = 512 << 10;
 
   private static final long MAX_BLOCK_BYTES = 8 << 20;

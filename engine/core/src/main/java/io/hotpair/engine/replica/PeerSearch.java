@@ -12,7 +12,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Runs a {@link RepairProbe} on the network, on the thread that launches the replica. */
 final class PeerSearch {
-  /** Longer than the time that a newly started watchdog waits for a member's first heartbeat. */
+  /**
+   * How long to search for a serving node. This timeout is longer than a newly started watchdog waits for a member's first heartbeat.
+   */
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -25,7 +27,9 @@ final class PeerSearch {
     settings = context.checked;
   }
 
-  /** Returns whether the cluster serves without this node. The directory must be locked. */
+  /**
+   * Returns whether the cluster is serving without this node. The caller must hold the lock on this node's directory.
+   */
   boolean isPeerServing() {
     Membership membership = Membership.open(settings.directory);
     if (membership.clusterId() == ClusterId.UNKNOWN) {

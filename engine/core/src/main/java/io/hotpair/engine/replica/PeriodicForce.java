@@ -25,8 +25,10 @@ final class PeriodicForce {
   private long unforcedSinceNs;
 
   /**
-   * {@code records} limits the records between two fsyncs. {@code intervalNs} limits how long a
-   * record stays unsynced. A value of 0 disables that limit.
+   * Creates a task that fsyncs a journal.
+   *
+   * @param records the number of unsynced records that triggers an fsync, or 0 for no limit.
+   * @param intervalNs the maximum time that a record stays unsynced, or 0 for no limit.
    */
   PeriodicForce(ChronicleJournal journal, long records, long intervalNs, NanoClock clock) {
 

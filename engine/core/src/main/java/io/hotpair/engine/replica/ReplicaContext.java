@@ -45,9 +45,7 @@ public final class ReplicaContext {
   EpochNanoClock clock;
 
   /**
-   * Makes the node take its role as soon as possible. The node then does not listen for another
-   * cluster with the same name, skips the warm-up, and does not wait for its code to become warm.
-   * In production, the last two steps save clients a few milliseconds.
+   * Whether the node skips its startup delays, so that a test gets a working node quickly. The node then does not listen for another cluster with the same name, does not run the warm-up, and does not wait for JIT compilation. In production, the warm-up and the wait for compilation save clients a few milliseconds.
    */
   boolean isInTest;
 

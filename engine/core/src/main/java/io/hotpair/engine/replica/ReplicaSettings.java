@@ -22,21 +22,19 @@ final class ReplicaSettings {
   private static final long SEND_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
-   * Limits each stage of a duty cycle to a fraction of the heartbeat interval, because the
-   * heartbeat is sent only after several stages.
+   * The number of duty cycle stages that must fit into one heartbeat interval. This limits the duration of each stage, because several stages run between two heartbeats.
    */
   private static final int STAGES_IN_HEARTBEAT = 2;
 
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * Observers send heartbeats less often. Nothing waits for an observer, and every node has to
-   * process its heartbeats.
+   * The minimum heartbeat interval of an observer. It is long because nothing waits for an observer, and every node has to process the observer's heartbeats.
    */
   private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * The off-heap memory for everything except the ring, such as the media driver and the journal.
+   * The off-heap memory that a replica needs in addition to its ring buffer, for example for the media driver and the journal.
    */
   private static final long REST_MIB = 256;
 
@@ -68,7 +66,7 @@ final class ReplicaSettings {
   final long forceIntervalNs;
 
   /**
-   * The chunk size for background write-back when nothing fsyncs the journal, or 0 to disable it.
+   * The chunk size in which the journal is written back to disk in the background, or 0 for no write-back. This value applies only if no setting enables fsyncs.
    */
   final long writeBehindBytes;
 
@@ -139,8 +137,7 @@ final class ReplicaSettings {
   }
 
   /**
-   * Creates the error for a ring that does not fit. The ring is the only memory whose size is the
-   * product of two settings.
+   * Creates the error for a ring buffer that does not fit into off-heap memory. The message names both settings that determine the buffer's size.
    */
   private SettingsException refuseRing() {
     long needed = (ringBytes() >> 20) + 1;

@@ -37,7 +37,9 @@ final class ReplicaThreads implements AutoCloseable {
   static final long UPKEEP_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
   static final long BACKGROUND_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Short enough that the supply of pre-touched pages lasts at any append rate. */
+  /**
+   * The idle time of the task that pre-touches the journal's pages. It is short enough for the task to stay ahead of any append rate.
+   */
   private static final long PAGES_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final ReplicaContext context;
@@ -127,7 +129,9 @@ final class ReplicaThreads implements AutoCloseable {
     return callerTurns.isEnteredByCaller();
   }
 
-  /** Lets the accepted in-process operations complete, if threads are running that can do so. */
+  /**
+   * Waits briefly for the accepted in-process operations to complete. Does nothing if the application drives the duty cycle.
+   */
   void drain() {
     if (!context.isDriven) {
       duties.drain();

@@ -26,7 +26,9 @@ final class RoleAgent implements Agent {
   private final EventLog log;
   private final NanoClock clock;
 
-  /** Unbounded, because view changes are rare. */
+  /**
+   * The view changes that the listener has not received yet. The queue can be unbounded, because view changes are rare.
+   */
   private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
 
   private NodeRole reported = NodeRole.RECOVERING;

@@ -65,7 +65,9 @@ final class RoleNotices {
     }
   }
 
-  /** Returns null if nothing is missing. */
+  /**
+   * Returns the notice that explains why this node is waiting: it has no role yet, or the primary is unreachable. Returns null if neither is the case.
+   */
   private static NoticeCode whatIsMissing(NodeRole role, long primarySilentNs) {
     if (role == NodeRole.RECOVERING) {
       return NoticeCode.ROLE_PENDING;

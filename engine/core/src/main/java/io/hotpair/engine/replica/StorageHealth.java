@@ -113,7 +113,9 @@ final class StorageHealth {
   }
 
   /**
-   * Reports corrupt files that the node does not need in order to serve. Null clears the report.
+   * Raises the notice about a corrupt file, for a node that can keep serving without that file.
+   *
+   * @param corruption the error that was found, or null to clear the notice.
    */
   void onCorruption(RuntimeException corruption) {
     if (corruption == null) {

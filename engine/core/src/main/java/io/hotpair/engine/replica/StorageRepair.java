@@ -19,14 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Replaces corrupt files with the peer's data (B3). Files are set aside only during a launch, and
- * only after {@link PeerSearch} has found the cluster serving without this node. A running node
- * that finds corruption leaves the file {@value #REQUEST_NAME} for its next launch.
+ * Replaces a node's corrupt files with another node's data (B3). The corrupt files are moved aside only during a launch, and only after {@link PeerSearch} has confirmed that the cluster is serving without this node. If a running node finds corruption, it writes the file {@value #REQUEST_NAME}, which makes the next launch do the repair.
  */
 final class StorageRepair {
   static final String REQUEST_NAME = "REPAIR";
 
-  /** The first line of a request from a node that cannot run without the corrupt data. */
+  /**
+   * The first line of a repair request file if the node cannot run without the corrupt data.
+   */
   private static final String FATAL = "fatal\n";
 
   private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -46,9 +46,9 @@ final class StorageRepair {
   }
 
   /**
-   * Opens the node's files, after setting them aside if they are corrupt and a peer serves.
+   * Opens the node's files. If the files are corrupt and another node is serving, moves them aside and opens new, empty files.
    *
-   * @throws JournalException if they are corrupt and may be the only copy.
+   * @throws JournalException if the files are corrupt and may be the only copy of the data.
    */
   <T> T open(Supplier<T> opening) {
     readRequest().ifPresent(this::serveRequest);
@@ -104,8 +104,7 @@ final class StorageRepair {
   }
 
   /**
-   * Handles a repair request and deletes it, so that the node starts normally after an operator has
-   * restored its files.
+   * Handles the repair request that the node's previous run left. The request is deleted even if no repair is possible, so that the node starts normally once an operator has restored its files.
    */
   private void serveRequest(String text) {
     boolean isFatal = text.startsWith(FATAL);

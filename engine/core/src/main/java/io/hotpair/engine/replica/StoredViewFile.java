@@ -88,8 +88,7 @@ final class StoredViewFile implements StoredRegister.Store {
   }
 
   /**
-   * Decodes a slot that has a correct checksum. Such a slot was written completely, and the node
-   * may have acted on it. A decoding error is therefore fatal, with no fallback to the older slot.
+   * Decodes the view from a slot that has a correct checksum. Such a slot was written completely, so the node may already have acted on that view. A decoding error is therefore fatal: falling back to the older slot would be unsafe.
    */
   private StoredView decode(byte[] view) throws IOException {
     try {
@@ -113,7 +112,9 @@ final class StoredViewFile implements StoredRegister.Store {
     return found;
   }
 
-  /** Returns the joining replica that this node had asked to add to the stored view, or null. */
+  /**
+   * Returns the joining replica that was recorded in the file when the file was opened, or null. This node had asked the watchdog to add that replica to the view.
+   */
   Member foundNewcomer() {
     return foundNewcomer;
   }

@@ -20,7 +20,9 @@ public final class TestReplica implements AutoCloseable {
   private final ReplicaHost host;
   private final Replica replica;
 
-  /** Closing this ends the pause. Null while the replica is not paused. */
+  /**
+   * The handle of the current pause, or null if the replica is not paused. Closing the handle resumes the replica.
+   */
   private AutoCloseable activePause;
 
   /**

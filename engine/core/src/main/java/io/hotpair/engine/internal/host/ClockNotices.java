@@ -22,8 +22,7 @@ public final class ClockNotices {
   private final int[] ids;
 
   /**
-   * The skew last reported for each host. Keeping it stops the notice text from changing with every
-   * microsecond.
+   * The clock skew that was last reported for each host. A notice keeps this value until the skew changes significantly, so that its text stays stable.
    */
   private final long[] reportedNs = new long[Topology.WATCHDOG_ID + 1];
 

@@ -23,7 +23,9 @@ import org.agrona.ErrorHandler;
  * low-memory warnings.
  */
 public record DriverFactory(Settings settings, ThreadSettings threads, Topology topology) {
-  /** The maximum number of sessions in a cluster, plus the same number of subscribers. */
+  /**
+   * The number of clients that a node's driver must support: the maximum number of sessions in a cluster, plus the same number of subscribers.
+   */
   private static final int CLIENTS = 2 * 1024;
 
   /**

@@ -4,9 +4,7 @@ import io.hotpair.engine.internal.threads.CallbackThreads;
 import java.util.function.Consumer;
 
 /**
- * Calls the application's failure handler on a new thread. Nothing waits for that thread, so the
- * handler may block, close the component or call {@code System.exit}, and other components on the
- * failed component's threads keep running.
+ * Calls the application's failure handler on a new thread. Nothing waits for that thread, so the handler may block, close the component or call {@code System.exit}. A slow handler does not delay other components that share the failed component's threads.
  */
 public record FailureHandlerThread(Consumer<Throwable> handler, IsolatedFaults faults)
     implements Consumer<Throwable> {

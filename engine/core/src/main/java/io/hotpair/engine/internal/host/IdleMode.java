@@ -29,15 +29,18 @@ public enum IdleMode {
   SPIN;
 
   /**
-   * With at least this many processors, a node can afford a thread that never sleeps, in addition
-   * to its other threads and those of other processes.
+   * The number of processors from which the "auto" setting selects {@link #YIELD} instead of {@link #WAIT}. Such a machine can spare a core for a thread that never sleeps.
    */
   private static final int ROOMY_PROCESSORS = 8;
 
-  /** A duty cycle polls every socket and takes about 10 microseconds, so a few spins are enough. */
+  /**
+   * The number of spins before a thread parks. A few spins are enough, because each duty cycle polls every socket and takes about 10 microseconds.
+   */
   private static final long SPINS = 2;
 
-  /** A selector's timeout has a resolution of one millisecond. */
+  /**
+   * The longest time that a thread blocks in {@link #WAIT} mode. It cannot be shorter, because a selector's timeout has a resolution of one millisecond.
+   */
   static final long LONGEST_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final long YIELDS = 0;
@@ -69,8 +72,7 @@ public enum IdleMode {
   }
 
   /**
-   * Creates an idle strategy for the thread that invokes the media driver, if the driver is in
-   * invoker mode. Otherwise returns an ordinary strategy.
+   * Creates an idle strategy for the thread that runs the media driver. In {@link #WAIT} mode, the strategy blocks on the driver's sockets, provided that the driver is in invoker mode. In all other cases, the result is the same as from {@link #newStrategy()}.
    */
   public IdleStrategy newStrategy(MediaDriverLauncher driver) {
     IdleStrategy waiting = this == WAIT ? driver.idleStrategy() : null;

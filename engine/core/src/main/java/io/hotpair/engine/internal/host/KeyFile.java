@@ -40,7 +40,9 @@ import java.util.stream.Collectors;
  * access.
  */
 public final class KeyFile {
-  /** The signing key, plus a second key that is accepted during key rotation. */
+  /**
+   * The maximum number of keys in a file: the signing key, plus a second key that is accepted during key rotation.
+   */
   private static final int MOST = 2;
 
   private static final Set<PosixFilePermission> FORBIDDEN =
@@ -168,11 +170,9 @@ public final class KeyFile {
   }
 
   /**
-   * Replaces the file atomically, or creates it with mode 600. An existing file keeps its owner,
-   * group and mode, so that the processes can still read it after root has changed it. A symbolic
-   * link stays, and its target is replaced.
+   * Replaces the key file atomically, or creates it with mode 600. An existing file keeps its owner, group and mode, so that Hotpair's processes can still read a file that root has replaced. If the path is a symbolic link, the link's target is replaced.
    *
-   * @throws IOException if any of this fails; the file is never left half written.
+   * @throws IOException if the file cannot be written; it is never left half written.
    */
   public static void write(Path file, List<String> digits) throws IOException {
     String text =

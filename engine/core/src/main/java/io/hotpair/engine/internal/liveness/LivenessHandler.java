@@ -15,9 +15,7 @@ public interface LivenessHandler {
   void onLifeline(int nodeId, long incarnation, boolean isHeld);
 
   /**
-   * Called for each accepted connection. A thread that waits for datagrams can wait on this channel
-   * too, because a process's exit shows there first. The channel is closed when the connection
-   * ends.
+   * Called for each accepted connection. An idle thread can wait on this channel in addition to its UDP sockets, so that it wakes at once when the node's process exits. The channel is closed when the connection ends.
    */
   default void onConnection(SocketChannel channel) {}
 }

@@ -26,8 +26,7 @@ public final class LivenessServer implements AutoCloseable {
   static final long ACCEPT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The connection limit. It is far above the number of nodes, so that idle connections cannot lock
-   * nodes out.
+   * The maximum number of open connections. It is far above the number of nodes, so that idle connections from other programs cannot lock nodes out.
    */
   private static final int MAX_CONNECTIONS = 128;
 
@@ -146,8 +145,7 @@ public final class LivenessServer implements AutoCloseable {
   }
 
   /**
-   * Returns whether this is the node's newest connection. A node's new connection may be seen
-   * before the close of its previous connection.
+   * Returns whether the connection is its node's newest connection. The watchdog may accept a node's new connection before it notices that the previous connection has closed.
    */
   private boolean isNewest(Connection connection, int index) {
     for (int i = index; i < connections.size(); i++) {
@@ -177,7 +175,9 @@ public final class LivenessServer implements AutoCloseable {
     /** Whether the connection broke, as opposed to being closed by the peer's operating system. */
     private boolean isLost;
 
-    /** Wraps the connection and, with keys, immediately sends the nonce. */
+    /**
+     * Wraps an accepted connection. If signing keys are configured, also sends the nonce that the node must sign.
+     */
     Connection(SocketChannel channel) throws IOException {
       this.channel = channel;
       length = keys == null ? Hello.LENGTH : Hello.SIGNED_LENGTH;

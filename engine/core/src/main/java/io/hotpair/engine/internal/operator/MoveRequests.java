@@ -9,8 +9,7 @@ import java.util.concurrent.CompletableFuture;
 /** Passes a switchover request from {@code hotpair move} to a watchdog on the same host. */
 public final class MoveRequests extends OperatorRequests {
   /**
-   * Leaves a node unspecified, such as the source of a switchover when any current primary is
-   * meant.
+   * A wildcard node id. As the source of a switchover, it means the current primary. As the target, it lets the watchdog choose.
    */
   public static final int ANY = -1;
 

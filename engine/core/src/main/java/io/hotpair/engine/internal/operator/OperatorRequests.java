@@ -84,8 +84,7 @@ public class OperatorRequests {
   }
 
   /**
-   * Withdraws a pending request. A request is valid only for the process that was running when it
-   * was made, so a new process also calls this to discard leftovers.
+   * Deletes the pending request, if there is one. A starting process also calls this method, because a request is valid only for the process that was running when the request was made.
    */
   public void withdraw() throws IOException {
     Files.deleteIfExists(request);
@@ -105,8 +104,9 @@ public class OperatorRequests {
   }
 
   /**
-   * Serves the pending numeric request, if there is one. A failure response starts with "not",
-   * followed by {@code done}.
+   * Serves the pending request, if there is one. The request must consist of numbers.
+   *
+   * @param done a word for the successful outcome, such as "moved". A failure response then starts with "not moved".
    */
   void serveNumbers(String done, Work work, EventLog log) {
     serve(text -> carryOut(done, work, text), log);

@@ -28,8 +28,7 @@ public enum NodeRole {
   }
 
   /**
-   * Returns the role reported to applications. {@link ReplicaRole} has no observer constant,
-   * because adding one would break applications that handle all its values.
+   * Returns the public role that applications see. An observer is reported as {@code CATCHING_UP}, because a new {@link ReplicaRole} constant would break applications that switch over all its values.
    */
   public ReplicaRole told() {
     return told;

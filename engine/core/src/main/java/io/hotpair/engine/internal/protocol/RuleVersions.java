@@ -1,9 +1,7 @@
 package io.hotpair.engine.internal.protocol;
 
 /**
- * The versions of the rules that determine how records are applied: Hotpair's rules version and the
- * service version. A node supports every version from 1 up to its highest. A sequenced record
- * raises the versions in effect.
+ * The two version numbers that determine how records are applied: Hotpair's own rules version and the service version. A node supports every version from 1 up to the highest version of its build. The versions in effect change only through a journal record.
  */
 public record RuleVersions(int hotpair, int service) {
   /** The versions in effect until a record raises them. */

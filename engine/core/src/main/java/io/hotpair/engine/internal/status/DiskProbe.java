@@ -12,10 +12,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Detects a stalled disk. A thread that is blocked on the disk cannot report it, and an idle
- * process would not notice at all. This agent therefore does a small periodic write on its own
- * thread. It raises a delayed notice before each write, and clears the notice when the write
- * returns.
+ * Detects a stalled disk by making a small periodic write on a dedicated thread. Without the probe, an idle process would not notice the stall. A blocked thread cannot raise a notice, so the probe schedules a delayed notice before each write, and cancels it when the write returns.
  */
 public final class DiskProbe implements Agent {
   /** The sleep between duty cycles. It is short so that the agent stops promptly. */

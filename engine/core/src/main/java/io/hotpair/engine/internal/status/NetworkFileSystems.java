@@ -9,7 +9,9 @@ import java.util.Set;
 
 /** Warns if a journal or register is on a network file system. */
 final class NetworkFileSystems {
-  /** Types as in /proc/mounts. Local file systems on network block devices are safe. */
+  /**
+   * The types of network file systems, as named in /proc/mounts. A local file system on a network block device is safe, and is not listed.
+   */
   private static final Set<String> TYPES =
       Set.of(
           "nfs",

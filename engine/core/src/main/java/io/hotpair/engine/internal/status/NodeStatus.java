@@ -20,12 +20,13 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   public static final String SILENT = "silent";
 
   /**
-   * The silence after which a process counts as silent. It exceeds the scheduling delays of a busy
-   * host.
+   * The time without activity after which a process counts as silent. It is longer than the scheduling delays of a busy host.
    */
   static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Marks a counter that has no value yet. It must never be shown: see {@link #known}. */
+  /**
+   * The placeholder for a counter that has no value yet. Use {@link #known} to avoid showing this placeholder to users.
+   */
   static final long NO_VALUE = Long.MAX_VALUE;
 
   static final String UNKNOWN = "unknown";
@@ -44,7 +45,9 @@ public record NodeStatus(String role, Map<String, Long> counters) {
     counters = Collections.unmodifiableMap(new TreeMap<>(counters));
   }
 
-  /** Creates the status from a node's own counters, which include their age. */
+  /**
+   * Creates the status from a node's own counters. The role is "silent" if the node has not updated its counters recently.
+   */
   static NodeStatus ofItself(Map<String, Long> counters) {
     return new NodeStatus(isSilent(counters) ? SILENT : role(counters), without("role", counters));
   }
@@ -102,8 +105,7 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   }
 
   /**
-   * Returns whether the node is an observer. This applies only to a status from the watchdog's
-   * counters.
+   * Returns whether the node is an observer. The result is valid only if this status was built from the watchdog's counters.
    */
   public boolean isObserver() {
     return role.equals(OBSERVER) || !counters.containsKey("patience ns");

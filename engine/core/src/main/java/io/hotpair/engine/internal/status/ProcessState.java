@@ -63,8 +63,7 @@ public record ProcessState(
   }
 
   /**
-   * Leaves out killed processes that were replaced. A process cannot delete the file of a
-   * predecessor that ran as another user, such as root.
+   * Returns the processes without the killed processes that have since been replaced. A new process normally deletes its predecessor's file, but cannot do so if the predecessor ran as another user, such as root.
    */
   static List<ProcessFile.Entry> current(List<ProcessFile.Entry> processes) {
     Set<List<String>> shown = new HashSet<>();
@@ -83,8 +82,7 @@ public record ProcessState(
   }
 
   /**
-   * Builds the state from raw counters. Separates the process's own counters from the per-node
-   * counters, and computes their age.
+   * Builds the state from raw counters. Separates the process's own counters from its counters for each node, and computes how long ago the counters were updated.
    */
   public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
     Map<String, Long> own = new TreeMap<>();
@@ -118,7 +116,9 @@ public record ProcessState(
     return silentNs == NodeStatus.NO_VALUE ? silentNs : silentNs + ageNs;
   }
 
-  /** Replaces each counter's own placeholder for "none yet" with the common one. */
+  /**
+   * Sets the counters that have no value yet to {@link NodeStatus#NO_VALUE}. The raw counters use different placeholders for this, such as -1 or 0.
+   */
   private static void markUnset(Map<String, Long> own, boolean hasRun) {
     own.replace("primary node", -1L, NodeStatus.NO_VALUE);
     own.replace("wire version", 0L, NodeStatus.NO_VALUE);
@@ -141,8 +141,7 @@ public record ProcessState(
   }
 
   /**
-   * Builds the per-node statuses. If the watchdog is stalled, its data is stale, so the stall is
-   * added to each node's silence.
+   * Builds each node's status from the watchdog's counters. The age of those counters is added to each node's time of silence, because a stalled watchdog does not update them.
    */
   private static SortedMap<Integer, NodeStatus> heard(
       SortedMap<Integer, Map<String, Long>> nodes, long ageNs) {

@@ -5,9 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets any thread close an object that one thread at a time uses. Without it, a shutdown hook would
- * unmap buffers under the polling thread, which crashes the JVM. Entering costs one volatile write
- * and allocates nothing.
+ * Lets any thread safely close an object that is otherwise used by one thread at a time. Without this guard, a shutdown hook could unmap buffers that the polling thread is using, which crashes the JVM. Entering the guard costs one volatile write and allocates nothing.
  */
 public final class UseGuard {
   private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -17,8 +15,7 @@ public final class UseGuard {
   private int depth;
 
   /**
-   * Begins a call, which may be nested. If this returns true, the caller must call {@link #exit}
-   * afterwards.
+   * Marks the start of a call to the guarded object. Calls may be nested. Returns false if {@link #shut} has been called. If the result is true, the caller must call {@link #exit} afterwards.
    */
   public boolean enter() {
     // The write comes before the read of isShut, and the reverse in shut() and awaitIdle(), so at
@@ -33,7 +30,9 @@ public final class UseGuard {
     return true;
   }
 
-  /** Ends a call. */
+  /**
+   * Marks the end of a call to the guarded object.
+   */
   public void exit() {
     if (--depth == 0) {
       user.setRelease(null);
@@ -51,13 +50,15 @@ public final class UseGuard {
   }
 
   /**
-   * Returns whether the calling thread is inside a call, and so must not wait for that call to end.
+   * Returns whether the current thread is between {@link #enter} and {@link #exit}. Such a thread must not wait for the guarded object to close.
    */
   public boolean isEnteredByCaller() {
     return user.get() == Thread.currentThread();
   }
 
-  /** Waits, after {@link #shut}, until the current call has returned or will never return. */
+  /**
+   * Waits until no other thread is using the guarded object. Call {@link #shut} first. This method does not wait for a thread that is inside {@code System.exit}.
+   */
   public void awaitIdle() {
     for (Thread thread = user.get();
         thread != null && thread != Thread.currentThread() && !CallbackThreads.isExiting(thread);

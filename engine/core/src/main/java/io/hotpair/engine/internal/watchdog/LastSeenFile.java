@@ -138,8 +138,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   }
 
   /**
-   * Stops writing entries immediately. From now on, a background thread must call {@link #flush}
-   * regularly.
+   * Switches to background writing. Updates are no longer written immediately, so a background thread must call {@link #flush} regularly.
    */
   void flushInBackground() {
     isFlushed = true;

@@ -27,13 +27,19 @@ import org.agrona.concurrent.status.AtomicCounter;
  * Turns the watchdog's events into log lines, counters and notices. Runs on the watchdog's thread.
  */
 final class LoggedEvents implements WatchdogEvents {
-  /** Shorter stalls are so frequent on a shared machine that they are only counted. */
+  /**
+   * The shortest stall of the watchdog that is logged. Shorter stalls are only counted, because they are frequent on a shared machine.
+   */
   private static final long LOGGED_STALL_NS = 50_000_000;
 
-  /** Longer than a wrongly dropped node needs to rejoin. */
+  /**
+   * The delay before a notice about a failed node is raised. It is longer than a wrongly dropped node needs to rejoin.
+   */
   private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A rejected process that has not asked again for this long has ended. */
+  /**
+   * The time without another registration request after which a rejected process is assumed to have exited.
+   */
   private static final long REFUSAL_EXPIRY_NS = TimeUnit.SECONDS.toNanos(2);
 
   private static final String DECISION = "decision";
@@ -92,9 +98,9 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   /**
-   * A standby reports this too, because it could not take over. The notice is delayed, because its
-   * register may be behind until the nodes have answered. The objection is null if the build is
-   * supported.
+   * Updates the notice that this watchdog's build does not support the cluster's wire version. A standby watchdog also raises the notice, because it could not take over. The notice is delayed, because a standby's register may be out of date until the nodes have responded.
+   *
+   * @param objection why the build is unsupported, or null to clear the notice.
    */
   private void noteOwnBuild(String objection) {
     if (objection == null) {
@@ -116,7 +122,9 @@ final class LoggedEvents implements WatchdogEvents {
     }
   }
 
-  /** Logs each reason once, although the process asks a hundred times a second. */
+  /**
+   * Logs a refused registration. Each reason is logged only once, although the process repeats its request a hundred times a second.
+   */
   @Override
   public void registrationRefused(int nodeId, String why, long atNs) {
     Refusal before = refusals.put(nodeId, new Refusal(why, atNs));

@@ -10,9 +10,7 @@ import java.util.function.ObjLongConsumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Passes operator requests from other threads to the watchdog's thread. Completing a request wakes
- * the caller, so completion is delayed briefly. Clients are waiting while a new primary starts, and
- * that primary needs the cores.
+ * Passes operator requests from other threads to the watchdog's thread. A request's future is completed after a short delay. Waking the caller at once would take a core from a new primary that is starting while clients wait.
  */
 final class OperatorQueue {
   private static final int CAPACITY = 16;

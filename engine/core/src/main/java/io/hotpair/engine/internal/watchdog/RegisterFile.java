@@ -87,9 +87,7 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Reads the header and both slots. A page with a correct checksum was written completely, and the
-   * nodes may have acted on it. If such a page cannot be decoded, falling back to the other slot
-   * would be unsafe.
+   * Reads the header and both slots. Fails if a page has a correct checksum but cannot be decoded. Such a page was written completely, so the nodes may have acted on it, and falling back to the other slot would be unsafe.
    */
   private void read() throws IOException {
     try {
@@ -183,9 +181,7 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Replaces the list of nodes, which may change between runs of the watchdog, and returns the
-   * replacement file. The list of a moved register cannot be changed: that register may be a copy,
-   * so none of its nodes may be ignored.
+   * Replaces the register's list of nodes, and returns the replacement file. The list of a moved register cannot be changed. A moved register may be an old copy, and any of its nodes may have the evidence for that.
    *
    * @throws RegisterException if the register has been moved, or a required node would be removed
    */

@@ -124,7 +124,9 @@ public final class RunningWatchdog implements AutoCloseable {
     }
   }
 
-  /** Failover does not depend on these tasks, so their exceptions only raise a notice. */
+  /**
+   * Runs a background task on its own thread. An exception from the task only raises a notice, because failover does not depend on background tasks.
+   */
   private static AgentThread runIsolated(
       Agent task, long idleNs, EventLog log, ErrorHandler errors) {
     Agent isolated = new IsolatedAgent(task, new IsolatedFaults(log));

@@ -7,9 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The part of a register slot other than the view: the register's id, its storage identity, and the
- * cluster metadata. The constructor encodes it in advance, so that a failover, which changes only
- * the view, does not pay for the encoding. Immutable.
+ * The part of a register slot other than the view: the register's id, its storage identity, and the cluster metadata. The constructor encodes this data in advance. A failover changes only the view, so it can reuse the encoded bytes. Immutable.
  */
 final class SlotMetadata {
   private static final StorageIdentity NOWHERE =

@@ -38,14 +38,12 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   private static final int POLL_LIMIT = 256;
 
   /**
-   * The maximum number of polling rounds before failure detection runs anyway. A round takes about
-   * 20 microseconds on shared cores, so the total stays well below the watchdog's own stall
-   * threshold.
+   * The maximum number of receive rounds in one duty cycle. Failure detection then runs even if more messages are waiting. A round takes about 20 microseconds on shared cores, so the total stays well below the watchdog's own stall threshold.
    */
   private static final int RECEIVE_LIMIT = 16;
 
   /**
-   * With a failure-detection timeout of at least this length, a millisecond of delay is negligible.
+   * The failure-detection timeout from which incoming messages no longer wake the thread. Messages then wait for up to a millisecond, which is negligible compared with this timeout.
    */
   private static final long LONG_TIMEOUT_NS = 10_000_000;
 
@@ -152,8 +150,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Starts listening for liveness connections once the cluster id is known, because each connection
-   * names its cluster.
+   * Starts listening for liveness connections, if the watchdog is not listening yet and the cluster id is known. The id is needed to check that a connection is from this cluster.
    */
   private void listenOnce() {
     if (!isListening && cluster.get() != ClusterId.UNKNOWN) {
@@ -223,8 +220,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Transmits buffered frames now, so that logging, notices or idling do not delay them. This is
-   * unnecessary while receiving, because that loop invokes the media driver anyway.
+   * Transmits buffered frames now, so that logging, notices or idling do not delay them. Does nothing during {@link #receive}, which invokes the media driver anyway.
    */
   private void flush() {
     if (!isReceiving) {
@@ -233,10 +229,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Drains the sockets before failure detection runs. The media driver reads only one datagram per
-   * socket per invocation. With one invocation per cycle, heartbeats that queued while this thread
-   * was descheduled would be processed seconds late, and a dead node would appear alive for that
-   * long.
+   * Reads all queued messages, so that failure detection sees the latest heartbeats. This takes a loop, because the media driver reads only one datagram per socket per invocation. Otherwise, heartbeats that queued while this thread was descheduled would be processed seconds late, and a dead node would appear alive for that long.
    */
   private int receive() {
     int work = 0;
@@ -287,8 +280,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Returns the counter in which the disk probe's thread publishes when its current disk wait
-   * began.
+   * Returns the counter for the {@code DiskProbe}, which holds the start time of the probe's current write.
    */
   AtomicCounter diskWaitsSinceNs() {
     return counters.diskWaitsSinceNs();

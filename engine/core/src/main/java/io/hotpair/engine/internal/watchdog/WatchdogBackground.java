@@ -23,7 +23,9 @@ final class WatchdogBackground implements Agent {
   private final EventLog log;
   private boolean isFailing;
 
-  /** Discards leftover requests, which were meant for an earlier watchdog process. */
+  /**
+   * Creates the agent, and discards any operator requests that were left for an earlier watchdog process.
+   */
   WatchdogBackground(Flushable notes, Path directory, OperatorQueue operators, EventLog log) {
     this.notes = notes;
     this.operators = operators;

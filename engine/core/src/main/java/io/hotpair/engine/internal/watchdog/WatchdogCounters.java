@@ -81,8 +81,7 @@ final class WatchdogCounters implements AutoCloseable {
   }
 
   /**
-   * Returns the counter in which the disk probe's thread publishes when its current disk wait
-   * began.
+   * Returns the counter for the {@code DiskProbe}, which holds the start time of the probe's current write.
    */
   AtomicCounter diskWaitsSinceNs() {
     return diskWaitsSinceNs;

@@ -31,8 +31,7 @@ public record WatchdogSettings(
     boolean isVolumeSingle,
     long lostClusterId) {
   /**
-   * The gap between duty cycles that counts as a stall of the watchdog itself, if the
-   * failure-detection timeout is long enough.
+   * The usual gap between two duty cycles that counts as a stall of the watchdog itself. A short failure-detection timeout lowers this threshold, and a long heartbeat interval raises it.
    */
   private static final long MOST_STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 

@@ -26,7 +26,9 @@ import java.util.function.BooleanSupplier;
  * fsyncing. Time is simulated. Not thread-safe.
  */
 final class WatchdogWarmUp implements ViewSender, AutoCloseable {
-  /** The JIT compiles a method after a few hundred invocations. */
+  /**
+   * The number of simulated failovers. The JIT compiles a method after a few hundred invocations.
+   */
   static final int FAILOVERS = 250;
 
   private static final int A = 0;

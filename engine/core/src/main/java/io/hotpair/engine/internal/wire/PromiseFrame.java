@@ -63,8 +63,7 @@ public final class PromiseFrame {
   }
 
   /**
-   * Returns the key of the sender's own registration. An unregistered process uses an incarnation
-   * that is never assigned.
+   * Returns the node id and incarnation under which the frame lists the sender's own registration. An unregistered process is listed with incarnation -1.
    */
   private static Member ownRegistration(RegistrationRequest request) {
     return new Member(

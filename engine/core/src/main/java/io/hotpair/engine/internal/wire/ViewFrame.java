@@ -13,10 +13,14 @@ import java.util.List;
 
 /** Encodes and decodes the frame in which the watchdog sends a view. */
 public final class ViewFrame {
-  /** A special edition value: the watchdog is shutting down cleanly. */
+  /**
+   * A value of the frame's {@code edition} field that means that the watchdog is shutting down cleanly.
+   */
   public static final int SHUTDOWN = Integer.MIN_VALUE;
 
-  /** A special edition value: the view was relayed by a member, not sent by the watchdog. */
+  /**
+   * A value of the frame's {@code edition} field that means that a member has relayed this view on the watchdog's behalf.
+   */
   public static final int RELAYED = SHUTDOWN + 1;
 
   private static final int MEMBER = 0;
@@ -29,9 +33,9 @@ public final class ViewFrame {
   private ViewFrame() {}
 
   /**
-   * Encodes a view and the related content that the nodes store with it.
+   * Encodes a view, together with the metadata that the nodes store with it, such as the registrations.
    *
-   * @param edition identifies the revision of the related content
+   * @param edition a number that changes whenever the metadata changes
    * @param timestampNs the time on the sender's monotonic clock
    * @param hostTimeNs the time on the sender's wall clock, since 1970
    */
@@ -122,7 +126,9 @@ public final class ViewFrame {
     return decodeKept(decoder).view();
   }
 
-  /** Decodes the view and its related content from a frame whose members have not been read yet. */
+  /**
+   * Decodes the view and its metadata from a frame. The frame's list of members must not have been read yet.
+   */
   public static StoredView decodeKept(ViewDecoder decoder) {
     List<Member> members = new ArrayList<>();
     List<Member> former = new ArrayList<>();

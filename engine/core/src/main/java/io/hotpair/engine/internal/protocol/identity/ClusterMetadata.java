@@ -23,7 +23,9 @@ public record ClusterMetadata(
     long followedId,
     int forcedNodeId,
     int wireVersion) {
-  /** Room for a member and its successor for each of the 16 nodes that a register can list. */
+  /**
+   * The maximum number of registrations. It allows two processes, a member and its replacement, for each of the 16 nodes that a register can list.
+   */
   public static final int MAX_REGISTRATIONS = 32;
 
   /** The metadata of a new register. */

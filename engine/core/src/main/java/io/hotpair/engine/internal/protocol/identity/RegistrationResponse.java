@@ -4,10 +4,9 @@ package io.hotpair.engine.internal.protocol.identity;
  * The watchdog's response to a registration request ({@link RegistrationRequest}).
  *
  * @param incarnation the process's new incarnation, or 0 if the request was refused
- * @param registerId the register that the process must follow
+ * @param registerId the register whose views the process must accept
  * @param configuration the cluster configuration, or null if there is none yet
- * @param reason for a refused request, the cause and what happens next; for an accepted request,
- *     why no node is serving yet, or empty if a node is serving
+ * @param reason an explanation for the operator. A refusal gives its cause and what happens next. An acceptance explains why no node is serving yet, and has an empty reason if a node is serving.
  */
 public record RegistrationResponse(
     long incarnation,

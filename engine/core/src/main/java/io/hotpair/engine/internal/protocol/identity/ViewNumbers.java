@@ -1,13 +1,12 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * The short form in which people read and type view versions and epochs. After a takeover or a cold
- * start these numbers have 12 to 14 digits, most of which never change (see {@link Ballot}).
+ * Converts view versions and epochs to and from a short form for people to read and type. After a watchdog takeover or a cold start, these numbers have 12 to 14 digits, most of which never change (see {@link Ballot}).
  *
  * <pre>
- *   57               57          counted from the start of the cluster
- *   15333890000003   wv65.3      the ballot in base 36, and the count within that ballot
- *   220456789012     t2t9ya32s   an epoch that a cold start took from the clock, in base 36
+ * 57              57          counted from the start of the cluster
+ * 15333890000003  wv65.3      the ballot in base 36, and the count within that ballot
+ * 220456789012    t2t9ya32s   an epoch that a cold start took from the clock, in base 36
  * </pre>
  *
  * <p>No digits are dropped, so two numbers never share a short form.

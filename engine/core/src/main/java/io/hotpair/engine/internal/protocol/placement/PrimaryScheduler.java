@@ -123,8 +123,7 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Returns the preference for choosing the successor of a component's primary. It also rejects
-   * switchovers to drained hosts.
+   * Returns the object that chooses the successor of a component's primary. The returned object also rejects switchovers to drained hosts.
    */
   public SuccessorPreference successors(String component) {
     PlacedComponent placed = components.get(component);
@@ -206,8 +205,7 @@ public final class PrimaryScheduler {
     private long changedNs;
 
     /**
-     * Whether an operator moved the primary. It then stays in place until a node joins or leaves
-     * the view.
+     * Whether an operator has moved the primary. If so, the scheduler does not move it back to a preferred host until a node joins or leaves the view.
      */
     private boolean isPinned;
 

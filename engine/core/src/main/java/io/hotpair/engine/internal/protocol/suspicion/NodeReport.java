@@ -31,7 +31,9 @@ public final class NodeReport {
   private long[] peerSilentNs = new long[8];
   private long[] peerBeats = new long[8];
 
-  /** Sets the sender, whose incarnation must be positive, and clears the peers. */
+  /**
+   * Sets the sending node's id, role and incarnation, and clears the list of peers. The incarnation must be positive.
+   */
   public NodeReport from(int id, NodeRole as, long ofIncarnation) {
     nodeId = id;
     role = as;
@@ -75,8 +77,7 @@ public final class NodeReport {
   }
 
   /**
-   * Sets the register that the node follows, and the version of the last view stored on its disk. A
-   * value of 0 means none.
+   * Sets the id of the register whose views the node accepts, and the version of the last view stored on the node's disk. For both arguments, 0 means none.
    */
   public NodeReport follows(long ofRegister, long versionKept) {
     registerId = ofRegister;
@@ -162,7 +163,9 @@ public final class NodeReport {
     return index < 0 ? 0 : peerBeats[index];
   }
 
-  /** Returns whether the peer is in the node's configuration. A node ignores peers that are not. */
+  /**
+   * Returns whether the sending node's settings list the peer. A node ignores any peer that its settings do not list.
+   */
   public boolean knows(int peerId) {
     return indexOf(peerId) >= 0;
   }

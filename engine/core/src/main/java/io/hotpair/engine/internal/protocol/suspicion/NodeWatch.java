@@ -11,8 +11,7 @@ public final class NodeWatch {
   private static final double MAX_PENALTY = 8;
 
   /**
-   * The number of heartbeats that may still be in flight when a process exits. A process that sends
-   * more than this is alive.
+   * The number of heartbeats that may still be in flight when a process exits. If more heartbeats than this arrive after a reported exit, the process is alive.
    */
   private static final int MAX_IN_FLIGHT = 5;
 
@@ -62,8 +61,7 @@ public final class NodeWatch {
   }
 
   /**
-   * Returns how long the node sent nothing before this report, according to its own clock. Returns
-   * 0 if a heartbeat in between was lost.
+   * Returns the time between the node's previous heartbeat and this heartbeat, on the node's own clock. Returns 0 if the two heartbeats are not consecutive.
    */
   long sentNothingNs(NodeReport next) {
     boolean isNextBeat =
@@ -83,7 +81,7 @@ public final class NodeWatch {
   /**
    * Records a heartbeat from the current incarnation.
    *
-   * @param isSettled whether no other node is starting or catching up, or has done so recently
+   * @param isSettled false while another node is starting or catching up, and shortly afterwards
    * @return true if the node was suspected, so the suspicion was false
    */
   boolean onBeat(NodeReport next, boolean isSettled, long nowNs, long audibleNs) {
@@ -142,8 +140,7 @@ public final class NodeWatch {
   /**
    * Marks the node as suspected.
    *
-   * @param isOrdinary false while another node is starting or catching up; a false suspicion then
-   *     costs nothing and does not increase later timeouts
+   * @param isOrdinary false while another node is starting or catching up. If the suspicion then turns out to be false, it does not increase the node's timeout.
    */
   void suspect(boolean isOrdinary, long nowNs) {
     isSuspicionOrdinary = isOrdinary;
@@ -186,8 +183,7 @@ public final class NodeWatch {
   }
 
   /**
-   * Records that a peer still receives from this silent node. Returns true the first time in each
-   * period of silence.
+   * Records that a peer still receives this node's heartbeats, although the watchdog does not. Returns true only for the first call since the watchdog last received a heartbeat from the node.
    */
   boolean noteDisagreement() {
     boolean isFirst = !isDisagreedOn;

@@ -7,8 +7,11 @@ final class StallTimer {
   private long sinceNs;
 
   /**
-   * Updates the two-part position, and returns how long it has been behind without changing. Pass
-   * the time from {@link SilenceClock}.
+   * Records the current position, and returns how long the position has been lagging without any change.
+   *
+   * @param newHigh the first part of the position, such as an epoch
+   * @param newLow the second part of the position, such as a sequence number
+   * @param nowNs the time on the {@link SilenceClock}
    */
   long look(boolean isBehind, long newHigh, long newLow, long nowNs) {
     if (!isBehind || newHigh != high || newLow != low) {

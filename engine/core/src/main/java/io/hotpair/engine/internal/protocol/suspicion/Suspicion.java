@@ -86,15 +86,15 @@ public final class Suspicion {
     return isSettling ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
   }
 
-  /** Returns whether {@link #isOrdinary} has held for the whole settling period. */
+  /**
+   * Returns whether the cluster has been in normal operation (see {@link #isOrdinary}) for at least {@link WatchdogTimings#settlingNs()}.
+   */
   private boolean isSettled(long nowNs) {
     return nowNs - unsettledAtNs > timings.settlingNs();
   }
 
   /**
-   * Returns whether another node is present and no present node is waiting to join the view. A lone
-   * node does not count as normal operation: it cannot be dropped, and another node may be starting
-   * on the same machine.
+   * Returns whether the cluster is in normal operation: another node is running, and every running node is in the view. A single running node does not count as normal operation. That node cannot be dropped, and another node may be starting on the same machine.
    */
   private boolean isOrdinary(NodeWatch node, View view) {
     boolean isAlone = true;
@@ -189,8 +189,7 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether no node can become suspected within half the minimum timeout. This holds if
-   * every present node has sent a heartbeat that recently, and none of their processes has exited.
+   * Returns whether the failure detector has nothing urgent to check. This is the case if every running node has sent a heartbeat within half the minimum timeout, and no running node's process is reported to have exited.
    */
   public boolean isCalm(long nowNs) {
     long calmNs = timings.patienceFloorNs() / 2;
@@ -203,8 +202,7 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether the next tick should follow without idling, because this tick was too late to
-   * check a silent node. A thread that sleeps may have to wait for a core, and be late again.
+   * Returns whether the caller should run the next tick without idling. This is the case if the last tick came too late to check the timeouts, and a node is close to its timeout. An idling thread might lose its core and be late again.
    */
   public boolean isPressing(long nowNs) {
     return isTickSkipped && !isCalm(nowNs);

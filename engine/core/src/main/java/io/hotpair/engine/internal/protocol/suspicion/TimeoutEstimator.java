@@ -65,7 +65,7 @@ final class TimeoutEstimator {
   /**
    * Records a gap between two heartbeats, which may have any length.
    *
-   * @param isSettled whether no other node is starting or catching up, or has done so recently
+   * @param isSettled false while another node is starting or catching up, and shortly afterwards
    */
   void onGap(long gapNs, long nowNs, boolean isSettled) {
     long boundedNs = Math.max(0, Math.min(gapNs, timings.patienceCeilingNs()));
@@ -79,7 +79,9 @@ final class TimeoutEstimator {
     }
   }
 
-  /** Tracks the longest recent gap. A gap counts for one to two spans. */
+  /**
+   * Tracks the longest recent gap between heartbeats. A gap is remembered for one to two times {@link #SPAN_NS}.
+   */
   private void noteRecent(long gapNs, long nowNs) {
     long sinceNs = nowNs - spanStartNs;
     if (sinceNs >= SPAN_NS) {
@@ -91,8 +93,7 @@ final class TimeoutEstimator {
   }
 
   /**
-   * Adds a gap to the histogram. The windows advance only in this method, so samples do not expire
-   * while learning is paused.
+   * Adds a gap between two heartbeats to the histogram of samples. A sample ages only as later samples are added, so old samples do not expire while sampling is paused.
    */
   private void learn(long gapNs) {
     learnedNs += gapNs;

@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What {@code hotpair accept} would confirm.
+ * Describes what {@code hotpair accept} would do, for an operator to confirm.
  *
  * @param reason why the watchdog is blocked.
- * @param nodes whose directories have moved; empty if the register has moved.
- * @param version of the view for which the plan holds.
+ * @param nodes the nodes whose directories have moved. The list is empty if the register has moved instead.
+ * @param version the version of the view for which the plan is valid.
  */
 public record AcceptancePlan(Reason reason, List<AwaitedNode> nodes, long version) {
-  /** Selects from a blocker's remedies: the given nodes, or everything if none is given. */
+  /**
+   * Creates a plan from a blocker's remedies. The plan accepts the moved directories of the given nodes. If no nodes are given, the plan accepts everything that has moved.
+   */
   static AcceptancePlan of(Blocker blocker, Set<Integer> nodeIds, long version) {
     List<AwaitedNode> moved =
         blocker

@@ -17,15 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The active watchdog: registers processes, applies the failover rules to the heartbeats, and
- * grants views. There is one view change at a time, and each view is durable in the register before
- * any node learns of it (P1).
+ * The behavior of the active watchdog, which registers processes, applies the failover rules to the heartbeats, and issues views. It makes one view change at a time. Each view is durable in the register before any node learns of it (P1).
  */
 final class ActiveRole implements Role {
-  /** The deadline of a forced promotion, in takeover timeouts. Callers give up earlier. */
+  /**
+   * The time limit of a forced promotion, as a multiple of the takeover timeout. It is longer than any caller waits for the result.
+   */
   private static final int FORCING_TIMEOUTS = 10;
 
-  /** How often the rules run without a heartbeat while waiting, per takeover timeout. */
+  /**
+   * How many times per takeover timeout a waiting or blocked watchdog reevaluates the failover rules, even if no heartbeat arrives.
+   */
   private static final int REVIEWS_PER_TIMEOUT = 4;
 
   private final SharedParts parts;
@@ -43,12 +45,16 @@ final class ActiveRole implements Role {
   private final FailoverRule failover;
   private final ViewPublisher publisher;
 
-  /** When this watchdog's own rules granted the view, or {@link NodeWatch#NEVER}. */
+  /**
+   * When this watchdog's failover rules issued the current view, or {@link NodeWatch#NEVER} if the view came from elsewhere.
+   */
   private long grantedAtNs = NodeWatch.NEVER;
 
   private long reviewedAtNs;
 
-  /** Whether the rules have yet to run on the current view. */
+  /**
+   * Whether the failover rules have not yet been evaluated for the current view.
+   */
   private boolean needsReview = true;
 
   /** The process that is being promoted. Meaningful in {@link WatchdogState#FORCING} only. */
@@ -126,8 +132,7 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * A forced promotion by a standby leaves the register without a view until the node registers, so
-   * the registrar cannot tell the chosen directory from any other.
+   * Returns whether to ignore a registration request because an operator is force-promoting a different process. If a standby watchdog starts a forced promotion, the register has no view until the chosen process registers. The usual registration checks would therefore accept any directory.
    */
   private boolean isExcludedByForce(RegistrationRequest request) {
     return machine.is(WatchdogState.FORCING)
@@ -141,7 +146,9 @@ final class ActiveRole implements Role {
     // Promises are responses to a standby's poll.
   }
 
-  /** A request that is not from the current primary in the current view gets the view (P8c). */
+  /**
+   * Handles a request to add a node to the view. If the sender is not the current primary or has an outdated view, the watchdog only sends it the current view (P8c).
+   */
   @Override
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
     Member from = request.from();
@@ -183,7 +190,9 @@ final class ActiveRole implements Role {
     }
   }
 
-  /** A standby's first step has erased the register's view, which only the nodes can restore. */
+  /**
+   * Gives up a forced promotion that has timed out. If the promotion has already erased the register's view, the watchdog becomes a standby, because it must recover the view from the nodes.
+   */
   private void abandonForcing(long nowNs) {
     if (view.get().version() == 0 && Ballot.base(register.id()) != 0) {
       roles.stepDown(new Reason.NoStoredView(), nowNs);
@@ -193,7 +202,9 @@ final class ActiveRole implements Role {
     }
   }
 
-  /** Runs the rules and acts on their verdict. The watchdog may be a standby afterwards. */
+  /**
+   * Evaluates the failover rules, and issues a new view or changes state as they require. This watchdog may become a standby as a result.
+   */
   private void review(long nowNs) {
     needsReview = false;
     reviewedAtNs = nowNs;
@@ -237,7 +248,9 @@ final class ActiveRole implements Role {
     }
   }
 
-  /** A node knows a later view or epoch than this watchdog. A forced promotion expects that. */
+  /**
+   * Handles a node that reports a later view or epoch than this watchdog has. The watchdog reloads the register if the register has changed. Otherwise it becomes a standby, except during a forced promotion, where such a report is expected.
+   */
   private void onNodeAhead(NodeReport ahead, long nowNs) {
     View current = view.get();
     if (register.read().version() > current.version()) {
@@ -248,7 +261,9 @@ final class ActiveRole implements Role {
     }
   }
 
-  /** Returns false if another watchdog has written to the register. */
+  /**
+   * Writes a new view to the register and sends it to the nodes. Returns false, without issuing the view, if another watchdog has written to the register.
+   */
   private boolean grant(Verdict.Grant grant, long nowNs) {
     View current = view.get();
     View next = grant.next();
@@ -290,7 +305,9 @@ final class ActiveRole implements Role {
     parts.events().registerMoved(view.get(), nowNs);
   }
 
-  /** Continues from a view that this watchdog's rules did not derive from the previous one. */
+  /**
+   * Installs and sends a view that did not come from this watchdog's failover rules, for example after a takeover.
+   */
   private void adopt(View found, long nowNs) {
     view.set(found);
     grantedAtNs = NodeWatch.NEVER;
@@ -304,7 +321,11 @@ final class ActiveRole implements Role {
     parts.progress().restart(parts.suspicion().audibleNs(nowNs), nowNs);
   }
 
-  /** The register has a new ballot. Only the first step of a forced promotion brings no view. */
+  /**
+   * Starts the active role after a new ballot was written to the register.
+   *
+   * @param first the first view under the new ballot. Its version is 0 if there is no view yet, as in the first step of a forced promotion.
+   */
   void onActivated(View first, GrantReason reason, long nowNs) {
     if (reason == GrantReason.FORCED) {
       machine.await(WatchdogState.FORCING, FORCING_TIMEOUTS * timeoutNs, nowNs);

@@ -4,13 +4,16 @@ import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
-/** Answers the primary's request to add a node to the view, always with a new version (P8c). */
+/**
+ * Decides on the primary's request to add a node to the view. Even a refusal issues a view with a new version, because the primary repeats its request until it sees a new version (P8c).
+ */
 final class AdmissionRule {
   private AdmissionRule() {}
 
   /**
-   * Answers a request by the current primary in the current view. {@code watch} is null if the new
-   * node is not configured.
+   * Returns the view that accepts or refuses a joining node. The caller must have checked that the request is from the current primary and for the current view.
+   *
+   * @param watch the failure detector's state for the joining node, or null if that node is not configured.
    */
   static Verdict.Grant answer(
       View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {

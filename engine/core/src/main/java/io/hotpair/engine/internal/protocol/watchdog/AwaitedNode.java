@@ -6,13 +6,15 @@ import java.util.List;
 /**
  * A node without which the watchdog cannot proceed.
  *
- * @param incarnation of the process whose directory is needed, or 0 if any process will do.
- * @param served the directory of that process, or null if it is unknown.
- * @param found the other directory in which the node is running now, or null.
+ * @param incarnation identifies the earlier process whose directory is needed, or is 0 if any directory is acceptable.
+ * @param served the directory of that earlier process, or null if it is unknown.
+ * @param found the directory in which the node is running now, or null unless the node is running in a different directory.
  */
 public record AwaitedNode(
     int nodeId, long incarnation, StorageIdentity served, StorageIdentity found) {
-  /** A node that only has to be running. */
+  /**
+   * Returns an awaited node that may run in any directory.
+   */
   static AwaitedNode anyProcess(int nodeId) {
     return new AwaitedNode(nodeId, 0, null, null);
   }
@@ -21,12 +23,16 @@ public record AwaitedNode(
     return nodes.stream().map(AwaitedNode::nodeId).toList();
   }
 
-  /** Whether starting the node in the right directory would end the wait. */
+  /**
+   * Returns whether starting the node in the needed directory would unblock the watchdog.
+   */
   boolean needsStart() {
     return served != null || found == null;
   }
 
-  /** Whether the directory that was found may be the needed one after a move, or a copy of it. */
+  /**
+   * Returns whether the directory in which the node is running may be the needed directory, moved or copied to a new location.
+   */
   boolean mayHaveMoved() {
     return found != null && (served == null || served.volumeId() == found.volumeId());
   }

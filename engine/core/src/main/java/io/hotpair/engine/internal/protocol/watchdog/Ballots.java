@@ -6,7 +6,9 @@ import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
 
-/** Draws ballots that are higher than every number that this watchdog has seen (W1). */
+/**
+ * Generates ballots for takeovers. Each ballot is higher than every ballot, view version, epoch and incarnation that this watchdog has seen (W1).
+ */
 final class Ballots {
   private final Register register;
   private long highestBallot;
@@ -31,7 +33,9 @@ final class Ballots {
     highestNumber = Math.max(Math.max(highestNumber, incarnation), Math.max(version, epoch));
   }
 
-  /** Whether a node has reported a higher ballot than the register's. */
+  /**
+   * Returns whether a node has reported a higher ballot than the ballot of this watchdog's register.
+   */
   boolean isRegisterSuperseded() {
     return highestBallot > register.id();
   }

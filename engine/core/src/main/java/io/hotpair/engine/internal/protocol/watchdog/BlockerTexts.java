@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The wording of every {@link Reason} and {@link Remedy}: state, impact, action. */
+/**
+ * Builds the operator messages for every {@link Reason} and {@link Remedy}. Each message gives the state, the impact and the action to take.
+ */
 public final class BlockerTexts {
   private static final String NOT_SERVING = "The cluster is not serving.";
   private static final String NO_FAILOVER =
@@ -17,17 +19,23 @@ public final class BlockerTexts {
 
   private BlockerTexts() {}
 
-  /** The full text of a blocker, beginning with its code. */
+  /**
+   * Returns the full message for a blocker, beginning with its notice code.
+   */
   public static String describe(Blocker blocker) {
     return blocker.reason().code() + ": " + explain(blocker);
   }
 
-  /** The code of a reason, and what the watchdog found. */
+  /**
+   * Returns a reason's notice code, followed by a description of the problem.
+   */
   public static String describe(Reason reason) {
     return reason.code() + ": " + finding(reason);
   }
 
-  /** The full text of a blocker, without its code. */
+  /**
+   * Returns the full message for a blocker, without its notice code.
+   */
   public static String explain(Blocker blocker) {
     StringBuilder text = new StringBuilder(finding(blocker.reason()));
     text.append(' ').append(impact(blocker.reason()));

@@ -1,20 +1,23 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 /**
- * Checks that an operator's decision still applies (I5). A decision that never will throws {@link
- * SpentDecisionException}; one that may apply in a moment throws {@link IllegalStateException}.
+ * Checks that an operator's decision, such as a forced promotion, still applies (I5). A check throws {@link SpentDecisionException} if the decision will never apply. It throws {@link IllegalStateException} if the decision may apply shortly.
  */
 final class DecisionRule {
   private DecisionRule() {}
 
-  /** A decision that names a version applies to that view only. */
+  /**
+   * Checks that the view version named in a decision refers to the current view.
+   */
   static void checkVersion(OperatorDecision decision, CurrentView view) {
     if (!view.isCurrent(decision.version())) {
       throw new SpentDecisionException(OperatorTexts.otherVersion(decision, view.get()));
     }
   }
 
-  /** A decision without a version applies only while no node serves and the watchdog is blocked. */
+  /**
+   * Checks a decision that names no view version. Such a decision applies only while no primary is alive and the watchdog is blocked.
+   */
   static void checkNeeded(
       OperatorDecision decision, int forcedNodeId, boolean isPrimaryAlive, boolean isBlocked) {
     if (decision.kind() == OperatorDecision.Kind.FORCE && forcedNodeId == decision.nodeId()) {
@@ -28,7 +31,9 @@ final class DecisionRule {
     }
   }
 
-  /** A directory or a register is accepted only if that is a remedy. A promotion always is one. */
+  /**
+   * Checks that a decision is among the blocker's remedies. A forced promotion always passes this check.
+   */
   static void checkOffered(OperatorDecision decision, Blocker blocker) {
     boolean isOffered =
         switch (decision.kind()) {

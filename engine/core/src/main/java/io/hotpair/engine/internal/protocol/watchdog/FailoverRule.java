@@ -8,12 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Drops dead members while at least one is alive (P7), and leaves a view without live members to
- * {@link ColdStart}.
+ * Removes dead members from the view, as long as at least one member is alive (P7). If all members are dead, {@link ColdStart} decides instead.
  *
- * <p>A survivor must have sent a heartbeat around or after the time when the last of the others was
- * found dead. That heartbeat may have waited in a socket, so the survivor may be dead too. {@link
- * FormerMembers} makes that harmless.
+ * <p>A member counts as alive only if its latest heartbeat arrived after, or just before, the last failure was detected. That heartbeat may have waited in a socket, so the member may in fact be dead too. This is safe because {@link FormerMembers} keeps track of the removed members.
  */
 final class FailoverRule {
   private final NodeTable nodes;
@@ -22,9 +19,9 @@ final class FailoverRule {
   private SuccessorPreference preference = SuccessorPreference.NONE;
 
   /**
-   * A heartbeat up to {@code signOfLifeNs} before another member was found dead shows that its
-   * sender is alive. Waiting for the next one would slow the failover, because cleaning up the dead
-   * process may keep the host's cores busy.
+   * Creates the rule.
+   *
+   * @param signOfLifeNs how long before the detection of a failure a heartbeat may have arrived, and still show that its sender has survived. Waiting for a later heartbeat would slow the failover, because cleaning up the dead process may keep the host's cores busy.
    */
   FailoverRule(NodeTable nodes, ColdStart coldStart, long signOfLifeNs) {
     this.nodes = nodes;
@@ -32,7 +29,11 @@ final class FailoverRule {
     this.signOfLifeNs = signOfLifeNs;
   }
 
-  /** {@code grantedAtNs} is when this watchdog granted the view, or {@link NodeWatch#NEVER}. */
+  /**
+   * Decides whether the view must change because members have died.
+   *
+   * @param grantedAtNs when this watchdog issued the view, or {@link NodeWatch#NEVER}.
+   */
   Verdict judge(View view, List<Member> former, long grantedAtNs, long nowNs) {
     long evidenceNs = NodeWatch.NEVER;
     int dead = 0;
@@ -83,12 +84,16 @@ final class FailoverRule {
     preference = value;
   }
 
-  /** Why a member must not be the target of a switchover; empty if it may be. */
+  /**
+   * Returns why a member must not be the target of a switchover, or an empty string if the switchover is allowed.
+   */
   String objection(int nodeId) {
     return preference.objection(nodeId);
   }
 
-  /** The more advanced node has less to catch up on. The preference only breaks ties. */
+  /**
+   * Returns whether {@code node} is a better choice for primary than {@code other}. The node with the more advanced journal wins, because it has less to catch up on. The {@link SuccessorPreference} breaks ties.
+   */
   boolean isBetter(NodeWatch node, NodeWatch other) {
     return isAhead(node, other)
         || (!isAhead(other, node) && preference.isPreferred(node.nodeId(), other.nodeId()));

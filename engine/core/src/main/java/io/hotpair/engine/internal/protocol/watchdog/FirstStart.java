@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Grants the first view of a new register once every configured node is running (P9). All journals
- * must be empty: any other journal belongs to a cluster whose register was lost.
+ * Issues the first view of a new register, once every configured node is running (P9). All nodes' journals must be empty. A journal with records belongs to an existing cluster whose register was lost.
  */
 final class FirstStart {
   private final NodeTable nodes;
@@ -39,7 +38,9 @@ final class FirstStart {
         Ballot.base(registerId), new Member(first.nodeId(), first.report().incarnation()));
   }
 
-  /** The reason to block if a node has reported a journal that is not empty; otherwise null. */
+  /**
+   * Returns the reason to block the first start if a node has reported a non-empty journal. Returns null if all journals are empty.
+   */
   Reason findJournal() {
     for (NodeWatch node : nodes.all()) {
       NodeReport report = node.report();

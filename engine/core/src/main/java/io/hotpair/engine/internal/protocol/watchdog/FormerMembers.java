@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks the nodes that a view has dropped (P7). A survivor may have died after its last heartbeat,
- * so a new view may name only dead processes. Until a member has installed the new view, a cold
- * start therefore also needs the members of the earlier views, back to the last view that was
- * installed.
+ * Tracks members that were dropped from the view, but that a cold start may still need (P7). The remaining members may have died after their last heartbeats, so a new view may contain only dead processes. In that case, a dropped member may have the latest data. A dropped member therefore stays on the list until a member has installed the new view.
  */
 final class FormerMembers {
   private FormerMembers() {}
 
-  /** The former members once {@code next} follows {@code view}. */
+  /**
+   * Returns the list of former members that applies after the view changes from {@code view} to {@code next}.
+   */
   static List<Member> after(View view, List<Member> former, View next) {
     Map<Integer, Member> left = new TreeMap<>();
     former.forEach(member -> keepLatest(left, member));
@@ -32,12 +31,16 @@ final class FormerMembers {
         (one, other) -> one.incarnation() > other.incarnation() ? one : other);
   }
 
-  /** Whether a heartbeat shows that a member of the view has installed it. */
+  /**
+   * Returns whether a heartbeat shows that a member has installed the given view.
+   */
   static boolean isInstalled(View view, NodeReport report) {
     return report.version() == view.version() && view.names(report.nodeId(), report.incarnation());
   }
 
-  /** The process of a node that is a member or a former member, or null. */
+  /**
+   * Returns the node's entry among the view's members or the former members, or null if the node is in neither list.
+   */
   static Member neededAs(int nodeId, View view, List<Member> former) {
     long incarnation = view.incarnationOf(nodeId);
     if (incarnation != 0) {

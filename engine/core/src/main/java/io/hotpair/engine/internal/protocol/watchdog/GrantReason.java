@@ -12,17 +12,22 @@ public enum GrantReason {
   MOVED,
   /** A node was added at the primary's request. */
   ADMITTED,
-  /** The node that the primary wanted to add is silent or unknown, so the members stay the same. */
+  /**
+   * The watchdog refused to add a node, because that node is silent or unknown. The members stay the same.
+   */
   ADMISSION_REFUSED,
   /**
-   * All nodes that a cold start needs are back. The members stay the same, and heartbeats with this
-   * version are known to come from after the restart.
+   * All nodes that a cold start needs have restarted. Only the view's version changes, so that the watchdog can recognize heartbeats that were sent after this point.
    */
   ROLL_CALL,
-  /** All members restarted, and the most advanced one begins alone. */
+  /**
+   * All members have restarted, and the member with the most advanced journal becomes the primary and only member.
+   */
   COLD_START,
   /** An operator forced a promotion. */
   FORCED,
-  /** A standby watchdog took over, and grants the same view under its own ballot. */
+  /**
+   * A standby watchdog took over, and reissued the same view under its own ballot.
+   */
   TAKEN_OVER
 }

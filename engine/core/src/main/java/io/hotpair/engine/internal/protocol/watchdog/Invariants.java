@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 /**
- * Checks that also run in production. A watchdog that stops only suspends failover, whereas one
- * that continues from a wrong state can cause split brain.
+ * Assertions that are also enabled in production. Stopping the watchdog only suspends failover, whereas continuing from an invalid state can cause split brain.
  */
 final class Invariants {
   private Invariants() {}

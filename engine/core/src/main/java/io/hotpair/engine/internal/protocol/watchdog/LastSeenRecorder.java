@@ -10,9 +10,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Records the members' commit positions in the register once a second, so that a cold start can
- * detect a directory that was rolled back (I2). Nothing waits for these writes, so the last second
- * of commits is known to the journals only.
+ * Records the members' commit positions in the register once a second, so that a cold start can detect a directory that was rolled back (I2). Commits do not wait for these writes, so the recorded positions may be a second behind the journals.
  */
 final class LastSeenRecorder {
   private final Register register;

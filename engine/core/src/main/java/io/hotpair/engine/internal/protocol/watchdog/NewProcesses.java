@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The running node processes whose directories belong to no cluster. They answer no standby, which
- * knows them only by their requests to register. Telling an operator to start them would not end
- * the wait (L2).
+ * Tracks running node processes whose directories do not belong to any cluster yet. These processes do not respond to a standby watchdog's polls, so the standby learns of them only from their registration requests. The standby uses this list to avoid telling an operator to start a node that is already running (L2).
  */
 final class NewProcesses {
   private final Map<Integer, Entry> latest = new HashMap<>();
@@ -16,25 +14,33 @@ final class NewProcesses {
 
   private record Entry(RegistrationRequest request, long atNs) {}
 
-  /** For {@code freshNs} after a request, its process is assumed to be running. */
+  /**
+   * Creates an empty table. A process counts as running for {@code freshNs} after its last registration request.
+   */
   NewProcesses(long freshNs) {
     this.freshNs = freshNs;
   }
 
-  /** Records the request of a configured node. */
+  /**
+   * Records a registration request from a configured node, if the node's directory belongs to no cluster.
+   */
   void onClaim(RegistrationRequest request, long nowNs) {
     if (request.clusterId() == 0) {
       latest.put(request.nodeId(), new Entry(request, nowNs));
     }
   }
 
-  /** The claim of a node's new process, or null if none is running. */
+  /**
+   * Returns the latest registration request from a node that is running with a new directory, or null if there is no such process.
+   */
   RegistrationRequest running(int nodeId, long nowNs) {
     Entry entry = latest.get(nodeId);
     return entry != null && nowNs - entry.atNs() <= freshNs ? entry.request() : null;
   }
 
-  /** The awaited nodes that are not already running as new processes in the right directories. */
+  /**
+   * Returns the awaited nodes that an operator still has to start. This omits any node that is already running in the needed directory, even though that directory belongs to no cluster.
+   */
   List<AwaitedNode> notRunning(List<AwaitedNode> awaited, long nowNs) {
     return awaited.stream().filter(node -> !isRunning(node, nowNs)).toList();
   }

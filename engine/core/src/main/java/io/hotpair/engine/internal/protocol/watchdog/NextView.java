@@ -59,7 +59,9 @@ final class NextView {
     return new Verdict.Grant(view.nextWith(members), GrantReason.ADMITTED, newcomer.nodeId());
   }
 
-  /** The primary repeats its request until it sees a higher version (P8c). */
+  /**
+   * Returns a view that refuses to add a node. Only the version changes, which makes the primary stop repeating its request (P8c).
+   */
   static Verdict.Grant admissionRefused(View view, Member newcomer) {
     return same(view, GrantReason.ADMISSION_REFUSED, newcomer.nodeId());
   }
@@ -72,7 +74,9 @@ final class NextView {
     return new Verdict.Grant(view.nextWith(view.members()), why, nodeId);
   }
 
-  /** The same view under a new ballot (W5). A cluster that never had a view still has none. */
+  /**
+   * Returns the same view with a version from a new ballot, for a takeover (W5). If the cluster has never had a view, returns the empty view unchanged.
+   */
   static View takenOver(long base, View view) {
     return view.version() == 0
         ? view

@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Registers observers and sends them views (P12). Observers are in none of the tables that decide
- * which nodes serve, and not in the register, so they cannot affect the nodes.
+ * Registers observers and sends views to them (P12). Observers cannot affect the nodes, because they are not stored in the register and have no part in view changes.
  */
 public final class Observers {
   private static final NodeReport NOTHING = new NodeReport();
@@ -37,7 +36,9 @@ public final class Observers {
       sentAtNs = nowNs;
     }
 
-    /** A process that another watchdog registered keeps its incarnation. */
+    /**
+     * Returns whether a registration request is from this observer's process, and has no conflicting incarnation. The request may carry an incarnation that another watchdog assigned.
+     */
     boolean isOf(RegistrationRequest other) {
       boolean isKnown = other.incarnation() == 0 || other.incarnation() == incarnation;
       return isKnown && other.processId() == request.processId();
@@ -93,8 +94,7 @@ public final class Observers {
   }
 
   /**
-   * An incarnation above any that peers may know for this observer. It is not stored, because no
-   * commit depends on an observer.
+   * Returns a new incarnation for an observer, higher than any incarnation that its peers may know for it. The incarnation is not stored durably, because no commit depends on an observer.
    */
   private long next(RegistrationRequest request) {
     long last = Math.max(register.metadata().lastIncarnation(), request.opening());
@@ -112,7 +112,9 @@ public final class Observers {
     }
   }
 
-  /** Sends the view regularly, which is also the watchdog's heartbeat. */
+  /**
+   * Resends the view to each live observer at a regular interval. These messages also serve as the watchdog's heartbeat.
+   */
   void onTick(View view, long nowNs) {
     for (int i = 0; i < observers.size(); i++) {
       Watched observer = observers.get(i);
@@ -124,7 +126,9 @@ public final class Observers {
     }
   }
 
-  /** There is one entry for each node id, and decoders accept valid ids only. */
+  /**
+   * Returns the size and the limit of the table of observers. The table has at most one entry for each valid node id.
+   */
   TableSize tableSize() {
     return new TableSize("observers", observers.size(), NodeIds.MAX);
   }
@@ -138,7 +142,9 @@ public final class Observers {
     return null;
   }
 
-  /** An observer's last heartbeat, with incarnation 0 if there was none. The object is reused. */
+  /**
+   * Returns an observer's last heartbeat. If there has been no heartbeat, the report has incarnation 0. The returned object is reused.
+   */
   public NodeReport report(int nodeId) {
     Watched observer = find(nodeId);
     return observer == null ? NOTHING : observer.report;

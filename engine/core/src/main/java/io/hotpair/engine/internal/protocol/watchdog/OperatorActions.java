@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Plans and carries out operators' decisions, each at most once (I5). */
+/**
+ * Plans and executes operators' decisions, such as a forced promotion. Each decision is executed at most once (I5).
+ */
 final class OperatorActions {
   private final SharedParts parts;
   private final Roles roles;
@@ -66,7 +68,9 @@ final class OperatorActions {
     return new PromotionPlan.Journal(nodeId, false, null, end, committed);
   }
 
-  /** Returns the blocker that an operator's command could resolve, or throws. */
+  /**
+   * Returns the watchdog's current blocker, and throws an exception if the watchdog is not blocked.
+   */
   Blocker requireBlocker() {
     WatchdogState state = parts.machine().state();
     return parts
@@ -147,7 +151,9 @@ final class OperatorActions {
     return true;
   }
 
-  /** The first step for a process that is running, but that no watchdog would register. */
+  /**
+   * Lets a running process register even though the watchdog would normally refuse it. This is the first step in a forced promotion of such a process.
+   */
   private void allowRegistration(int nodeId, long nowNs) {
     RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);
     if (waiting == null) {

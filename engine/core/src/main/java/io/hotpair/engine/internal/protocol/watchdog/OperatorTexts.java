@@ -8,14 +8,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The wording of the plans, results and errors of operators' decisions. */
+/**
+ * Builds the messages that operators see for the plans, results and errors of their commands.
+ */
 public final class OperatorTexts {
   static final String NOT_ACTIVE =
       "this watchdog is a standby. Run the command on the active watchdog's host";
 
   private OperatorTexts() {}
 
-  /** What the watchdog found, and what a forced promotion would lose. Several lines. */
+  /**
+   * Returns a multi-line description of why the watchdog is blocked, and of what a forced promotion would lose.
+   */
   public static String describe(PromotionPlan plan) {
     List<String> lines = new ArrayList<>();
     lines.add(BlockerTexts.describe(plan.reason()));
@@ -43,7 +47,9 @@ public final class OperatorTexts {
         : node + " does not respond; its journal last ended at " + at(journal.end());
   }
 
-  /** What a forced promotion loses, for the prompt and for the event log. */
+  /**
+   * Describes the operations that a forced promotion loses, for the confirmation prompt and the event log.
+   */
   static String loss(PromotionPlan plan) {
     Position end = plan.chosen().end();
     StringBuilder text = new StringBuilder("Any operation after " + at(end) + " is LOST.");
@@ -72,7 +78,9 @@ public final class OperatorTexts {
     return " Node " + journal.nodeId() + " had COMMITTED up to " + at(journal.committed()) + '.';
   }
 
-  /** What has moved, and what accepting it would lose. Several lines. */
+  /**
+   * Returns a multi-line description of the moved directories or register, and of the risks of accepting the move.
+   */
   public static String describe(AcceptancePlan plan) {
     List<String> lines = new ArrayList<>();
     lines.add(BlockerTexts.describe(plan.reason()));
@@ -90,7 +98,9 @@ public final class OperatorTexts {
     return String.join("\n", lines);
   }
 
-  /** The result of a decision that was carried out, given the view after it. */
+  /**
+   * Returns the message that confirms an executed decision. {@code view} is the resulting view.
+   */
   public static String done(OperatorDecision decision, View view) {
     String version = ViewNumbers.format(view.version());
     return switch (decision.kind()) {
@@ -122,7 +132,9 @@ public final class OperatorTexts {
         : NOT_ACTIVE;
   }
 
-  /** The node id is -1 for any node. */
+  /**
+   * Returns the error message for a node that is not running. A node id of -1 means that no node is running.
+   */
   static String notRunning(int nodeId) {
     return nodeId < 0
         ? "no node is running. Start the nodes that you have first"
@@ -133,7 +145,9 @@ public final class OperatorTexts {
     return "node " + nodeId + " is not running in another directory, so there is nothing to accept";
   }
 
-  /** The node id is -1 if the operator named no node. */
+  /**
+   * Returns the error message for an accept command that finds nothing to accept. The node id is -1 if the operator named no node.
+   */
   static String nothingToAccept(int nodeId, Blocker blocker) {
     String what =
         nodeId < 0

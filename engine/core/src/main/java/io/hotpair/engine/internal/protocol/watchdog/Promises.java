@@ -13,12 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The latest answer of each node process to a standby watchdog. A standby outlives any number of
- * node restarts, so only a few processes per node are kept. A running process answers several times
- * a second, and is back in the table with its next answer.
+ * Holds each node process's latest response to a standby watchdog's poll. The table keeps only a few processes per node, because nodes may restart any number of times. A running process responds several times a second, so an evicted entry soon returns.
  */
 final class Promises {
-  /** Room for the running process, duplicates started by mistake, and their predecessors. */
+  /**
+   * The maximum number of processes that are kept for one node. It allows for the running process, duplicates started by mistake, and their predecessors.
+   */
   static final int MAX_PER_NODE = 4;
 
   private final Map<Long, Answer> byProcess = new TreeMap<>();
@@ -34,13 +34,17 @@ final class Promises {
       return promise.kept().view();
     }
 
-    /** The process that answered; its incarnation is 0 if it is not registered. */
+    /**
+     * Returns the process that responded. The incarnation is 0 if the process is not registered.
+     */
     Member process() {
       return new Member(request().nodeId(), request().incarnation());
     }
   }
 
-  /** For {@code freshNs} after an answer, its process is assumed to be running. */
+  /**
+   * Creates an empty table. A process counts as running for {@code freshNs} after its last response.
+   */
   Promises(long freshNs) {
     this.freshNs = freshNs;
   }
@@ -62,8 +66,7 @@ final class Promises {
   }
 
   /**
-   * Whether a takeover needs the same promises without this answer. It must not forget the highest
-   * view, nor a node that is being added to that view (W3).
+   * Returns whether a poll response can be evicted without changing which promises a takeover needs. The table must keep the highest stored view, and any node that is being added to that view (W3).
    */
   private boolean isRedundant(Answer answer) {
     long version = answer.view().version();
@@ -92,7 +95,9 @@ final class Promises {
     return all().stream().anyMatch(answer -> isFresh(answer, nowNs) && condition.test(answer));
   }
 
-  /** The claims of a node's running processes. */
+  /**
+   * Returns the registration requests of a node's running processes.
+   */
   Stream<RegistrationRequest> running(int nodeId, long nowNs) {
     return all().stream()
         .filter(answer -> answer.request().nodeId() == nodeId && isFresh(answer, nowNs))

@@ -6,17 +6,25 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 
-/** Why a watchdog is blocked. {@link BlockerTexts} has the wording. */
+/**
+ * The reason why a watchdog is blocked. {@link BlockerTexts} builds the message for each reason.
+ */
 public sealed interface Reason {
-  /** The stable code that begins the notice and leads to its runbook. */
+  /**
+   * Returns the stable notice code, by which an operator finds the runbook.
+   */
   String code();
 
-  /** The nodes whose return ends the wait; empty if an operator has to act in any case. */
+  /**
+   * Returns the nodes that would unblock the watchdog by restarting. The list is empty if restarting nodes is not enough.
+   */
   default List<Integer> awaitedNodeIds() {
     return List.of();
   }
 
-  /** The remedies that are left if starting the awaited nodes is impossible or is not enough. */
+  /**
+   * Returns the remedies other than starting the awaited nodes. They apply if starting those nodes is impossible or does not help.
+   */
   List<Remedy> otherRemedies();
 
   /** The first view of a new cluster needs every configured node (P9). */
@@ -32,7 +40,9 @@ public sealed interface Reason {
     }
   }
 
-  /** A cold start needs members that have not returned with their directories (P9, I1). */
+  /**
+   * A cold start needs members that have not yet restarted in their original directories (P9, I1).
+   */
   record MembersMissing(List<Integer> awaitedNodeIds) implements Reason {
     @Override
     public String code() {
@@ -58,7 +68,9 @@ public sealed interface Reason {
     }
   }
 
-  /** A takeover needs the promises of members, or of a node that is being added (W3). */
+  /**
+   * A standby watchdog cannot take over, because a member or a joining node has not promised to accept its ballot (W3).
+   */
   record PromisesMissing(List<Integer> awaitedNodeIds) implements Reason {
     @Override
     public String code() {
@@ -97,7 +109,9 @@ public sealed interface Reason {
     }
   }
 
-  /** The directory of the most advanced node has an older view than it once had (I2). */
+  /**
+   * The most advanced node's directory contains an older view than that node had stored before, so the directory is an old copy (I2).
+   */
   record DirectoryRolledBack(
       int nodeId, StorageIdentity storage, long version, long expectedVersion) implements Reason {
     @Override
@@ -139,7 +153,9 @@ public sealed interface Reason {
     }
   }
 
-  /** The register has lost its view, and no running node has stored one to rebuild it from. */
+  /**
+   * The register has no view, and no running node has a stored view from which the register could be rebuilt.
+   */
   record NoStoredView() implements Reason {
     @Override
     public String code() {

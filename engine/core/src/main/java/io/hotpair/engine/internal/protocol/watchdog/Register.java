@@ -23,57 +23,56 @@ public interface Register {
   View read();
 
   /**
-   * Members of earlier views that a cold start still needs, because no member is known to have
-   * installed the current view. See {@link FormerMembers}.
+   * Returns the members of earlier views that a cold start still needs. The list is cleared once a member is known to have installed the current view. See {@link FormerMembers}.
    */
   List<Member> former();
 
   /**
-   * Replaces the view and the former members, unless the register has another version. If the
-   * result is true, the change survives a power failure.
+   * Replaces the view and the former members, if the stored view has the expected version. If the result is true, the change survives a power failure.
    *
-   * @throws IllegalArgumentException if the next version is not above the expected one.
-   * @throws RegisterException if it is unknown whether the view was stored. The watchdog must stop
-   *     and read the register again.
+   * @throws IllegalArgumentException if the next view's version is not above the expected version.
+   * @throws RegisterException if it is unknown whether the view was stored. The watchdog must stop and read the register again.
    */
   boolean compareAndSet(long expectedVersion, View next, List<Member> former);
 
   /**
-   * Empties {@link #former}. This need not be durable at once, because waiting for a node that is
-   * no longer needed is safe.
+   * Clears the list of former members. The change need not be durable at once. If it is lost, a cold start merely waits for a node that it no longer needs.
    */
   void forgetFormer();
 
-  /** The random id that every frame of the cluster carries, or 0 while the register is empty. */
+  /**
+   * Returns the cluster's random id, which every network frame carries. Returns 0 while the register is empty.
+   */
   default long clusterId() {
     return 0;
   }
 
   /**
-   * The ballot of this register, or 0 while it is empty. It rises with each {@link #takeOver}. A
-   * node accepts views only from the highest ballot that it has seen.
+   * Returns this register's id, which is its ballot, or 0 while the register is empty. The id increases with each {@link #takeOver}. A node accepts views only from the highest ballot that it has seen.
    */
   long id();
 
   /**
-   * Whether the register is empty, or was opened on another host or in another directory than
-   * before, and so may be a copy.
+   * Returns whether the register may be a copy, because its host or directory has changed since it was last opened. Also returns true for an empty register.
    */
   boolean isMoved();
 
   /**
-   * Atomically and durably replaces the whole content, under a ballot that is higher than all
-   * earlier ones.
+   * Atomically and durably replaces the register's whole content. The new id must be a higher ballot than all earlier ids.
    *
-   * @throws RegisterException as {@link #compareAndSet}.
+   * @throws RegisterException if it is unknown whether the content was stored; see {@link #compareAndSet}.
    */
   void takeOver(
       long nextId, long clusterId, View view, List<Member> former, ClusterMetadata metadata);
 
-  /** A random number that is not negative. The rules have no other source of randomness. */
+  /**
+   * Returns a non-negative random number. This is the watchdog protocol's only source of randomness.
+   */
   int draw();
 
-  /** The host's wall clock, in milliseconds since 1970. It may be wrong by any amount. */
+  /**
+   * Returns the host's wall-clock time, in milliseconds since 1970. The time may be wrong by any amount.
+   */
   long wallClockMs();
 
   /** The cluster metadata that is stored with the view. */
@@ -82,11 +81,13 @@ public interface Register {
   /**
    * Durably replaces the cluster metadata.
    *
-   * @throws RegisterException as {@link #compareAndSet}.
+   * @throws RegisterException if it is unknown whether the metadata was stored; see {@link #compareAndSet}.
    */
   void keep(ClusterMetadata next);
 
-  /** A view with the metadata that nodes store with it (W4). */
+  /**
+   * Combines a view with the metadata that the nodes store alongside it (W4).
+   */
   default StoredView kept(View view) {
     ClusterMetadata metadata = metadata();
     return new StoredView(
@@ -98,9 +99,13 @@ public interface Register {
         metadata.wireVersion());
   }
 
-  /** What was last recorded about a node's directory. */
+  /**
+   * Returns the positions that were last recorded for a node with {@link #note}.
+   */
   LastSeen lastSeen(int nodeId);
 
-  /** Records what a node's directory contains. Returns without waiting for the disk. */
+  /**
+   * Records the positions that a node has reported. Returns without waiting for the disk.
+   */
   void note(int nodeId, LastSeen seen);
 }

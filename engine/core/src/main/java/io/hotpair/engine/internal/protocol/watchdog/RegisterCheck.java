@@ -9,9 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Detects a register that is behind the nodes: an old copy, or a new register for an existing
- * cluster. Every view is in the register before it is sent, so no node can be ahead of the right
- * register. Unlisted nodes take part in nothing, but count as evidence here.
+ * Detects a register that is behind the nodes, because it is an old copy or was newly created for an existing cluster. Every view is written to the register before it is sent, so no node can be ahead of the genuine register. This check also uses heartbeats from nodes that the register does not list, although the watchdog otherwise ignores those nodes.
  */
 final class RegisterCheck {
   private static final int MAX_REPORTED = 64;
@@ -20,7 +18,9 @@ final class RegisterCheck {
   private final WatchdogEvents events;
   private final Set<Integer> reportedUnlisted = new HashSet<>();
 
-  /** The heartbeat with the highest view among unlisted nodes; version 0 if there is none. */
+  /**
+   * The heartbeat with the highest view version from any node that the register does not list. Its version is 0 if there has been no such heartbeat.
+   */
   private final NodeReport unlisted = new NodeReport();
 
   RegisterCheck(NodeTable nodes, WatchdogEvents events) {
@@ -34,7 +34,9 @@ final class RegisterCheck {
     }
   }
 
-  /** A node that follows another register is no evidence about this one. */
+  /**
+   * Records a heartbeat from a node that the register does not list. If the node follows a different register, its view version is ignored.
+   */
   void onUnlistedHeartbeat(NodeReport report, long registerId, long nowNs) {
     onUnlisted(report.nodeId(), report.incarnation(), nowNs);
     if (report.registerId() == registerId && report.version() > unlisted.version()) {
@@ -49,8 +51,7 @@ final class RegisterCheck {
   }
 
   /**
-   * A restarted node has no view, and a cold start from an old register may have skipped past the
-   * epochs in its journal. The version in its directory still shows that the register is behind.
+   * Returns whether the node's directory contains a later view than the given view, from the same ballot. This check is needed for a restarted node, which has no installed view. The epochs in its journal may not reveal an old register, because a cold start can jump to a higher epoch.
    */
   private static boolean hasStoredLaterView(NodeReport report, View view) {
     return report.ownVersion() > view.version()
@@ -61,7 +62,9 @@ final class RegisterCheck {
     return report.epoch() > view.epoch() || report.lastEpoch() > view.epoch();
   }
 
-  /** A heartbeat that is ahead of the view, or null. */
+  /**
+   * Returns a node's heartbeat that reports a later version or epoch than the given view, or null if there is none.
+   */
   NodeReport findAhead(View view) {
     for (NodeWatch node : nodes.all()) {
       if (isAhead(node.report(), view)) {

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Registers node processes (I1, I3, I4). A process takes part only with an incarnation from here,
- * and a later incarnation is taken as proof that the node's earlier process is dead. So a process
- * that replaces one that could still serve must hold the lock of the very same directory.
+ * Registers node processes and assigns their incarnations (I1, I3, I4). A process cannot take part in the protocol without an incarnation. The protocol treats a later incarnation as proof that the node's earlier process is dead. If the earlier process could still be serving, a new process therefore has to hold the lock on the same directory.
  */
 final class Registrar {
-  /** How many registered processes of a node are remembered until their first heartbeat. */
+  /**
+   * The maximum number of registrations per node that are kept for processes that have not sent a heartbeat yet.
+   */
   private static final int MAX_UNHEARD = 4;
 
   private final Register register;
@@ -36,7 +36,9 @@ final class Registrar {
   private final Map<Integer, Rejected> rejected = new HashMap<>();
   private final Map<Integer, Registered> registered = new HashMap<>();
 
-  /** A process of a node that was rejected, and when it last asked. */
+  /**
+   * A rejected registration request, and the time at which it was last received.
+   */
   private record Rejected(RegistrationRequest request, long atNs) {}
 
   /** The latest process of a node that this watchdog registered. */
@@ -58,7 +60,9 @@ final class Registrar {
     configurationRule = new ConfigurationRule(register, nodes);
   }
 
-  /** Answers a process that has no incarnation. A repeated request gets the same incarnation. */
+  /**
+   * Handles a registration request from a process that has no incarnation yet. A repeated request gets the same incarnation.
+   */
   RegistrationResponse register(RegistrationRequest request, View view, long nowNs) {
     Registered latest = registered.get(request.nodeId());
     if (hasRegistered(request)) {
@@ -76,7 +80,9 @@ final class Registrar {
     return reject(objection);
   }
 
-  /** Of two running processes the first is kept, so that what an operator sees is stable. */
+  /**
+   * Records a rejected registration request. If a node has rejected processes running in two directories, only the first process is recorded, so that the operator's status output is stable.
+   */
   private void rememberRejected(RegistrationRequest request, long nowNs) {
     RegistrationRequest other = rejectedRequest(request.nodeId(), nowNs);
     if (other == null
@@ -87,8 +93,7 @@ final class Registrar {
   }
 
   /**
-   * Returns whether this exact process is registered. Such a process would interpret a rejection as
-   * having been replaced.
+   * Returns whether the process that sent this request is its node's latest registered process. Do not reject such a process, because it would conclude that it has been replaced.
    */
   boolean hasRegistered(RegistrationRequest request) {
     Registered latest = registered.get(request.nodeId());
@@ -105,8 +110,7 @@ final class Registrar {
   }
 
   /**
-   * Answers a process that has an incarnation. This register may not know the process, being a
-   * copy, and the process may not know that it was replaced. Returns null if no answer is due.
+   * Handles a repeated registration request from a process that already has an incarnation. If this register is a copy that lacks the process, the process is added. If a later process has replaced the sender, the request is rejected. Returns null if no response should be sent.
    */
   RegistrationResponse confirm(RegistrationRequest request, View view, long nowNs) {
     ClusterMetadata metadata = register.metadata();
@@ -132,7 +136,9 @@ final class Registrar {
     return accept(request.incarnation());
   }
 
-  /** Whether a request was delayed for so long that a later process has its directory. */
+  /**
+   * Returns whether a request is stale, because a later process has since registered with the same directory.
+   */
   private static boolean isFromDeadProcess(
       RegistrationRequest request, RegistrationRequest latest) {
     return latest.storage().isSameBoot(request.storage())
@@ -191,7 +197,9 @@ final class Registrar {
         process -> isNeeded(process, view) || process.equals(added.member()));
   }
 
-  /** Drops a node's registrations, except of processes that are needed, running or starting. */
+  /**
+   * Returns the registrations without the obsolete entries of one node. An entry stays if its process is a member, a former member, running or starting.
+   */
   private List<ProcessRegistration> withoutObsolete(
       List<ProcessRegistration> registrations, int nodeId, View view) {
     List<ProcessRegistration> kept = new ArrayList<>();
@@ -212,14 +220,18 @@ final class Registrar {
     return view.names(member.nodeId(), member.incarnation()) || register.former().contains(member);
   }
 
-  /** Why a process cannot register now, or null if it can. */
+  /**
+   * Returns why a process cannot register now, or null if it can register.
+   */
   private String objection(RegistrationRequest request, View view, long nowNs) {
     String objection = mismatch(request, view, nowNs);
     objection = objection != null ? objection : unknownToMembers(request.nodeId(), view);
     return objection != null ? objection : wrongDirectory(request, view, nowNs);
   }
 
-  /** Why a process does not fit this cluster, wherever it runs, or null if it does. */
+  /**
+   * Returns why a process is incompatible with this cluster, or null if it is compatible. The checks cover the cluster id, the register id, the wire version and the cluster configuration.
+   */
   String mismatch(RegistrationRequest request, View view, long nowNs) {
     if (request.clusterId() != 0 && request.clusterId() != register.clusterId()) {
       return RejectionTexts.otherCluster(request, register.clusterId());
@@ -235,7 +247,9 @@ final class Registrar {
         request, view, rejected.values().stream().map(Rejected::request).toList());
   }
 
-  /** A member whose settings lack a newly added node would ignore that node. */
+  /**
+   * Returns why a node cannot register if a running member's settings do not list that node, or null otherwise. Such a member would ignore the node.
+   */
   private String unknownToMembers(int nodeId, View view) {
     for (Member member : view.members()) {
       NodeReport report = nodes.get(member.nodeId()).report();
@@ -271,7 +285,9 @@ final class Registrar {
     return register.metadata().storage(new Member(node.nodeId(), incarnation));
   }
 
-  /** The process of a node that sends heartbeats, or has just registered; 0 if there is none. */
+  /**
+   * Returns the incarnation of the node's process that is sending heartbeats or has just registered. Returns 0 if there is no such process.
+   */
   private long runningIncarnation(NodeWatch node, long nowNs) {
     Registered latest = registered.get(node.nodeId());
     boolean isStarting =
@@ -300,7 +316,9 @@ final class Registrar {
     rejected.clear();
   }
 
-  /** The claim of a rejected process that keeps asking while its node is down, or null. */
+  /**
+   * Returns the recent request of a rejected process of the given node. Returns null if there is no such request, or if a registered process of that node is running.
+   */
   RegistrationRequest waitingRequest(int nodeId, long nowNs) {
     return nodes.get(nodeId).isPresent() ? null : rejectedRequest(nodeId, nowNs);
   }
@@ -312,7 +330,9 @@ final class Registrar {
         : null;
   }
 
-  /** For each member, the directory that served, and any other one in which its node now runs. */
+  /**
+   * Describes members that the watchdog is waiting for. Each entry has the member's original directory, and any different directory in which the node is running now.
+   */
   List<AwaitedNode> awaited(List<Member> members, long nowNs) {
     List<AwaitedNode> awaited = new ArrayList<>();
     for (Member member : members) {
@@ -326,7 +346,9 @@ final class Registrar {
     return awaited;
   }
 
-  /** The directory of a later process of a member's node, registered or not; null if none runs. */
+  /**
+   * Returns the directory of a running process that has the member's node id, but started later. That process may be unregistered. Returns null if there is no such process.
+   */
   private StorageIdentity successorStorage(Member member, long nowNs) {
     NodeWatch node = nodes.get(member.nodeId());
     if (node.isPresent()) {
@@ -336,7 +358,9 @@ final class Registrar {
     return waiting == null ? null : waiting.storage();
   }
 
-  /** See {@link Role#acceptDirectory}. A waiting process is registered when it asks again. */
+  /**
+   * Implements {@link Role#acceptDirectory}. A process that was rejected because of its directory is registered at its next request.
+   */
   void acceptDirectory(int nodeId, View view, long nowNs) {
     Member needed = FormerMembers.neededAs(nodeId, view, register.former());
     StorageIdentity found =

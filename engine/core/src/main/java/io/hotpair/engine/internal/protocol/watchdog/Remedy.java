@@ -2,14 +2,18 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import java.util.List;
 
-/** An operator action that resolves a {@link Reason} (L2). {@link BlockerTexts} has the wording. */
+/**
+ * An operator action that unblocks the watchdog (L2). {@link BlockerTexts} builds the message for each action.
+ */
 public sealed interface Remedy {
   /** Whether the action can lose committed operations. */
   default boolean mayLoseData() {
     return false;
   }
 
-  /** Run each node in the directory that is needed, and stop other processes with its id. */
+  /**
+   * Start each node in its original directory, and stop any other process with the same node id.
+   */
   record StartNodes(List<AwaitedNode> nodes) implements Remedy {}
 
   /** Restore the newest content of a node's directory. */

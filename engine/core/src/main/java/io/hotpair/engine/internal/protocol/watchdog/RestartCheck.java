@@ -8,8 +8,7 @@ import io.hotpair.engine.protocol.Member;
 import java.util.List;
 
 /**
- * Checks that a restarted node has the directory that served (I1), that the directory has lost
- * nothing (I2), and whether the host has rebooted (I7).
+ * Checks a restarted node before a cold start. It verifies that the node is in its original directory (I1), and that the directory has lost no data (I2). It also detects whether the host has rebooted (I7).
  */
 final class RestartCheck {
   private final Register register;
@@ -18,7 +17,9 @@ final class RestartCheck {
     this.register = register;
   }
 
-  /** Whether a later process of a member's node runs in the member's directory. */
+  /**
+   * Returns whether a member's node has restarted in the member's original directory.
+   */
   boolean isBack(Member member, NodeWatch node) {
     if (!node.isGone(member)) {
       return false;
@@ -28,7 +29,9 @@ final class RestartCheck {
     return served == null || (present != null && served.isSameDirectoryAs(present));
   }
 
-  /** Whether a member is back without a reboot, so that even its unsynced records survived. */
+  /**
+   * Returns whether a member has restarted with all of its records, including those that were not fsynced. This requires the original directory, and no reboot of the host.
+   */
   boolean hasLostNothing(Member member, NodeWatch node) {
     StorageIdentity served = register.metadata().storage(member);
     return isBack(member, node)
@@ -38,9 +41,10 @@ final class RestartCheck {
   }
 
   /**
-   * Evidence that the chosen node's directory was emptied or restored from an old copy, or null.
+   * Checks whether the chosen node's directory was emptied or restored from an old copy.
    *
-   * @param witnesses the nodes whose recorded commit positions the journal must reach.
+   * @param witnesses the nodes whose recorded commit positions the chosen node's journal must reach.
+   * @return the evidence of data loss, or null if there is none.
    */
   Reason findLoss(NodeWatch chosen, List<NodeWatch> witnesses) {
     int nodeId = chosen.nodeId();
@@ -63,7 +67,9 @@ final class RestartCheck {
     return null;
   }
 
-  /** An emptied directory has a new volume id, although its lock file may have the same inode. */
+  /**
+   * Returns whether the node's directory was emptied after the node last served. An emptied directory has a new volume id, although its lock file may have the same inode.
+   */
   private boolean isRecreated(NodeWatch node) {
     Member needed = FormerMembers.neededAs(node.nodeId(), register.read(), register.former());
     StorageIdentity served = needed == null ? null : register.metadata().storage(needed);
@@ -71,7 +77,9 @@ final class RestartCheck {
     return served != null && present != null && served.volumeId() != present.volumeId();
   }
 
-  /** Everything committed survives a restart, but only what was fsynced survives a reboot. */
+  /**
+   * Returns the last recorded position that a restarted node must still have. After a process restart, this is the node's commit position. After a reboot, it is the last committed position that was fsynced.
+   */
   private Position mustHaveSurvived(NodeWatch node) {
     LastSeen seen = register.lastSeen(node.nodeId());
     StorageIdentity present = presentStorage(node);

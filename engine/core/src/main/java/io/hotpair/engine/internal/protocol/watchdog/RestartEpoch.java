@@ -6,21 +6,21 @@ import io.hotpair.engine.protocol.View;
 /**
  * Chooses the epoch of a cold start so that no epoch is issued twice, even after a restore.
  *
- * <p>If all directories are rolled back in place, nothing in them shows it. The next epoch may then
- * have been used already, by the history that was discarded, and subscribers, links and observers
- * tell histories apart by epoch alone (O6, P6). So a watchdog process that has not yet issued an
- * epoch does not count on from the register. It takes the epoch from the wall clock, which a
- * restore does not roll back. That also puts the new epoch above the discarded ones of the same
- * ballot, so a subscriber can be told exactly where the histories diverge.
+ * <p>If all directories are replaced with older copies, the cluster cannot detect the rollback. The discarded history may already have used the register's next epoch. Reusing that epoch is unsafe, because subscribers, links and observers distinguish histories only by epoch (O6, P6).
  *
- * <p>Epochs rise whatever the clock shows. If the clock is unusable, a random step keeps them
- * apart.
+ * <p>A watchdog process therefore derives its first epoch from the wall clock, which a restore does not roll back. The new epoch is then higher than the discarded epochs of the same ballot, so a subscriber can learn exactly where the histories diverge.
+ *
+ * <p>Epochs increase even if the clock is wrong. If the clock is unusable, the epoch increases by a random amount, which makes reuse unlikely.
  */
 final class RestartEpoch {
-  /** 2020-01-01T00:00:00Z. A late origin keeps epochs close to the start of their ballot. */
+  /**
+   * The time from which clock-based epochs count: 2020-01-01T00:00:00Z. A recent origin keeps the epoch numbers small.
+   */
   private static final long ORIGIN_MS = 1_577_836_800_000L;
 
-  /** About 300 years. A clock beyond it would use up the numbers of later ballots. */
+  /**
+   * The maximum plausible time since the origin, about 300 years. A larger clock value would produce epochs in the range of later ballots.
+   */
   private static final long MAX_ELAPSED_MS = 9_000_000_000_000L;
 
   private static final int MAX_RANDOM_STEP = 1_000_000;
@@ -32,12 +32,16 @@ final class RestartEpoch {
     this.register = register;
   }
 
-  /** This process has issued an epoch or drawn a ballot, so the epochs that follow are unused. */
+  /**
+   * Records that this process has issued an epoch or started a new ballot. Later cold starts can then simply increment the epoch, because the following epochs are unused.
+   */
   void onIssued() {
     hasIssuedEpoch = true;
   }
 
-  /** The epoch for a cold start from a view. */
+  /**
+   * Returns the epoch for a cold start that follows the given view.
+   */
   long after(View view) {
     long next = NextView.nextEpoch(view);
     if (hasIssuedEpoch) {

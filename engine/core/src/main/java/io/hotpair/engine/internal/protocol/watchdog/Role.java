@@ -28,26 +28,34 @@ sealed interface Role permits ActiveRole, StandbyRole {
   /** The cluster's wire protocol version, or 0 before the first node has registered. */
   int wireVersion();
 
-  /** The node that an operator last forced without naming a version, or -1. */
+  /**
+   * Returns the node that an operator last force-promoted without naming a view version, or -1 if there is none.
+   */
   int forcedNodeId();
 
-  /** A running process of this node that this watchdog has not registered, or null. */
+  /**
+   * Returns the request of a running process of the given node that this watchdog has not registered, or null if there is none.
+   */
   RegistrationRequest waitingRequest(int nodeId, long nowNs);
 
-  /** Throws if an operator's decision belongs to another watchdog, or comes too early. */
+  /**
+   * Throws an exception if this watchdog must not execute an operator's decision now. That is the case if another watchdog is active, or if the decision names a view that is not known yet.
+   */
   void checkResponsible(OperatorDecision decision, long nowNs);
 
   /**
-   * Treats the directory in which a node is running as the one that served (I1).
+   * Accepts the directory in which a node is running as that node's original directory (I1).
    *
-   * @throws IllegalStateException if the node is not running in another directory.
+   * @throws IllegalStateException if the node is not running in a different directory.
    */
   void acceptDirectory(int nodeId, long nowNs);
 
   /** Accepts an operator's confirmation that no other watchdog is active (I8). */
   void acceptRegister();
 
-  /** The register's content for a forced view under a new ballot. */
+  /**
+   * Returns the content to write to the register for a forced promotion, which starts a new ballot.
+   */
   RegisterContent forcedContent(long ballot, View view, long nowNs);
 
   /** The sizes of this role's tables. */

@@ -1,12 +1,16 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/** Switches a watchdog between its two roles. */
+/**
+ * Switches a watchdog between the active role and the standby role.
+ */
 final class Roles {
   private final SharedParts parts;
   private final ActiveRole active;
   private Role current;
 
-  /** Starts as a standby unless the register is known to be usable. */
+  /**
+   * Starts in the active role if the register is usable, and otherwise in the standby role.
+   */
   Roles(SharedParts parts, long nowNs) {
     this.parts = parts;
     active = new ActiveRole(parts, this, nowNs);
@@ -29,7 +33,9 @@ final class Roles {
     return current;
   }
 
-  /** The active role, which keeps its tables while the watchdog is a standby. */
+  /**
+   * Returns the active role's object. It keeps its state even while the watchdog is a standby.
+   */
   ActiveRole active() {
     return active;
   }
@@ -38,21 +44,27 @@ final class Roles {
     return current == active;
   }
 
-  /** A node follows this ballot. If it is higher than the register's, stops granting (W5). */
+  /**
+   * Handles a ballot that a node has reported. If that ballot is higher than the register's ballot, an active watchdog becomes a standby (W5).
+   */
   void onBallot(long ballot, long nowNs) {
     if (ballot > parts.register().id() && isActive()) {
       stepDown(new Reason.RegisterSuperseded(), nowNs);
     }
   }
 
-  /** Becomes a standby. The cause blocks the watchdog if no node turns out to have a view. */
+  /**
+   * Switches to the standby role. If no node turns out to have a stored view, the standby reports {@code cause} as the reason why it is blocked.
+   */
   void stepDown(Reason cause, long nowNs) {
     active.onStepDown();
     current = new StandbyRole(parts, this, cause, nowNs);
     parts.events().becameStandby(cause, nowNs);
   }
 
-  /** Writes a new ballot to the register, which supersedes every other register, and uses it. */
+  /**
+   * Writes new content to the register, and switches to the active role. The content's ballot supersedes every other register of the cluster.
+   */
   void activate(RegisterContent content, GrantReason reason, long nowNs) {
     Register register = parts.register();
     Invariants.check(content.ballot() > register.id(), "ballots only rise");

@@ -5,29 +5,37 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import java.util.Set;
 
 /**
- * The processes of a cluster other than its nodes, according to one watchdog's settings.
+ * The cluster's watchdogs and observers, according to one watchdog's settings.
  *
- * @param watchdogs how many are configured.
- * @param number of this watchdog, counted from 0 in the order of the settings.
+ * @param watchdogs the number of configured watchdogs.
+ * @param number this watchdog's zero-based index in the configured list of watchdogs.
  * @param wire the wire protocol versions that this watchdog supports.
  */
 public record Roster(Set<Integer> observerIds, int watchdogs, int number, WireVersions wire) {
-  /** The roster of the only watchdog of a cluster without observers. */
+  /**
+   * Returns the roster for a cluster with one watchdog and no observers.
+   */
   public static Roster alone(WireVersions wire) {
     return new Roster(Set.of(), 1, 0, wire);
   }
 
-  /** This watchdog's id among the {@link ProcessIds}. */
+  /**
+   * Returns this watchdog's process id, as defined by {@link ProcessIds}.
+   */
   public int speakerId() {
     return ProcessIds.watchdog(number);
   }
 
-  /** Why this watchdog's build cannot serve a cluster with this wire protocol version, or null. */
+  /**
+   * Returns why this watchdog's build cannot serve a cluster with the given wire protocol version, or null if it can.
+   */
   public String objection(int clusterVersion) {
     return wire.objection(ProcessIds.name(speakerId()), clusterVersion);
   }
 
-  /** Whether this watchdog may be the active one of a cluster with this wire protocol version. */
+  /**
+   * Returns whether this watchdog's build can serve a cluster with the given wire protocol version.
+   */
   public boolean supports(int clusterVersion) {
     return objection(clusterVersion) == null;
   }

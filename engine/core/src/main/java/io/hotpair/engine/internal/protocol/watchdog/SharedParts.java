@@ -5,7 +5,9 @@ import io.hotpair.engine.internal.protocol.suspicion.Progress;
 import io.hotpair.engine.internal.protocol.suspicion.Suspicion;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 
-/** What both roles of a watchdog use. All of it outlives a change of role. */
+/**
+ * The state and collaborators that a watchdog's active role and standby role share. They are kept when the role changes.
+ */
 record SharedParts(
     Register register,
     Roster roster,

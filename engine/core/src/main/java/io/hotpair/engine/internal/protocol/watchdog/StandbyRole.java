@@ -14,17 +14,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A standby watchdog, and its takeover (W3, W6). The standby polls the nodes. Once every member has
- * lost the active watchdog, it draws a ballot, collects the members' promises, and continues from
- * the highest view that they have stored. Polling first keeps a standby from deposing a watchdog
- * that still works, like Raft's pre-vote.
+ * The behavior of a standby watchdog, including its takeover (W3, W6). The standby polls the nodes. Once every member has lost contact with the active watchdog, the standby chooses a new ballot. It collects the members' promises to accept that ballot, and continues from the highest view that they have stored. Like Raft's pre-vote, the initial poll keeps a standby from deposing a watchdog that still works.
  *
- * <p>A watchdog whose register is empty, out of date or a copy is a standby like any other.
+ * <p>A watchdog also runs as a standby if its register is empty, out of date or a copy.
  */
 final class StandbyRole implements Role {
   private static final int POLLS_PER_TIMEOUT = 4;
 
-  /** An answer shows that its process is running for this many polls. */
+  /**
+   * The number of poll intervals for which a process counts as running after its last response.
+   */
   private static final int FRESH_POLLS = 3;
 
   /** The deadline of {@link WatchdogState#DISCOVERING}, in takeover timeouts. */
@@ -33,7 +32,9 @@ final class StandbyRole implements Role {
   /** How long the active watchdog may leave a failed member in the view, in takeover timeouts. */
   private static final int OVERDUE_TIMEOUTS = 2;
 
-  /** The ballot of a poll that asks for no promise. */
+  /**
+   * The ballot value for a poll that only asks for the nodes' state, and requests no promise.
+   */
   private static final long POLL_ONLY = 0;
 
   private final SharedParts parts;
@@ -51,7 +52,9 @@ final class StandbyRole implements Role {
   private long polledAtNs;
   private boolean hasNews;
 
-  /** Meaningful while {@link #isPreparing} only. */
+  /**
+   * The ballot for which this standby is collecting promises. Valid only while {@link #isPreparing} returns true.
+   */
   private long ballot;
 
   StandbyRole(SharedParts parts, Roles roles, Reason cause, long nowNs) {
@@ -107,7 +110,9 @@ final class StandbyRole implements Role {
     }
   }
 
-  /** Another standby has a higher ballot, or a cold start has used this ballot's epochs (W1). */
+  /**
+   * Returns whether a node's response shows that this standby needs a higher ballot. Either another standby has a higher ballot, or a cold start has already used epochs from this ballot's range (W1).
+   */
   private boolean isBallotTooLow(Promise promise) {
     StoredView stored = promise.kept();
     return promise.registerId() > ballot
@@ -159,14 +164,18 @@ final class StandbyRole implements Role {
     }
   }
 
-  /** Whether the register never granted a view, and cannot grant the first without a takeover. */
+  /**
+   * Returns whether the register has never had a view, and needs a takeover before it can issue its first view. A takeover is needed if the register has moved or has been superseded.
+   */
   private boolean isNewCluster() {
     return register.id() != 0
         && register.read().version() == 0
         && (register.isMoved() || parts.ballots().isRegisterSuperseded());
   }
 
-  /** Draws a ballot once every needed node would promise, and it is this standby's turn. */
+  /**
+   * Runs the pre-vote of a takeover. The standby requests promises only when every needed node would give one, and the standbys earlier in the configured list have had their chance.
+   */
   private void preVote(StoredView stored, NodeReport ahead, long nowNs) {
     List<AwaitedNode> missing =
         quorum.missing(stored, answer -> wouldPromise(answer, nowNs), nowNs);
@@ -194,7 +203,9 @@ final class StandbyRole implements Role {
             || failover.isOverdue(nowNs));
   }
 
-  /** A takeover keeps the epoch. If one has not caught up with the node, another would not. */
+  /**
+   * Returns whether another takeover would fail to catch up with a node that has a later epoch. A takeover does not change the epoch, so repeating it cannot help unless a node has stored a newer view.
+   */
   private boolean isTakeoverFutile(StoredView stored, NodeReport ahead) {
     View own = register.read();
     return Ballot.base(register.id()) != 0
@@ -241,7 +252,9 @@ final class StandbyRole implements Role {
         .toList();
   }
 
-  /** Gives up any ballot, and blocks unless another watchdog is active. */
+  /**
+   * Abandons any takeover in progress, and reports the blocker. If another watchdog is active, this watchdog remains an ordinary standby instead.
+   */
   private void block(Blocker blocker, long nowNs) {
     if (isPreparing()) {
       discover(nowNs);
@@ -254,8 +267,7 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Like {@link #block}, but waits for the deadline first, because responses from starting nodes
-   * may still resolve the blocker.
+   * Calls {@link #block}, but not before the deadline of {@link WatchdogState#DISCOVERING} has passed. Until then, responses from starting nodes may still resolve the blocker.
    */
   private void blockAfterDeadline(Blocker blocker, long nowNs) {
     boolean hasWaited =

@@ -14,7 +14,9 @@ final class StateMachine {
     this.events = events;
   }
 
-  /** Enters a steady state, or stays in it. */
+  /**
+   * Enters a state that has neither a deadline nor a blocker. Does nothing if that state is already the current state.
+   */
   void enter(WatchdogState next, long nowNs) {
     Invariants.check(!next.hasDeadline() && !next.isBlocked(), "the state is steady");
     transition(next, nowNs);
@@ -77,7 +79,9 @@ final class StateMachine {
     return state.hasDeadline() && nowNs - deadlineNs >= 0;
   }
 
-  /** The blocker that was reported last, until it is resolved. */
+  /**
+   * Returns the last reported blocker, or empty if there is none or it has been resolved.
+   */
   Optional<Blocker> blocker() {
     return Optional.ofNullable(blocker);
   }

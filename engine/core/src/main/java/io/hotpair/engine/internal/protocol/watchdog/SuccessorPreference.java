@@ -6,10 +6,14 @@ public interface SuccessorPreference {
   /** Prefers no member, so the lowest id wins. */
   SuccessorPreference NONE = (nodeId, otherId) -> false;
 
-  /** Whether the first member is the better choice. */
+  /**
+   * Returns whether the member {@code nodeId} is a better choice for primary than the member {@code otherId}.
+   */
   boolean isPreferred(int nodeId, int otherId);
 
-  /** Why a member must not be the target of a switchover; empty if it may be. */
+  /**
+   * Returns why a member must not be the target of a switchover, or an empty string if the switchover is allowed.
+   */
   default String objection(int nodeId) {
     return "";
   }

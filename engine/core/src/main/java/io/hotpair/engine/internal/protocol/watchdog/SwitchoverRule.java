@@ -7,8 +7,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Makes another member the primary on request (P11). The members stay the same, so a commit needs
- * each of them before and after, and nothing is lost whatever state they are in.
+ * Makes another member the primary on request (P11). A switchover loses no committed record, whatever state the members are in. The set of members does not change, and every member has appended every committed record.
  */
 final class SwitchoverRule {
   private SwitchoverRule() {}
@@ -45,7 +44,9 @@ final class SwitchoverRule {
     return NextView.moved(view, nodeId);
   }
 
-  /** The most advanced hot standby, preferring those to which the placement has no objection. */
+  /**
+   * Returns the hot standby with the most advanced journal. Standbys that the {@link SuccessorPreference} allows take priority over standbys that it rejects.
+   */
   private static NodeWatch successor(View view, NodeTable nodes, FailoverRule failover) {
     NodeWatch best = null;
     for (Member member : view.members()) {

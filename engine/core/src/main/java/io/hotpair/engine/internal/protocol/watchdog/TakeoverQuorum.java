@@ -19,8 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Works out from the nodes' answers which view a takeover continues from, and whose promises it
- * needs: those of all members of that view, and of any node that is being added to it (W3).
+ * Evaluates the nodes' responses to a standby watchdog. It determines the view from which a takeover continues, and the nodes whose promises the takeover needs. These are all members of that view, and any node that is being added to the view (W3).
  */
 final class TakeoverQuorum {
   private final Register register;
@@ -44,12 +43,16 @@ final class TakeoverQuorum {
     promises.add(promise, nowNs);
   }
 
-  /** An operator confirms that no other watchdog is active. */
+  /**
+   * Records an operator's confirmation that no other watchdog is active.
+   */
   void acceptRegister() {
     isOperatorVouching = true;
   }
 
-  /** The register records this at once, since other nodes may be accepted after a restart. */
+  /**
+   * Accepts a node's moved directory, and stores the acceptance in the register at once. The watchdog may restart before the operator has accepted the other nodes' directories.
+   */
   void acceptDirectory(int nodeId) {
     acceptRegister();
     acceptedNodeIds.add(nodeId);
@@ -66,12 +69,16 @@ final class TakeoverQuorum {
     return acceptedNodeIds.size();
   }
 
-  /** The wire protocol version only rises, so the highest stored one is in force. */
+  /**
+   * Returns the cluster's wire protocol version. This is the highest version that the register or any node has stored, because the version never decreases.
+   */
   int wireVersion() {
     return Math.max(register.metadata().wireVersion(), storedWireVersion);
   }
 
-  /** The highest view that a node has stored. The register's counts only if an operator vouches. */
+  /**
+   * Returns the highest view that any node has stored. The register's own view is also considered if an operator has confirmed that no other watchdog is active.
+   */
   StoredView highestView() {
     StoredView highest = isOperatorVouching ? register.kept(register.read()) : StoredView.NONE;
     for (Answer answer : promises.all()) {
@@ -82,7 +89,9 @@ final class TakeoverQuorum {
     return highest;
   }
 
-  /** The needed nodes from which there is no answer that meets the condition. */
+  /**
+   * Returns the nodes that a takeover needs, but that have sent no response that meets the condition.
+   */
   List<AwaitedNode> missing(StoredView stored, Predicate<Answer> condition, long nowNs) {
     Map<Integer, AwaitedNode> missing = new TreeMap<>();
     for (ProcessRegistration registration : needed(stored)) {
@@ -101,7 +110,9 @@ final class TakeoverQuorum {
     return List.copyOf(missing.values());
   }
 
-  /** The needed processes with their directories, which are null where they are unknown. */
+  /**
+   * Returns the processes whose promises a takeover needs. An entry's storage identity is null if it is unknown.
+   */
   private List<ProcessRegistration> needed(StoredView stored) {
     List<ProcessRegistration> needed = new ArrayList<>();
     if (stored.view().version() == 0) {
@@ -123,8 +134,7 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns whether the request is from the needed process, or from a successor whose directory
-   * proves that process dead (I1).
+   * Returns whether a request is from the needed process, or from a later process in the same directory. Holding that directory's lock proves that the needed process is dead (I1).
    */
   private boolean speaksFor(ProcessRegistration needed, RegistrationRequest request) {
     Member member = needed.member();
@@ -144,8 +154,7 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns the directory in which the node is running, if it runs only in unexpected directories.
-   * Prefers the directory that is most likely the moved original.
+   * Returns the unexpected directory in which a needed node is running. Returns null if the node is not running, or is running in its expected directory. Among several directories, the method prefers a directory with the original's volume id.
    */
   private StorageIdentity otherStorage(ProcessRegistration needed, long nowNs) {
     List<RegistrationRequest> running = promises.running(needed.member().nodeId(), nowNs).toList();
@@ -161,7 +170,9 @@ final class TakeoverQuorum {
         .orElse(null);
   }
 
-  /** What the register is to contain under a new ballot (W4). */
+  /**
+   * Returns the content to write to the register for a new ballot (W4).
+   */
   RegisterContent content(long ballot, View view, List<Member> former, long nowNs) {
     StoredView stored = highestView();
     boolean isBehind = stored.view().version() > register.read().version();

@@ -4,19 +4,27 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 
-/** What the rules of the active watchdog conclude from the current heartbeats. */
+/**
+ * The result of evaluating the failover rules against the latest heartbeats.
+ */
 sealed interface Verdict {
   Verdict KEEP = new Keep();
 
   /** The view stays as it is. */
   record Keep() implements Verdict {}
 
-  /** A view change is due, but needs another heartbeat from these members first. */
+  /**
+   * The view must change, but the watchdog needs another heartbeat from the awaited members before it can choose the new view.
+   */
   record Pending(List<Member> awaited) implements Verdict {}
 
-  /** The next view, and the node that the change is about. */
+  /**
+   * The watchdog should issue the view {@code next}. {@code nodeId} identifies the node that the change concerns.
+   */
   record Grant(View next, GrantReason reason, int nodeId) implements Verdict {}
 
-  /** No view is safe. */
+  /**
+   * The watchdog cannot safely issue any view.
+   */
   record Block(Blocker blocker) implements Verdict {}
 }

@@ -16,12 +16,13 @@ public interface ViewSender {
    */
   void tell(View view, int nodeId, long incarnation);
 
-  /** Puts the views that were just sent on the network, before the watchdog does anything else. */
+  /**
+   * Flushes the views that were passed to {@link #tell} to the network at once.
+   */
   default void flush() {}
 
   /**
-   * Asks all nodes for their stored view and, unless the id is 0, for a promise to follow no lower
-   * ballot (W2).
+   * Asks all nodes for their stored view. If {@code registerId} is not 0, also asks them to promise to reject views from any lower ballot (W2).
    */
   default void ask(long registerId) {}
 

@@ -29,7 +29,9 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** A process cannot register for now. Called for each of its requests. */
   default void registrationRefused(int nodeId, String why, long atNs) {}
 
-  /** A message has come from a node that the register does not list. Called once for each. */
+  /**
+   * Called for the first message from each node that the register does not list.
+   */
   default void unknownNode(int nodeId, long incarnation, long atNs) {}
 
   /** A node's liveness connection has closed. */
@@ -38,7 +40,9 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** A new view is in the register, and has been sent. */
   default void granted(View view, GrantReason why, int nodeId, long atNs) {}
 
-  /** A node's heartbeat carries the current version for the first time. */
+  /**
+   * Called when a node's heartbeat first shows that the node has installed the current view.
+   */
   default void adopted(int nodeId, long incarnation, long version, long atNs) {}
 
   /** A forced promotion is complete. */
@@ -47,6 +51,8 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** Another watchdog has written to this register. */
   default void registerMoved(View view, long atNs) {}
 
-  /** The cluster's wire protocol version has risen, or now waits for other processes. */
+  /**
+   * Called when the cluster's wire protocol version has increased, or when a pending upgrade waits for a different set of processes.
+   */
   default void wire(WireAwaited awaited, long atNs) {}
 }

@@ -17,15 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The watchdog's rules: the arbiter that decides which nodes serve. Heartbeats, requests and the
- * time go in; views, register writes and events come out. One thread calls every method, with times
- * from one monotonic clock.
+ * The logic of the watchdog, the arbiter that decides which nodes serve. Its inputs are heartbeats, requests and the time. Its outputs are views, register writes and events. Call all methods from one thread, with times from one monotonic clock.
  *
- * <p>This class only dispatches. {@link WatchdogState} lists the states, {@link ActiveRole} and
- * {@link StandbyRole} contain the behavior, and {@link OperatorActions} handles operators.
+ * <p>This class only dispatches. {@link WatchdogState} lists the states, {@link ActiveRole} and {@link StandbyRole} contain the behavior, and {@link OperatorActions} handles operators' commands.
  *
- * <p>After a {@link RegisterException} the register's content is unknown. Discard this object then,
- * and start again from the register.
+ * <p>After a {@link RegisterException}, the register's content is unknown. Discard this object, and create a new one from the reopened register.
  */
 public final class WatchdogProtocol {
   private final SharedParts parts;
@@ -35,7 +31,9 @@ public final class WatchdogProtocol {
   private final OperatorActions operator;
   private final LastSeenRecorder lastSeen;
 
-  /** Starts from the register. Concludes the timings. */
+  /**
+   * Validates the timings, and initializes the watchdog from the register's content.
+   */
   public WatchdogProtocol(
       Register register,
       Roster roster,
@@ -81,12 +79,16 @@ public final class WatchdogProtocol {
     roles.current().onClaim(request, nowNs);
   }
 
-  /** Records the wire protocol versions that a process supports. Nodes relay those of standbys. */
+  /**
+   * Records the wire protocol versions that a process supports. The versions of standby watchdogs arrive indirectly, through the nodes.
+   */
   public void onSpeaks(int speakerId, long incarnation, int oldest, int newest, long nowNs) {
     roles.active().wire().onSpeaks(speakerId, incarnation, oldest, newest, nowNs);
   }
 
-  /** Handles a node's answer to a standby: the view that it stores, and the ballot it follows. */
+  /**
+   * Handles a node's response to a standby watchdog's poll. The response contains the node's stored view and the ballot that the node follows.
+   */
   public void onPromise(Promise promise, long nowNs) {
     if (nodes.find(promise.request().nodeId()) != null) {
       roles.current().onPromise(promise, nowNs);
@@ -99,8 +101,7 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Handles a change of a node's liveness connection. It is only a hint that saves waiting for the
-   * failure-detection timeout, and may be wrong or missing.
+   * Handles the opening or closing of a node's liveness connection. A closed connection lets the watchdog suspect the node without waiting for the failure-detection timeout. This signal is only a hint, and may be wrong or missing.
    */
   public void onProcess(int nodeId, long incarnation, boolean hasEnded, long nowNs) {
     NodeWatch node = nodes.find(nodeId);
@@ -112,7 +113,9 @@ public final class WatchdogProtocol {
     }
   }
 
-  /** Advances time. Call it at least every {@code ownStallNs}, after all received messages. */
+  /**
+   * Checks the timeouts and sends the messages that are due. Call this method at least every {@link WatchdogTimings#ownStallNs()}, after passing in all received messages.
+   */
   public void onTick(long nowNs) {
     boolean hasNewSuspect = suspicion.onTick(view(), nowNs);
     hasNewSuspect |= parts.progress().onTick(view(), suspicion.audibleNs(nowNs), nowNs);
@@ -122,29 +125,31 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Shows what a forced promotion would do. Changes nothing.
+   * Describes what a forced promotion would do, without changing anything.
    *
-   * @param nodeId to promote, or -1 for the running node with the newest journal.
+   * @param nodeId the node to promote, or -1 for the running node with the newest journal.
    * @throws SpentDecisionException if the watchdog is not blocked.
    * @throws IllegalArgumentException if the node is not configured.
-   * @throws IllegalStateException if the node is not running, or the state is about to change.
+   * @throws IllegalStateException if the node is not running, or the watchdog's state is about to change.
    */
   public PromotionPlan planPromotion(int nodeId, long nowNs) {
     return operator.planPromotion(nodeId, nowNs);
   }
 
   /**
-   * Shows which moved directories, or moved register, are waiting to be accepted. Changes nothing.
+   * Describes the moved node directories, or the moved register, that an operator could accept. This method changes nothing.
    *
-   * @param nodeIds to accept; empty for everything that has moved.
+   * @param nodeIds the nodes whose directories to accept, or an empty set for everything that has moved.
    * @throws SpentDecisionException if there is nothing to accept.
-   * @throws IllegalStateException if the state is about to change.
+   * @throws IllegalStateException if the watchdog's state is about to change.
    */
   public AcceptancePlan planAcceptance(Set<Integer> nodeIds) {
     return AcceptancePlan.of(operator.requireBlocker(), nodeIds, view().version());
   }
 
-  /** Like {@link #carryOut} for a decision from a plan, but only while the blocker persists. */
+  /**
+   * Executes a decision from a plan that an operator has confirmed. This method works like {@link #carryOut}, but also requires that the watchdog is still blocked.
+   */
   public boolean confirm(OperatorDecision decision, long nowNs) {
     return operator.confirm(decision, nowNs);
   }
@@ -162,11 +167,9 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Makes a node the primary and only member under a new ballot, whatever is lost (P9). This
-   * watchdog is the active one afterwards (I8).
+   * Forces a promotion: makes a node the primary and only member, even if committed operations are lost (P9). This watchdog starts a new ballot and becomes the active watchdog (I8).
    *
-   * @return false if the node's process has to register first. The register was changed to allow
-   *     that; call again until the result is true.
+   * @return true if the promotion is complete. False means that the register now lets the node's process register, but the process has not done so yet. Call this method again until it returns true.
    * @throws IllegalArgumentException if the node is not configured. Nothing was changed.
    * @throws IllegalStateException if the node is not running. Nothing was changed.
    */
@@ -175,11 +178,11 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Switches over to another member (P11).
+   * Switches the primary role over to another member (P11).
    *
-   * @param fromId the expected primary, or -1 for any.
+   * @param fromId the expected current primary, or -1 to skip this check.
    * @param toId the new primary, or -1 for the most advanced hot standby.
-   * @throws IllegalArgumentException if a node is not configured, or does not have that role.
+   * @throws IllegalArgumentException if a node is not configured, {@code fromId} is not the primary, or {@code toId} is already the primary.
    * @throws IllegalStateException if this watchdog cannot switch over now.
    */
   public void move(int fromId, int toId, long nowNs) {
@@ -187,10 +190,10 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Raises the cluster's wire protocol version although some processes are down.
+   * Raises the cluster's wire protocol version without waiting for processes that are down.
    *
-   * @param without those processes, with one bit for each speaker id.
-   * @throws IllegalArgumentException if that version is not the pending one.
+   * @param without the processes not to wait for, as a bit mask of process ids.
+   * @throws IllegalArgumentException if {@code next} is not the pending version.
    * @throws IllegalStateException if this watchdog cannot raise the version now.
    */
   public void raiseWire(int next, long without, long nowNs) {
@@ -222,12 +225,16 @@ public final class WatchdogProtocol {
     return parts.machine().state();
   }
 
-  /** The deadline of the current state, which must have one. */
+  /**
+   * Returns the deadline of the current state. Call this method only if {@link WatchdogState#hasDeadline} is true.
+   */
   public long deadlineNs() {
     return parts.machine().deadlineNs();
   }
 
-  /** Why the watchdog is blocked, and the remedies. */
+  /**
+   * Returns why the watchdog is blocked and the remedies, or empty if it is not blocked.
+   */
   public Optional<Blocker> blocker() {
     return parts.machine().blocker();
   }
@@ -269,7 +276,9 @@ public final class WatchdogProtocol {
     return roles.active().observers();
   }
 
-  /** A node's last heartbeat, with incarnation 0 if there was none. The object is reused. */
+  /**
+   * Returns a node's last heartbeat. If there has been no heartbeat, the report has incarnation 0. The returned object is reused.
+   */
   public NodeReport report(int nodeId) {
     return nodes.get(nodeId).report();
   }
@@ -280,7 +289,9 @@ public final class WatchdogProtocol {
     return node.isSuspected() || node.isStuck();
   }
 
-  /** The failure detector's state of a node, for reading only. */
+  /**
+   * Returns the failure detector's state for a node. The caller must not modify it.
+   */
   public NodeWatch node(int nodeId) {
     return nodes.get(nodeId);
   }

@@ -4,9 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The states of a watchdog, and the legal transitions between them. A state is steady, has a
- * deadline, or is blocked with a reason and a remedy, so no wait is silent (L2). The same table is
- * in docs/protocol.md.
+ * The states of a watchdog, and the legal transitions between them. Every state in which the watchdog waits either has a deadline, or reports a reason and a remedy to the operator (L2). docs/protocol.md lists the same transitions.
  */
 public enum WatchdogState {
   /** The watchdog has not yet looked at its register. It leaves this state in its constructor. */
@@ -14,22 +12,32 @@ public enum WatchdogState {
 
   /** The watchdog is active and has nothing to decide. */
   ACTIVE(Kind.STEADY),
-  /** The next view is due, but needs a recent heartbeat from a node first. */
+  /**
+   * The view must change, but the watchdog is waiting for a recent heartbeat from a node before it chooses the new view.
+   */
   CONFIRMING(Kind.TIMED),
   /** No node can serve until a missing node returns or an operator acts. */
   BLOCKED(Kind.BLOCKED),
-  /** A forced promotion has begun, and its node has yet to register. */
+  /**
+   * A forced promotion has begun, and the watchdog is waiting for the chosen node to register.
+   */
   FORCING(Kind.TIMED),
 
   /** The watchdog is a standby, and is asking the nodes which watchdog and view they follow. */
   DISCOVERING(Kind.TIMED),
   /** The nodes report that another watchdog is active. */
   STANDBY(Kind.STEADY),
-  /** All members have lost the active watchdog. Earlier standbys in the list go first (W6). */
+  /**
+   * All members have lost contact with the active watchdog. This standby waits briefly, so that standbys earlier in the configured list can take over first (W6).
+   */
   CANDIDATE(Kind.TIMED),
-  /** The watchdog has drawn a ballot, and is collecting the members' promises (W3). */
+  /**
+   * The standby has chosen a ballot for a takeover, and is collecting the members' promises to accept that ballot (W3).
+   */
   PREPARING(Kind.TIMED),
-  /** A promise is overdue. The watchdog keeps asking with the same ballot. */
+  /**
+   * The takeover is blocked, because a node's promise has not arrived in time. The watchdog keeps requesting promises for the same ballot.
+   */
   PREPARE_BLOCKED(Kind.BLOCKED),
   /** No watchdog is active, and this one cannot begin a takeover. */
   TAKEOVER_BLOCKED(Kind.BLOCKED);

@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The cluster's wire protocol version, and the processes that keep it from rising. The sets have
- * one bit for each of the {@link ProcessIds}.
+ * The cluster's wire protocol version, and the processes that block its upgrade. Each set of processes is a bit mask of {@link ProcessIds}.
  *
- * @param next the pending version, or the same as {@code version} if none is pending.
- * @param away processes that have not reported their versions recently.
- * @param older processes that do not support the pending version.
+ * @param next the pending version, or the same as {@code version} if no upgrade is pending.
+ * @param away the processes that have not reported their supported versions recently.
+ * @param older the processes that do not support the pending version.
  */
 public record WireAwaited(int version, int next, long away, long older) {
-  /** Whether an upgrade is in progress, so that any process can still be rolled back. */
+  /**
+   * Returns whether an upgrade is pending. While it is pending, any process can still be rolled back to its previous build.
+   */
   public boolean canRollBack() {
     return next > version;
   }
@@ -25,7 +26,9 @@ public record WireAwaited(int version, int next, long away, long older) {
         .toList();
   }
 
-  /** The state, impact and action, for a notice. */
+  /**
+   * Returns the text of the notice about the pending upgrade.
+   */
   public String text() {
     String without = String.join(",", speakers(away).mapToObj(ProcessIds::word).toList());
     String command = "hotpair wire " + next + " --without " + without;

@@ -6,9 +6,7 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 
 /**
- * Keeps the cluster's wire protocol version (I4). The version rises once every configured process
- * supports a newer one, and only builds that support it may register. So a process that returns
- * with any accepted build can talk to all others. Allocates nothing while nothing changes.
+ * Manages the cluster's wire protocol version (I4). The version increases once every configured process supports a newer version. A process may register only if its build is compatible with the cluster's version. A restarted process that is accepted can therefore communicate with all other processes. This class does not allocate in the steady state.
  */
 final class WireRule {
   private final Register register;
@@ -64,21 +62,24 @@ final class WireRule {
     }
   }
 
-  /** From now on the new process's build counts, not its predecessor's. */
+  /**
+   * Records the supported versions of a newly registered process. They replace the versions of the node's previous process.
+   */
   void onRegistered(RegistrationRequest request, long incarnation, long nowNs) {
     onSpeaks(
         request.nodeId(), incarnation, request.wire().oldest(), request.wire().newest(), nowNs);
   }
 
   /**
-   * The cluster's version once a process has registered. The first process and this watchdog choose
-   * it.
+   * Returns the wire protocol version that the cluster has after this process registers. For the cluster's first process, this is the highest version that both the process and this watchdog support.
    */
   int versionWith(RegistrationRequest request) {
     return version() != 0 ? version() : Math.min(request.wire().newest(), roster.wire().newest());
   }
 
-  /** Why a process's build cannot register, or null if it can. */
+  /**
+   * Returns why a process's build is not allowed to register, or null if it is allowed.
+   */
   String objection(RegistrationRequest request, long nowNs) {
     WireVersions own = request.wire();
     String name = ProcessIds.name(request.nodeId()) + " (" + request.storage().label() + ")";
@@ -112,8 +113,7 @@ final class WireRule {
   }
 
   /**
-   * Raises the version without absent processes, on an operator's request. The request names the
-   * version, so it counts once (I5).
+   * Raises the wire protocol version on an operator's request, without waiting for the given absent processes. The request names the new version, so repeating it has no further effect (I5).
    *
    * @throws SpentDecisionException if the cluster already has that version.
    * @throws IllegalArgumentException if that version is not pending.
@@ -177,7 +177,9 @@ final class WireRule {
     }
   }
 
-  /** Makes the next tick in the active role report the status again. */
+  /**
+   * Ensures that the upgrade status is reported again when this watchdog next becomes active.
+   */
   void onStepDown() {
     isReported = false;
   }
