@@ -4,7 +4,9 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notices;
 import java.util.function.BiConsumer;
 
-/** Receives the adapters' events and notices: an {@link EventLog}, or the simulator's trace. */
+/**
+ * The destination of the adapters' events and notices. It is backed by an {@link EventLog} in production, and by the trace in the simulator.
+ */
 public record AdapterLog(BiConsumer<String, Object[]> events, Notices notices) {
   public static AdapterLog of(EventLog log) {
     return new AdapterLog(log::event, log.notices());

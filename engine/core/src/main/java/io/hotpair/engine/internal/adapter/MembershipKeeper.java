@@ -6,18 +6,20 @@ import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.transport.ClusterId;
 
 /**
- * Stores what distinguishes this directory from a copy (I2): the register that the node follows,
- * and the last view that it installed. A promise to a watchdog takes effect only once it is stored
- * here (W2). A background thread does the work, so the duty cycle never waits for the disk.
+ * Stores the id of the watchdog register that the node follows, and the version of the last view that the node installed. These values distinguish the node's directory from a copy (I2). A promise to a watchdog takes effect only once it is stored here (W2). A background thread writes the values, so the duty cycle never waits for the disk.
  */
 public final class MembershipKeeper {
   private final Store store;
   private final FollowedRegister register;
   private final Node node;
 
-  /** The durable membership of one directory. Any thread may read it. */
+  /**
+   * The cluster id, register id and view version that are stored in a node's directory. Any thread may read them.
+   */
   public interface Store {
-    /** Returns {@link ClusterId#UNKNOWN} if the directory has never joined a cluster. */
+    /**
+     * Returns the stored cluster id, or {@link ClusterId#UNKNOWN} if the directory has never joined a cluster.
+     */
     long clusterId();
 
     long registerId();
@@ -25,11 +27,13 @@ public final class MembershipKeeper {
     /** Returns the version of the last view that the node installed. */
     long version();
 
-    /** Replaces all three values. They are on disk when this returns. */
+    /**
+     * Replaces the stored cluster id, register id and view version. The values are on disk when this method returns.
+     */
     void keep(long clusterId, long registerId, long version);
 
     /**
-     * Returns the last journal record that is known to be fsynced, unless it was truncated since.
+     * Returns the sequence of the last journal record that is known to be fsynced. That record may have been truncated since.
      */
     long forced();
   }
@@ -40,7 +44,9 @@ public final class MembershipKeeper {
     register = new FollowedRegister(store.registerId());
   }
 
-  /** Stores what has changed. It may block on the disk. */
+  /**
+   * Writes any change in the register id or the view version to disk. This method may block.
+   */
   public void flush() {
     long version = node.sharedRole().version();
     StoredRegister kept = node.keptRegister();
@@ -53,16 +59,14 @@ public final class MembershipKeeper {
   }
 
   /**
-   * Stores the cluster that has registered this process, and that cluster's register id. Both are
-   * on disk when this method returns. Thread-safe.
+   * Stores the id of the cluster that has registered this process, and that cluster's register id. Both ids are on disk when this method returns. Thread-safe.
    */
   void join(long clusterId, long registerId) {
     store(clusterId, registerId, 0);
   }
 
   /**
-   * Stores the values without ever lowering a stored one. Two threads call this, each with values
-   * that it read earlier.
+   * Stores the given values, but never lowers the stored register id or view version. Two threads call this method, so the arguments may be out of date.
    */
   private synchronized void store(long clusterId, long registerId, long version) {
     store.keep(

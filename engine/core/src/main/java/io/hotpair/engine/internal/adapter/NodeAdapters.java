@@ -16,11 +16,13 @@ public final class NodeAdapters implements AutoCloseable {
   private final HeartbeatSender heartbeats;
   private final NodeHandlers handlers;
 
-  /** Null on an observer, which does not tell clients why it waits. */
+  /**
+   * Tells clients why this node does not serve them. Null on an observer, which sends no such notifications.
+   */
   private final UnservedClients unserved;
 
   /**
-   * Wires the adapters of a node that already has its {@link Node#keptRegister}.
+   * Creates and connects the adapters of a node. The node must already have its copy of the register ({@link Node#keptRegister}).
    *
    * @param request the identity with which this process registers.
    */
@@ -68,8 +70,7 @@ public final class NodeAdapters implements AutoCloseable {
   /**
    * Returns whether the node should receive client messages now. Call this in every duty cycle.
    *
-   * <p>A node that is replaying or far behind receives nothing. Otherwise, it would lag behind the
-   * clients' streams, and would have to read seconds of old operations after becoming a member.
+   * <p>A node that is replaying or far behind receives no client messages. Such a node could not keep up with them, and would have to read seconds of old operations after becoming a member.
    */
   public boolean isReceivingClients(long nowNs) {
     // An observer is never connected, and answers every client that queries it.

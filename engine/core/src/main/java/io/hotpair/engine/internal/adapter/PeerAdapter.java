@@ -40,7 +40,9 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   private final NanoClock clock;
   private RelayedIngress relayed;
 
-  /** Stops this node, because its state differs from the primary's. */
+  /**
+   * A callback that stops this node when its state differs from the primary's.
+   */
   @FunctionalInterface
   public interface DivergenceHandler {
     void onDivergence(int primaryId, long sequence);
@@ -63,7 +65,9 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     this.clock = clock;
   }
 
-  /** Sets the handler for relayed client messages, before the catch-up stream is polled. */
+  /**
+   * Sets the handler for the client messages that standbys relay. Call this before polling the catch-up stream, which carries those messages.
+   */
   void passRelayedTo(IngressHandler clients) {
     relayed = new RelayedIngress(node.relayInbox(), clients);
   }

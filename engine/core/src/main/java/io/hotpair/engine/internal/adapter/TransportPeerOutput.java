@@ -38,8 +38,7 @@ public final class TransportPeerOutput implements PeerOutput {
   /**
    * Creates the output.
    *
-   * @param driver runs one duty cycle of the media driver, if this thread is responsible for the
-   *     driver.
+   * @param driver an action that runs one duty cycle of the media driver, provided that this thread is responsible for the driver.
    */
   public TransportPeerOutput(int nodeId, Runnable driver) {
     this.nodeId = nodeId;

@@ -21,18 +21,21 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class UnservedClients implements AutoCloseable {
   /**
-   * The most clients that are notified at a time. Further clients wait until one of these stops
-   * asking.
+   * The maximum number of clients that are being told at the same time why they get no service. Further clients are not told until one of these clients stops asking.
    */
   private static final int MAX_CLIENTS = 16;
 
   private static final long NOTIFY_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A node that starts in a running cluster gets its role within this time. */
+  /**
+   * How long a node must be without a role and without progress before it tells clients that it is waiting. A node that starts in a running cluster gets its role sooner.
+   */
   private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The most wrong cluster names that are logged, which is more than honest mistakes produce. */
+  /**
+   * The maximum number of distinct wrong cluster names from clients that are logged. Ordinary misconfiguration produces fewer.
+   */
   private static final int MAX_NAMES = 16;
 
   private final String clusterName;
@@ -62,17 +65,16 @@ final class UnservedClients implements AutoCloseable {
   }
 
   /**
-   * Returns whether the node has no role and nothing to replay. It then receives client messages
-   * only to explain the wait.
+   * Returns whether the node has no role and nothing to replay. In that state, the node reads client messages only to tell the clients why it is not serving.
    */
   boolean isWaiting() {
     return isWaiting;
   }
 
   /**
-   * Returns true if a client or subscriber cannot be served here, and notifies it of the reason.
+   * Returns true if this node cannot serve a client or subscriber. In that case, the requester is also sent the reason once it has kept asking for a while.
    *
-   * @param wantedName the cluster that the client wants, or empty for any cluster.
+   * @param wantedName the name of the cluster that the requester wants, or empty for any cluster.
    */
   boolean rejects(long id, int streamId, String channel, String wantedName, long nowNs) {
     boolean wantsOtherCluster = !wantedName.isEmpty() && !wantedName.equals(clusterName);
@@ -120,7 +122,9 @@ final class UnservedClients implements AutoCloseable {
     }
   }
 
-  /** Sends the reason to a client or subscriber, once it has kept asking for long enough. */
+  /**
+   * Handles a request from a client or subscriber that cannot be served. Sends {@code why} to the requester once it has kept asking for a second.
+   */
   void onRequest(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
     Requester client = requesters.get(id);
     if (client == null && requesters.size() < MAX_CLIENTS) {
@@ -146,9 +150,9 @@ final class UnservedClients implements AutoCloseable {
   }
 
   /**
-   * Updates the waiting state, and forgets clients that have stopped asking.
+   * Updates the result of {@link #isWaiting}, and forgets clients that have stopped asking.
    *
-   * @param reason the watchdog's reason why no node is serving, or empty if it gave none.
+   * @param reason the watchdog's reason why no node is serving, or empty if the watchdog gave none.
    */
   void onDuty(NodeRole role, long appliedTo, String reason, long nowNs) {
     if (role != NodeRole.RECOVERING || appliedTo != applied) {

@@ -33,7 +33,9 @@ public final class CatchUp {
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
 
-  /** Null if the node has no output log. The server for outputs is then null, too. */
+  /**
+   * The node's output log, or null if it has none. In that case, {@link #outputs} is null too.
+   */
   private OutputLog outputLog;
 
   private CatchUpServer outputs;
@@ -43,10 +45,10 @@ public final class CatchUp {
   private volatile long heldFrom = Long.MAX_VALUE;
 
   /**
-   * Creates the catch-up of one node.
+   * Creates the catch-up handler of one node.
    *
-   * @param isTurnOver returns true when {@link #poll} must stop sending for this duty cycle.
-   * @param onUnreadable receives the reason if a record cannot be read for a joining replica.
+   * @param isTurnOver a check that returns true when {@link #poll} must stop sending for this duty cycle.
+   * @param onUnreadable a callback that receives the reason if a record cannot be read for a joining replica.
    */
   public CatchUp(
       Journal journal,
@@ -68,7 +70,9 @@ public final class CatchUp {
   }
 
   /**
-   * Makes snapshot transfers include the output log, which is stored in the journal {@code ofLog}.
+   * Makes snapshot transfers include the output log.
+   *
+   * @param ofLog the journal in which the output log is stored.
    */
   public void withOutputs(OutputLog log, Journal ofLog) {
     outputLog = log;
@@ -96,16 +100,14 @@ public final class CatchUp {
   }
 
   /**
-   * Returns the first record that a joining replica still needs, or {@link Long#MAX_VALUE}.
-   * Thread-safe.
+   * Returns the sequence of the first record that a joining replica still needs, or {@link Long#MAX_VALUE} if no replica needs any. Thread-safe.
    */
   public long heldFrom() {
     return heldFrom;
   }
 
   /**
-   * Returns the first record to send to a standby. A snapshot replaces any earlier records that the
-   * standby lacks.
+   * Returns the sequence of the first record that the primary will send to a standby. If the standby lacks earlier records, it must fetch a snapshot instead of them.
    */
   public long firstRecordFor(PeerMessage.AlignRequest request) {
     records.retryUnreadable();
@@ -152,8 +154,7 @@ public final class CatchUp {
   }
 
   /**
-   * Requests a snapshot because the primary's journal cannot catch this node up. Has no effect on a
-   * member.
+   * Requests a snapshot from the primary, whose journal no longer has the records that this node needs. Has no effect if this node is a member.
    */
   public void askForSnapshot(long nowNs) {
     if (protocol.isOutside()) {
@@ -174,8 +175,7 @@ public final class CatchUp {
   }
 
   /**
-   * Returns whether this node has all outputs up to a snapshot. If it does not, this method
-   * requests more of them.
+   * Returns whether this node's output log has all outputs that were published before a snapshot. If outputs are missing, this method also requests them from the primary.
    */
   public boolean hasOutputsOf(StateSnapshot snapshot) {
     long position = snapshot.outputs();
@@ -200,7 +200,9 @@ public final class CatchUp {
     return false;
   }
 
-  /** Fsyncs the copied outputs. Call this before installing the snapshot. */
+  /**
+   * Fsyncs the outputs that were copied from the primary's output log. Call this before installing a snapshot from the primary.
+   */
   public void forceOutputs() {
     if (outputs != null) {
       outputLog.endCopies();

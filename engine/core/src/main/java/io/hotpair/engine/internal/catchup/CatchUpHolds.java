@@ -4,14 +4,14 @@ import io.hotpair.engine.internal.protocol.NodeIds;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the records that the primary must not prune because joining replicas still need them.
+ * Tracks the records that the primary must not prune because joining replicas still need them. Each such replica has a <em>hold</em> on the records from a given sequence on.
  *
- * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A
- * hold therefore lasts from the replica's first request until it has caught up, as long as its
- * heartbeats arrive. Used on the sequencing thread.
+ * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A hold therefore lasts from the replica's first request until the replica has caught up or its heartbeats stop. Used on the sequencing thread.
  */
 final class CatchUpHolds {
-  /** Long enough for a replica to be restarted and to resume its transfer. */
+  /**
+   * How long the primary keeps records for a silent replica. The time is long enough for the replica to restart and resume its transfer.
+   */
   static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
   private final Hold[] holds = new Hold[NodeIds.MAX];
@@ -25,7 +25,9 @@ final class CatchUpHolds {
     private boolean isHeard;
   }
 
-  /** Holds the records that follow the snapshot which a replica is fetching. */
+  /**
+   * Protects the records after a snapshot from pruning, because a replica is fetching that snapshot.
+   */
   void onSnapshotRequest(int nodeId, long sequence) {
     Hold hold = holdOf(nodeId);
     hold.from = sequence + 1;
@@ -33,7 +35,9 @@ final class CatchUpHolds {
     hold.requestedTo = sequence;
   }
 
-  /** Moves a replica's hold to the range of records that it has requested. */
+  /**
+   * Updates which records are kept for a replica, after the replica has requested a range of records.
+   */
   void onRecordsRequest(int nodeId, long from, long to) {
     boolean isFirst = holds[nodeId] == null;
     Hold hold = holdOf(nodeId);
@@ -52,14 +56,18 @@ final class CatchUpHolds {
     return holds[nodeId];
   }
 
-  /** Extends a replica's hold because the replica is alive. */
+  /**
+   * Notes that a replica is alive, so that the records it needs stay protected from pruning.
+   */
   void onHeartbeat(int nodeId) {
     if (holds[nodeId] != null) {
       holds[nodeId].isHeard = true;
     }
   }
 
-  /** Handles a replica's append position, and releases its hold if it has caught up. */
+  /**
+   * Handles a replica's append position. If the replica has caught up, its records are no longer protected from pruning.
+   */
   void onAppended(int nodeId, long sequence, long primaryLastSequence) {
     Hold hold = holds[nodeId];
     // Records beyond what it requested came from the live stream.
@@ -74,9 +82,9 @@ final class CatchUpHolds {
   }
 
   /**
-   * Ends the holds of silent replicas, or all holds if this node is no longer the primary.
+   * Stops protecting records for replicas that have been silent for too long. If this node is no longer the primary, stops protecting all records.
    *
-   * @return the first record that is held, or {@link Long#MAX_VALUE}.
+   * @return the sequence of the first protected record, or {@link Long#MAX_VALUE} if there is none.
    */
   long poll(boolean isPrimary, long nowNs) {
     long least = Long.MAX_VALUE;

@@ -18,14 +18,12 @@ import java.util.function.Consumer;
  */
 final class CatchUpServer {
   /**
-   * The most records per duty cycle, which is a few hundred microseconds of work. On shared cores,
-   * a node runs only a few hundred cycles per second, so this limits the speed of catch-up.
+   * The maximum number of records sent to a replica per duty cycle, which is a few hundred microseconds of work. On shared cores, a node runs only a few hundred cycles per second, so this value then limits the speed of catch-up.
    */
   private static final int LIMIT = 512;
 
   /**
-   * How long an idle cursor stays open. Opening a cursor stalls the primary for milliseconds, and a
-   * standby that is short of CPU sends several requests per second.
+   * How long an idle journal cursor stays open for a standby's next request. Reopening the cursor each time would be costly: opening stalls the primary for milliseconds, and a standby that is short of CPU sends several requests per second.
    */
   private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -37,7 +35,9 @@ final class CatchUpServer {
   private final Consumer<String> onUnreadable;
   private int active;
 
-  /** The last record that could not be read for a joining replica; 0 for none. */
+  /**
+   * The sequence of the last record that could not be read for a joining replica, or 0 if there is none.
+   */
   private long unreadable;
 
   private static final class Follower {
@@ -57,8 +57,7 @@ final class CatchUpServer {
   /**
    * Creates a server.
    *
-   * @param isTurnOver limits the duration of {@link #poll}, because long or uncached records are
-   *     slow to read.
+   * @param isTurnOver a check that returns true when {@link #poll} must stop. A time limit is needed because long or uncached records are slow to read.
    */
   CatchUpServer(
       Journal journal,
@@ -134,7 +133,9 @@ final class CatchUpServer {
         : Math.max(first, unreadable + 1);
   }
 
-  /** Forgets a read error, which may have been temporary. */
+  /**
+   * Forgets an earlier journal read error, so that the record is tried again. The error may have been temporary.
+   */
   void retryUnreadable() {
     unreadable = 0;
   }
@@ -200,9 +201,7 @@ final class CatchUpServer {
   }
 
   /**
-   * Stops the primary only if the reader is a member, which can take over from a primary with a
-   * damaged journal. A joining replica cannot take over, so stopping the primary would stop the
-   * cluster.
+   * Handles a failure to read a record that a replica has requested. If the replica is a member, the error is rethrown to stop this primary, because the member can take over. For a joining replica, the error is only reported, because stopping the primary would stop the cluster.
    */
   private void onReadError(Follower follower, JournalException error) {
     if (isMember(follower.nodeId, follower.incarnation)) {

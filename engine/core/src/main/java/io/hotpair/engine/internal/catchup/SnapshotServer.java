@@ -9,10 +9,7 @@ import io.hotpair.engine.protocol.Member;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends a snapshot in chunks from the primary to a joining replica (P8 a). A replica gets a
- * snapshot if the journal no longer has its next record, or if sending the records would take
- * longer. Only a few chunks are sent per duty cycle, so that the live stream is not delayed. Used
- * on the sequencing thread.
+ * Sends a snapshot in chunks from the primary to a joining replica (P8 a). A replica gets a snapshot if the primary's journal no longer has the next record that the replica needs, or if sending the records would take longer. Only a few chunks are sent per duty cycle, so that the live stream is not delayed. Used on the sequencing thread.
  */
 final class SnapshotServer {
   /** The maximum length of a chunk, in bytes. */
@@ -22,8 +19,7 @@ final class SnapshotServer {
   private static final long IDLE_NS = 5_000_000_000L;
 
   /**
-   * How many failed requests for an optional snapshot are tolerated, which takes a few seconds. The
-   * snapshot may be corrupt, so the replica then gets the records instead.
+   * The number of failed snapshot requests after which a replica is sent journal records instead. The limit applies only if the snapshot was chosen merely to speed up catch-up. Reaching the limit takes a few seconds, and suggests that the snapshot is corrupt.
    */
   private static final int MAX_FAILED_REQUESTS = 200;
 
@@ -60,9 +56,7 @@ final class SnapshotServer {
   }
 
   /**
-   * Returns the first record to send to a standby that is aligning its journal. A snapshot replaces
-   * any earlier records that the standby lacks. A member never gets a snapshot, because commits
-   * depend on its journal.
+   * Returns the sequence of the first record to send to a standby that is aligning its journal. If the standby lacks earlier records, it must fetch a snapshot instead of them. A member never gets a snapshot, because commits depend on the member's journal.
    */
   long firstRecordFor(PeerMessage.AlignRequest request) {
     int followerId = request.from().nodeId();

@@ -9,8 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * Subscribes to one stream over a client's transport. It reports the subscriber's position to the
- * nodes and delivers the outputs.
+ * Subscribes to one stream over a client's transport. This class reports the subscriber's position to the nodes and delivers the outputs.
  */
 public final class Following {
   private final long followerId;
@@ -108,7 +107,9 @@ public final class Following {
     isReportDue = true;
   }
 
-  /** Returns the merge, which holds the subscriber's position. */
+  /**
+   * Returns the {@link OutputMerge} that combines the outputs from all nodes and holds the subscriber's position.
+   */
   public OutputMerge merge() {
     return merge;
   }

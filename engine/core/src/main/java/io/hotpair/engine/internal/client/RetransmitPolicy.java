@@ -1,17 +1,11 @@
 package io.hotpair.engine.internal.client;
 
 /**
- * Decides when a client retransmits operations. If no new answer arrives within a timeout, the
- * client retransmits all unanswered operations once.
+ * Decides when a client retransmits operations. If no new answer arrives within a timeout, the client retransmits all unanswered operations once.
  *
- * <p>The primary accepts a session's operations only in order. While answers keep arriving, the
- * later operations are therefore still in flight, and retransmitting them would only add load. Once
- * an operation is lost, the primary drops all later ones. The client must then retransmit all of
- * them before it sends anything new.
+ * <p>The primary accepts a session's operations only in order. As long as answers keep arriving, the later operations are presumed to be in flight, and retransmitting them would only add load. Once an operation is lost, the primary drops all later operations. The client must then retransmit all unanswered operations before it sends a new one.
  *
- * <p>The parameter {@code oldest} is the client sequence of the oldest unanswered operation, or the
- * next client sequence if there is none. Times are nanoseconds of a monotonic clock. Not
- * thread-safe.
+ * <p>In all methods, {@code oldest} is the client sequence of the oldest unanswered operation. If all operations are answered, {@code oldest} is the next client sequence. Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
 public final class RetransmitPolicy {
   private final long afterNs;
@@ -53,7 +47,9 @@ public final class RetransmitPolicy {
     return from(oldest) < end;
   }
 
-  /** Returns the next operation to retransmit, or at least {@link #end} if there is none. */
+  /**
+   * Returns the client sequence of the next operation to retransmit. If there is none, the result is greater than or equal to {@link #end}.
+   */
   public long from(long oldest) {
     return Math.max(from, oldest);
   }

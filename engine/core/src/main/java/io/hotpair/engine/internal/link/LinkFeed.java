@@ -33,7 +33,7 @@ final class LinkFeed implements OutputMerge.Taker {
   private long taken;
 
   /**
-   * The last output that was skipped because it had been deleted before this link started, or 0.
+   * The number of the last output that was skipped because the source had deleted it before this link started, or 0 if none was skipped.
    */
   private long goneTo;
 
@@ -124,8 +124,7 @@ final class LinkFeed implements OutputMerge.Taker {
   }
 
   /**
-   * Allows a new link to start at the beginning of the source's log. A link that has started must
-   * not skip any output.
+   * Handles outputs that the source has deleted. A new link skips them, and starts at the first output that the source still has. A link that has already delivered outputs must not skip any, so it stops.
    */
   @Override
   public boolean onGone(long from, long to) {

@@ -14,7 +14,7 @@ public final class LinkFeeds {
   /**
    * Creates an empty set of links.
    *
-   * @param stopped receives the source and the reason when a link stops.
+   * @param stopped a callback that receives the source and the reason when a link stops.
    */
   public LinkFeeds(
       LinkIngress ingress, BiConsumer<String, String> stopped, int maxOperationLength) {
@@ -47,8 +47,7 @@ public final class LinkFeeds {
   }
 
   /**
-   * Reports the replicated position to each link that has requested it. Call this on the apply
-   * thread.
+   * Passes each link its position in the replicated state, if the link has requested the position. Call this on the apply thread.
    */
   public void reportPositions(ReplicatedState state) {
     for (LinkFeed feed : feeds) {

@@ -20,8 +20,7 @@ final class LinkPosition {
   }
 
   /**
-   * Returns whether the position is available, and requests it if necessary. Call this on the
-   * sequencing thread.
+   * Returns whether the apply thread has reported the link's position, and requests the position if necessary. Call this on the sequencing thread.
    */
   boolean isKnown() {
     if (!isAwaited) {
@@ -36,7 +35,9 @@ final class LinkPosition {
     isAwaited = false;
   }
 
-  /** Reads the position from the state if it was requested. Call this on the apply thread. */
+  /**
+   * Reads the link's position from the replicated state, if the sequencing thread has requested the position. Call this on the apply thread.
+   */
   void report(ReplicatedState state) {
     if (isAsked) {
       Session session = state.session(sessionId);

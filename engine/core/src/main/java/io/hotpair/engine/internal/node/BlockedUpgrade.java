@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Describes the nodes that block an upgrade of the rules version. Each set of nodes has one bit per
- * node id.
+ * Describes the nodes that block an upgrade of the rules version.
  *
- * @param next the version that this primary supports.
- * @param inForce the version that stays in effect until the upgrade.
- * @param away the blocking nodes that are not members.
- * @param older the members that run an older build.
+ * @param next the rules version to which this primary would upgrade.
+ * @param inForce the rules version that stays in effect until the upgrade.
+ * @param away the blocking nodes that are not members, with one bit per node id.
+ * @param older the members that run an older build, with one bit per node id.
  */
 public record BlockedUpgrade(RuleVersions next, RuleVersions inForce, long away, long older) {
   /** No upgrade is blocked. */

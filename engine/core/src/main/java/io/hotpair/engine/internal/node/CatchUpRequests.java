@@ -3,18 +3,13 @@ package io.hotpair.engine.internal.node;
 /**
  * Decides when a standby requests records from the primary's journal, and which records (P8 a).
  *
- * <p>The standby requests one window of records at a time. It requests the next window before the
- * current window is complete.
+ * <p>Each request covers a range of records. The standby requests the next range when half of the current range has arrived.
  *
- * <p>A request is repeated only if no catch-up records arrive at all. Duplicates count as arrivals.
- * If the standby repeated requests to a slow primary, the primary would send everything twice,
- * become even slower, and never recover.
+ * <p>A request is repeated only if no catch-up records arrive at all, not even duplicates. If the standby repeated requests to a slow primary, the primary would send everything twice, become even slower, and never recover.
  */
 final class CatchUpRequests {
   /**
-   * The number of silent request intervals after which a request is repeated. The value is high
-   * because the catch-up stream retransmits lost packets itself, and because the primary's thread
-   * has been seen to stall for more than 20 ms.
+   * A catch-up request is repeated after no record has arrived for this many request intervals. The value is high because the catch-up stream retransmits lost packets itself, and because the primary's thread has been seen to stall for more than 20 ms.
    */
   private static final int SILENT_INTERVALS = 50;
 
@@ -38,7 +33,9 @@ final class CatchUpRequests {
     requestedTo = 0;
   }
 
-  /** Discards the outstanding requests because the live stream now continues the journal. */
+  /**
+   * Discards the outstanding catch-up requests. Call this when the next record has arrived on the live stream, which means that no records are missing.
+   */
   void onLive() {
     requestedTo = 0;
   }

@@ -23,15 +23,21 @@ import org.agrona.collections.Long2LongHashMap;
  * retransmits, and the primary sequences each operation once. Used on the sequencing thread.
  */
 public final class ClientRelay {
-  /** Far above the time that a record takes to arrive, and far below a client's timeout. */
+  /**
+   * How long a client message may wait on the standby before it is relayed to the primary. This is much longer than normal replication takes, and much shorter than a client's timeout.
+   */
   static final long DELAY_NS = 10_000_000;
 
-  /** The most clients without a session that the relay keeps track of. */
+  /**
+   * The maximum number of clients that the relay tracks while they wait for a session to open.
+   */
   static final int MAX_OPENING = 1024;
 
   private static final long SWEEP_INTERVAL_NS = 1_000_000_000;
 
-  /** Pending messages per tick, so that a long backlog does not delay acks and heartbeats. */
+  /**
+   * The maximum number of pending messages to scan per tick. The limit prevents a long backlog from delaying acks and heartbeats.
+   */
   private static final int SCAN_LIMIT = 512;
 
   private static final long ABSENT = Long.MIN_VALUE;
@@ -46,23 +52,33 @@ public final class ClientRelay {
   /** The relayed sessions, each with the highest client sequence that was forwarded. */
   private final Long2LongHashMap forwardedUpTo = new Long2LongHashMap(ABSENT);
 
-  /** When each client that has no session yet first asked for one. */
+  /**
+   * Maps each requested session id to the time of the client's first request to open the session.
+   */
   private final Long2LongHashMap openingSinceNs = new Long2LongHashMap(ABSENT);
 
-  /** The epoch in which this node is a hot standby, or 0. */
+  /**
+   * The current epoch if this node is a hot standby, and 0 otherwise.
+   */
   private long epoch;
 
   private long nowNs;
   private long nextSweepNs;
   private boolean hasForwarded;
 
-  /** All pending messages before this position are sequenced or forwarded. */
+  /**
+   * A position in the queue of pending messages. All earlier messages are sequenced or forwarded.
+   */
   private long cursor;
 
-  /** When the cursor reached its position. */
+  /**
+   * The time at which {@link #cursor} last moved.
+   */
   private long cursorSinceNs;
 
-  /** The end of the pending messages at that time, or 0 if the cursor is not waiting. */
+  /**
+   * The end position of the pending queue at {@link #cursorSinceNs}, or 0 if no message was waiting then.
+   */
   private long waitingEnd;
 
   /** The pending messages before this position have waited for {@link #DELAY_NS}. */
@@ -81,7 +97,9 @@ public final class ClientRelay {
     maxRelayed = maxSessions + MAX_OPENING;
   }
 
-  /** Forwards the pending messages that are overdue. Called in every role. */
+  /**
+   * Forwards the overdue pending messages to the primary if this node is a hot standby. Call this on every tick regardless of the node's role, so that the relay notices role changes.
+   */
   void onTick(long timeNs) {
     nowNs = timeNs;
     long standbyEpoch = isStandby() ? protocol.view().epoch() : 0;
@@ -227,7 +245,7 @@ public final class ClientRelay {
   }
 
   /**
-   * Handles a request about a session name. The client repeats the request until it has a reply.
+   * Forwards a request about a session name to the primary, if the session is being relayed. The client repeats the request until it receives a reply.
    */
   void onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     if (isRelayed(sessionId)) {
@@ -241,7 +259,9 @@ public final class ClientRelay {
     }
   }
 
-  /** Queues a session close, so that it cannot overtake the session's last operations. */
+  /**
+   * Queues a request to close a session behind the pending operations, so that the request cannot overtake them.
+   */
   void onSessionClose(long sessionId) {
     if (isStandby()) {
       pending.addClose(sessionId);
@@ -280,14 +300,15 @@ public final class ClientRelay {
   }
 
   /**
-   * Returns whether a message was forwarded recently. If so, the next client message should wake
-   * this node.
+   * Returns whether the relay has forwarded a message recently. While it has, each client message should wake this node.
    */
   public boolean isActive() {
     return hasForwarded;
   }
 
-  /** Returns the number of entries in the relay's tables. */
+  /**
+   * Returns the number of relayed sessions plus the number of tracked clients that are waiting for a session.
+   */
   public int size() {
     return forwardedUpTo.size() + openingSinceNs.size();
   }

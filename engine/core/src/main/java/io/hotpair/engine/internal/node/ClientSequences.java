@@ -6,10 +6,7 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Tracks the last client sequence of each session that is in the journal or about to be appended.
- * The primary checks incoming operations against it, so that each operation is sequenced once and
- * in the client's order. Dropped and truncated records are rolled back. Used on the sequencing
- * thread.
+ * Tracks each session's last client sequence, counting the operations that are journaled or about to be journaled. The primary checks incoming operations against this number, so that each operation is sequenced once and in the client's order. The number is rolled back when a record is dropped or truncated. Used on the sequencing thread.
  */
 public final class ClientSequences {
   /** The client sequence that is returned for a session that does not exist. */
@@ -21,8 +18,7 @@ public final class ClientSequences {
   private final ClosedSessions closed = new ClosedSessions();
 
   /**
-   * Returns the last client sequence of a session. The result is 0 if the session has no operations
-   * yet, and {@link #UNKNOWN} if it does not exist.
+   * Returns the last client sequence of a session. The result is 0 if the session has no operations yet, and {@link #UNKNOWN} if the session does not exist.
    */
   public long last(long sessionId) {
     return lastOf.get(sessionId);
@@ -118,9 +114,7 @@ public final class ClientSequences {
   }
 
   /**
-   * Advances a named session past the operations of its predecessors. Those operations are
-   * committed, so this needs no rollback if the SESSION_NAME record is truncated. If the client
-   * offers one of them again, it gets the cached answer.
+   * Advances a named session's client sequence past the operations that earlier sessions with the same name have applied. Those operations are committed, so no rollback is needed if the SESSION_NAME record is truncated. A client that offers one of those operations again gets the cached answer.
    */
   private void skipTo(long sessionId, long lastApplied) {
     long last = lastOf.get(sessionId);
@@ -131,8 +125,7 @@ public final class ClientSequences {
   }
 
   /**
-   * Rolls back a slot that was dropped or truncated. Dropped slots may be passed in any order.
-   * Truncated slots must be passed from last to first.
+   * Reverts a slot's effect on its session, after the slot was dropped or truncated. Dropped slots may be passed in any order. Truncated slots must be passed from last to first.
    */
   void onUndone(RingSlot slot) {
     RecordKind kind = slot.kind();

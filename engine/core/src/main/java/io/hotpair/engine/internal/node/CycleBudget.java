@@ -15,7 +15,9 @@ final class CycleBudget {
   private static final int WORK_SHARES = 2;
   private static final int BACKLOG_SHARES = 20;
 
-  /** The most work items between two clock reads. The limit is low because any item may be slow. */
+  /**
+   * The maximum number of work items between two clock reads. The limit is low because any item may be slow.
+   */
   private static final int MAX_CHECK_INTERVAL = 16;
 
   private final NanoClock clock;
@@ -39,8 +41,9 @@ final class CycleBudget {
   }
 
   /**
-   * Starts the larger time budget of a heavy stage. The budget is larger still while the node is
-   * not answering, because it has a backlog and may get few turns on a shared core.
+   * Starts the time budget of a stage that replays, journals or applies records. Such a stage gets more time than an ordinary stage.
+   *
+   * @param isAnswering whether the node is answering clients. If not, the budget is much larger, because the node has a backlog and may get little CPU time on a shared core.
    */
   void beginWork(boolean isAnswering) {
     begin(isAnswering ? WORK_SHARES : BACKLOG_SHARES);

@@ -74,12 +74,16 @@ final class DelayedAnswers {
     }
   }
 
-  /** Returns whether this node should delay its answers to a client. */
+  /**
+   * Returns whether this node should delay its answers to a client, because another node's answers reach that client first.
+   */
   boolean shouldDelay(SessionEgress egress) {
     return afterNs > 0 && egress.prefersOtherNode() && !sharedRole.isFirstToAnswer();
   }
 
-  /** Delays an answer. */
+  /**
+   * Delays an answer, so that it can be skipped if the client acknowledges another node's copy in time.
+   */
   void delay(SessionEgress egress, long clientSequence) {
     if (egress.delay(clientSequence)) {
       waiting.add(egress);
@@ -87,7 +91,9 @@ final class DelayedAnswers {
     }
   }
 
-  /** Sends the delayed answers that are due. Returns true if any of them was back-pressured. */
+  /**
+   * Sends the answers whose delay has expired. Returns true if any answer was back-pressured.
+   */
   boolean poll() {
     acks.read(handler);
     boolean hasBacklog = false;

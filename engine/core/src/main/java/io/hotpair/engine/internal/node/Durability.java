@@ -10,8 +10,7 @@ public enum Durability {
    */
   MAPPED,
   /**
-   * Wait for fsync while this node is the only member of its view. A survivor that loses power then
-   * loses no acknowledged operations.
+   * Wait for fsync only while this node is the sole member of its view. If the sole member then loses power, no acknowledged operation is lost.
    */
   FORCED_WHEN_ALONE,
   /** Always wait for fsync. */

@@ -72,8 +72,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   }
 
   /**
-   * Returns whether this node sends answers. Also opens the channels to all clients as soon as the
-   * node is connected, so that they are ready for the first answer.
+   * Returns whether this node sends answers. As a side effect, opens the channels to all clients once this node is a member or is about to become one. The channels are then ready for the first answer.
    */
   private boolean isAnswering() {
     boolean isConnected = sharedRole.isConnected();
@@ -228,8 +227,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   }
 
   /**
-   * Returns the egress for a query's answer, or null. An observer opens a client's channel only on
-   * the first query, so the channel may not be connected in time for that answer.
+   * Returns the egress on which to answer a session's query, or null if there is none. An observer opens a client's channel only on the client's first query, so the channel may not be connected in time for the first answer.
    */
   private SessionEgress queryEgress(long sessionId) {
     if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
@@ -261,8 +259,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   }
 
   /**
-   * Handles an operation that was truncated from the journal. An epoch of 0 means that the
-   * operation has had no effect at all.
+   * Notifies an in-process client that its operation was dropped from the ring. For a truncated operation, the notification waits until a later epoch commits.
+   *
+   * @param epoch the epoch of the truncated record, or 0 if the operation was never sequenced and so has had no effect.
    */
   void onDropped(long sessionId, long clientSequence, long epoch) {
     InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
@@ -317,7 +316,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
     return count;
   }
 
-  /** Returns the notifier that explains paused intake to clients. */
+  /**
+   * Returns the notifier that sends clients the reason why intake is paused.
+   */
   IntakePauseNotifier pauseNotifier() {
     return pauseNotifier;
   }

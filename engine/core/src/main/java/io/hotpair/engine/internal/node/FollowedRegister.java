@@ -3,9 +3,7 @@ package io.hotpair.engine.internal.node;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tracks the one register from which a node accepts views (I8). The node switches to a register
- * with a higher id only after it has stored that id on disk. The sequencing thread receives the
- * ids, and another thread may store them.
+ * Tracks the id of the watchdog register that a node follows. The node accepts views only from that register (I8). It switches to a register with a higher id only after it has stored the new id on disk. The sequencing thread receives the ids, and another thread may store them.
  */
 public final class FollowedRegister {
   // Both ids only rise: going back would break a promise to a newer watchdog (W2).
@@ -32,14 +30,15 @@ public final class FollowedRegister {
   }
 
   /**
-   * Returns the register id that should be stored next. It equals {@link #id} if nothing has
-   * changed.
+   * Returns the highest register id that this node has seen. If the result differs from {@link #id}, the caller should store the result on disk.
    */
   public long wanted() {
     return wanted.get();
   }
 
-  /** Records that a register id is on disk. An id below the followed one is ignored. */
+  /**
+   * Switches to a register whose id is now stored on disk. Has no effect if the node already follows a register with a higher id.
+   */
   public void onStored(long registerId) {
     wanted.accumulateAndGet(registerId, Math::max);
     followed.accumulateAndGet(registerId, Math::max);

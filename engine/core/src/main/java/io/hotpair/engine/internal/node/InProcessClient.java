@@ -9,9 +9,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Makes sure that each accepted operation of one in-process session gets exactly one callback. The
- * producer calls {@link #accept}. The apply thread calls the rest, or, once the node has stopped,
- * the thread that ends the session.
+ * Ensures that each accepted operation of one in-process session gets exactly one callback. An operation is <em>settled</em> once it has had that callback.
+ *
+ * <p>The producer thread calls {@link #accept}, and the apply thread settles the operations. After the node has stopped, the thread that ends the session settles the remaining operations.
  */
 final class InProcessClient {
   private static final long ENDED = -1;
@@ -24,28 +24,30 @@ final class InProcessClient {
   private final AtomicLong settledCount = new AtomicLong();
 
   /**
-   * Unsettled operations below {@link #highestSettled}, in order. A truncation drops the later
-   * operations before the earlier ones are replayed, so there are at most as many as ring slots.
+   * The client sequences below {@link #highestSettled} that still await their callback, in ascending order. Such gaps arise because a truncation drops later operations before earlier ones are replayed. The list never has more entries than the ring has slots.
    */
   private final LongArrayList overtaken = new LongArrayList();
 
   private long highestSettled;
 
-  /** Null for an anonymous session. */
+  /**
+   * The state of the session's name, or null if the session is anonymous.
+   */
   private volatile InProcessName name;
 
   InProcessClient(InProcessAnswers answers) {
     this.answers = answers;
   }
 
-  /** Makes this a named session, before it is used. */
+  /**
+   * Makes this a named session. Call this before the session is used.
+   */
   void name(InProcessName value) {
     name = value;
   }
 
   /**
-   * Continues numbering after the name's last applied operation. Call this before any operation is
-   * accepted.
+   * Makes the session's client sequences continue after the last operation that was applied under its name. Call this before any operation is accepted.
    */
   void continueAfter(long lastApplied) {
     highestSettled = lastApplied;
@@ -101,25 +103,35 @@ final class InProcessClient {
     }
   }
 
-  /** Ends a named session that has begun to open. An anonymous session continues. */
+  /**
+   * Ends the session if it is named and has already requested its name. Has no effect on an anonymous session.
+   */
   void loseName(String cause) {
     if (name != null) {
       name.lose(cause + " The session has ended. Open its name again to continue.");
     }
   }
 
-  /** Gives up on every pending operation: this node will never apply it. */
+  /**
+   * Reports the outcome of every pending operation as unknown, and ends the session if it is named. Call this when a snapshot has replaced the state, because this node will then never apply those operations.
+   */
   void abandonPending() {
     settleRest(accepted.get(), clientSequence -> false);
     loseName("This node has replaced its state with a snapshot.");
   }
 
-  /** Accepts nothing more, and returns the last operation that was accepted. */
+  /**
+   * Stops accepting operations, and returns the client sequence of the last accepted operation.
+   */
   long end() {
     return accepted.getAndSet(ENDED);
   }
 
-  /** Settles all pending operations up to the given one, in order. */
+  /**
+   * Gives each pending operation up to client sequence {@code last} its callback, in order.
+   *
+   * @param isWithoutEffect selects the operations to report as dropped. The outcome of all other operations is reported as unknown.
+   */
   void settleRest(long last, LongPredicate isWithoutEffect) {
     while (!overtaken.isEmpty() || highestSettled < last) {
       long next = overtaken.isEmpty() ? highestSettled + 1 : overtaken.getLong(0);
@@ -132,7 +144,9 @@ final class InProcessClient {
     }
   }
 
-  /** Returns false if the operation already had its callback. */
+  /**
+   * Marks an operation as having had its callback. Returns false if the operation was already marked.
+   */
   private boolean settle(long clientSequence) {
     if (clientSequence > highestSettled) {
       for (long skipped = highestSettled + 1; skipped < clientSequence; skipped++) {

@@ -11,9 +11,7 @@ import io.hotpair.engine.session.SessionName;
 import java.util.function.BooleanSupplier;
 
 /**
- * The name of one in-process session. The producer takes requests from here, and the apply thread
- * delivers the replies. They share a lock only while the name is opened or released, and the
- * application is never called with that lock held.
+ * Tracks the opening and release of one in-process session's name. The producer thread takes the name requests from this class and publishes them. The apply thread delivers the replies. The two threads share a lock only while the name is being opened or released, and the application is never called with that lock held.
  */
 final class InProcessName {
   private final InProcessAnswers answers;
@@ -24,7 +22,9 @@ final class InProcessName {
   private boolean isRequestUnderWay;
   private boolean hasSentRequest;
 
-  /** The application callback to run after the claim's latest transition, or null. */
+  /**
+   * The application callback that reports the name's latest state change, or null if no callback is due.
+   */
   private Runnable dueCall;
 
   private ReplyCache replies;
@@ -63,13 +63,19 @@ final class InProcessName {
     isRequestUnderWay = false;
   }
 
-  /** Starts to release the name, if it is open. Returns whether a release is under way. */
+  /**
+   * Starts to release the session's name if the name is open. Returns whether a release is in progress.
+   */
   synchronized boolean release() {
     isReleasing = session != null && claim.release();
     return isReleasing;
   }
 
-  /** Handles a reply, given the session's reply cache. Call this on the apply thread. */
+  /**
+   * Handles the cluster's reply to a name request. Call this on the apply thread.
+   *
+   * @param cache the session's reply cache, from which earlier answers are redelivered when the name opens.
+   */
   void onReply(NameReply reply, ReplyCache cache) {
     replies = cache;
     transition(
@@ -79,7 +85,9 @@ final class InProcessName {
         });
   }
 
-  /** Ends the session. Has no effect before the first request is sent. */
+  /**
+   * Ends the session and reports it to the application as lost. Has no effect if no name request has been sent yet.
+   */
   void lose(String reason) {
     transition(
         () -> {
@@ -115,8 +123,7 @@ final class InProcessName {
   }
 
   /**
-   * Returns whether another operation may be offered. The window guarantees that the cache can hold
-   * the answer to every operation in flight.
+   * Returns whether another operation may be offered. The number of operations in flight is limited to the session window, so that the reply cache can hold all their answers.
    */
   boolean acceptsOperation() {
     return !isReleasing && client.pending() < window;

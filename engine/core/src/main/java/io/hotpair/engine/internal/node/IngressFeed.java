@@ -22,13 +22,13 @@ public final class IngressFeed implements LinkIngress {
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
-   * The most pending operations that a new primary sequences in one batch. Their answers are sent
-   * before the next batch. The primary's code path is still cold at this point, so one large batch
-   * would make hundreds of clients wait for the first answer.
+   * The maximum number of pending operations that a new primary sequences in one batch. A batch's answers are sent before the next batch starts. The primary's code is still cold after a promotion, so one large batch would make hundreds of clients wait for the first answer.
    */
   private static final int DRAIN_LIMIT = 32;
 
-  /** Larger than the number of messages that arrive in one duty cycle. */
+  /**
+   * The maximum number of sequenced messages that a standby removes from its pending queue in one duty cycle. The limit exceeds the number of messages that can arrive in a cycle.
+   */
   private static final int TRIM_LIMIT = 4096;
 
   private final ReplicaProtocol protocol;
@@ -154,8 +154,7 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored,
-   * and its client retransmits it.
+   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored, and the client retransmits it. Returns false if the ring is full.
    */
   private boolean sequence(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
@@ -250,8 +249,7 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Handles a request to open, resume or release a session name. Only the primary acts on it. The
-   * client repeats the request until it gets a reply.
+   * Handles a request to open, resume or release a session name. Only the primary acts on the request. The client repeats the request until a reply arrives.
    */
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     if (!noteAlive(sessionId) || pauseNotifier != null) {
@@ -307,14 +305,15 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Returns whether relayed messages are accepted. A new primary sequences its own pending
-   * operations first.
+   * Returns whether this node accepts client messages that a standby has relayed. A new primary accepts them only after it has sequenced its own pending operations.
    */
   boolean isReadyForRelayed() {
     return protocol.isSequencing() && pending.isEmpty();
   }
 
-  /** Runs a delivery that passes one relayed message to this class, and returns its result. */
+  /**
+   * Runs {@code delivery}, which must pass one client message to this feed. The feed treats that message as relayed by a standby. Returns the result of {@code delivery}.
+   */
   boolean takeRelayed(BooleanSupplier delivery) {
     isRelayed = true;
     try {
@@ -337,9 +336,9 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Sequences pending operations on the primary. On a standby, discards the pending operations
-   * whose records have arrived. Returns true if new client messages may be polled, which is only
-   * after a primary has sequenced all pending operations.
+   * Processes the queue of pending operations. A primary sequences them, and a standby discards those whose records have arrived.
+   *
+   * @return whether new client messages may be polled. The result is false while a primary still has pending operations.
    */
   public boolean onDuty() {
     if (pending.isEmpty()) {
@@ -363,8 +362,7 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Restarts all session timeouts and reminds clients of the pause. Call this periodically while
-   * intake is paused, because keep-alives are then stuck behind unread operations.
+   * Restarts all session timeouts, and reminds clients that intake is paused. Call this periodically during the pause. Sessions would otherwise expire, because their keep-alives are queued behind unread operations.
    */
   void onIntakePaused() {
     onPromoted();
@@ -374,8 +372,7 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Restarts the timeout of a link, or of an in-process client that is still usable. Sessions of
-   * other or dead processes are left to expire, because their clients cannot reach this primary.
+   * Restarts a session's timeout if the session belongs to a link, or to a client in this process that is still usable. The in-process sessions of other processes are left to expire, because their clients cannot reach this primary.
    */
   private void restartInProcessTimeout(long sessionId) {
     if (LinkSession.isLink(sessionId)

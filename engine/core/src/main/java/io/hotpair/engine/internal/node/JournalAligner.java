@@ -70,7 +70,9 @@ final class JournalAligner {
     return to;
   }
 
-  /** On the primary: tells a standby where their common prefix ends. */
+  /**
+   * Replies to a standby's alignment request with the end of the common prefix of the two journals. Only the primary replies.
+   */
   void onRequest(PeerMessage.AlignRequest request) {
     if (!protocol.isSequencing()) { // the EpochStart record may still be in the ring
       journalStage.pollAll();
@@ -81,7 +83,9 @@ final class JournalAligner {
     }
   }
 
-  /** On a standby: truncates the journal after the last record that the primary has, too. */
+  /**
+   * Handles the primary's reply to an alignment request. Truncates this standby's journal after the last record that both journals share.
+   */
   void onReply(PeerMessage.AlignReply reply) {
     journalStage.pollAll();
     long lastShared = protocol.onAlignReply(reply);

@@ -7,10 +7,7 @@ import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * The first pipeline stage. On the primary, it assigns each slot an epoch, a sequence and a
- * timestamp, in ring order. On every node, it appends the record to the journal before any other
- * stage sees it (P4). It drops unsequenced slots that this node may not sequence. Runs on the
- * sequencing thread.
+ * The first pipeline stage. On the primary, this stage assigns each slot an epoch, a sequence and a timestamp, in ring order. On every node, it appends each record to the journal before any other stage sees the record (P4). Unsequenced slots that this node may not sequence are dropped. Runs on the sequencing thread.
  */
 final class JournalStage {
   private final OperationRing ring;
@@ -53,8 +50,7 @@ final class JournalStage {
   }
 
   /**
-   * Processes all published slots, ignoring the time limit. Use this only if the next step depends
-   * on it.
+   * Processes all published slots, ignoring the duty cycle's time limit. Use this only if the caller's next step requires every published slot to be journaled.
    */
   int pollAll() {
     return poll(true);

@@ -19,7 +19,9 @@ final class LatencyMeter {
     this.times = times;
   }
 
-  /** Starts a new batch. */
+  /**
+   * Starts a new batch of applied records. The clock is read again for the batch's first answer.
+   */
   void begin() {
     nowNs = 0;
   }

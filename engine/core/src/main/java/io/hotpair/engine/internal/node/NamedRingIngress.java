@@ -5,7 +5,9 @@ import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.session.NamedSession;
 import org.agrona.MutableDirectBuffer;
 
-/** Opens and releases the name of an in-process session, and admits operations in between. */
+/**
+ * The ingress of a named in-process session. It opens and releases the session's name, and accepts operations only while the name is open.
+ */
 final class NamedRingIngress implements NamedIngress {
   private final RingIngress ingress;
   private final InProcessName name;
@@ -38,7 +40,9 @@ final class NamedRingIngress implements NamedIngress {
     return OPEN;
   }
 
-  /** Returns whether a request is under way. */
+  /**
+   * Publishes the next name request, if one is due. Returns false if the ring is full.
+   */
   private boolean sendRequest() {
     NameRequest request = name.takeRequest();
     if (request != null && !ingress.publish(request)) {

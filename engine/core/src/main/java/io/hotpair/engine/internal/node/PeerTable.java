@@ -44,16 +44,17 @@ public final class PeerTable {
   }
 
   /**
-   * Records an operator's statement that some nodes are permanently lost. The upgrade to {@code
-   * forRules} then does not wait for them, but other upgrades still do. Thread-safe.
+   * Records that an operator has declared some nodes permanently lost. The upgrade to rules version {@code forRules} then does not wait for those nodes, but other upgrades still do. Thread-safe.
    *
-   * @param gone one bit per node id.
+   * @param gone the lost nodes, with one bit per node id.
    */
   public void giveUp(RuleVersions forRules, long gone) {
     givenUp = new GivenUp(forRules, gone);
   }
 
-  /** Returns the nodes that an operator has declared lost, with one bit per node id. */
+  /**
+   * Returns the nodes that an operator has declared lost for the upgrade to {@code forRules}, with one bit per node id.
+   */
   public long givenUp(RuleVersions forRules) {
     GivenUp known = givenUp;
     return known.rules().equals(forRules) ? known.nodes() : 0;
@@ -65,9 +66,7 @@ public final class PeerTable {
   }
 
   /**
-   * Handles a newly installed view. For a member, only the incarnation in the view counts from now
-   * on, because commits depend on that process. A later incarnation that was seen may have exited
-   * before the watchdog knew of it.
+   * Records each member's incarnation from a newly installed view. From now on, a member's messages are accepted only from that incarnation, because commits depend on that process. This holds even if a later incarnation was seen, which may have exited before the watchdog knew of it.
    */
   void onView(View view) {
     Arrays.fill(named, 0);
@@ -76,7 +75,9 @@ public final class PeerTable {
     }
   }
 
-  /** Sets the test for whether the followed register has registered a process. */
+  /**
+   * Sets the predicate that tests whether a process is registered in the watchdog register that this node follows.
+   */
   void registrationTest(Predicate<Member> processes) {
     isRegistered = processes;
   }
@@ -102,9 +103,7 @@ public final class PeerTable {
   }
 
   /**
-   * Returns whether an incarnation is older than the latest one seen. An abandoned register may
-   * have used a higher ballot than the followed register. Its incarnations must not shut out a
-   * process that the followed register has registered.
+   * Returns whether an incarnation is older than the latest one seen from the same node. A lower number normally means older. The exception is a higher number that an abandoned register issued under a higher ballot. Such a number must not cause this node to ignore a process that is registered in the current register.
    */
   private boolean isOlder(int nodeId, long incarnation) {
     long heard = incarnations[nodeId];
@@ -115,8 +114,7 @@ public final class PeerTable {
   }
 
   /**
-   * Records a heartbeat's number and view version. Ignores a heartbeat that is out of date, or that
-   * is not from the latest incarnation.
+   * Records a heartbeat's number and view version. Ignores a heartbeat that is out of date, or that is not from the node's latest incarnation.
    */
   public void onBeat(int nodeId, long incarnation, long beat, long version) {
     if (incarnation == incarnations[nodeId]) {
@@ -126,8 +124,7 @@ public final class PeerTable {
   }
 
   /**
-   * Records the highest rules version that a node supports. Ignores a heartbeat that is not from
-   * the latest incarnation.
+   * Records the highest rules version that a node supports. Ignores the report if it is not from the node's latest incarnation.
    */
   public void onRules(int nodeId, long incarnation, int hotpair, int service) {
     RuleVersions known = rules[nodeId];

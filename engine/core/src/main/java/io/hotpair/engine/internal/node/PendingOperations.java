@@ -38,7 +38,9 @@ public final class PendingOperations {
   private Taker taker;
   private boolean isRefused;
 
-  /** Only operations are kept for a promotion. The other kinds are kept for the relay. */
+  /**
+   * The type of a pending message. A promoted standby sequences only the operations. Queries and close requests are queued only so that they can be relayed to the primary.
+   */
   enum Kind {
     OPERATION(1),
     QUERY(2),
@@ -60,7 +62,7 @@ public final class PendingOperations {
   @FunctionalInterface
   interface Visitor {
     /**
-     * Returns false to stop at this message.
+     * Visits a pending message. Returns false to stop the scan at this message.
      *
      * @param number the client sequence of an operation, or the number of a query.
      */
@@ -86,7 +88,7 @@ public final class PendingOperations {
    * Creates an empty queue.
    *
    * @param capacity the size in bytes, a power of two.
-   * @param clientSequences shows which messages have been sequenced.
+   * @param clientSequences the table in which the queue looks up whether a message has been sequenced.
    */
   public PendingOperations(int capacity, ClientSequences clientSequences) {
     this.clientSequences = clientSequences;
@@ -138,12 +140,11 @@ public final class PendingOperations {
   }
 
   /**
-   * Visits the messages that are not sequenced yet, from a position on. A query or a close that the
-   * visitor accepts is discarded.
+   * Visits the queued messages that are not sequenced yet. If the visitor returns true for a query or a close request, that message is discarded.
    *
-   * @param from 0, or a result of this method.
-   * @param limit the most entries to look at.
-   * @return the position at which to continue.
+   * @param from the position at which to start: either 0 or the result of an earlier call.
+   * @param limit the maximum number of entries to examine.
+   * @return the position at which the next call should start.
    */
   long scan(long from, int limit, Visitor visitor) {
     MutableDirectBuffer buffer = queue.buffer();

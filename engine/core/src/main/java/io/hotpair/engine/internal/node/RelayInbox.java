@@ -8,21 +8,26 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The primary's side of the client relay (L4, {@link ClientRelay}). It admits relayed messages,
- * tells the standbys when to start and to stop, and reports the clients that it cannot receive.
+ * The primary's side of the client relay (L4, {@link ClientRelay}). This class accepts relayed messages, and asks the standbys to start or stop relaying a session. It also reports the clients whose messages do not reach the primary directly.
  *
- * <p>Direct messages do not pass through this class. It detects them by a change in the time at
- * which {@link IngressFeed} last received from the session. Used on the sequencing thread, except
- * {@link #report}.
+ * <p>Direct messages do not pass through this class. They are detected by a change in {@link IngressFeed#receivedAtNs}.
+ *
+ * <p>All methods except {@link #report} run on the sequencing thread.
  */
 public final class RelayInbox {
-  /** A path is reported as broken after only relayed messages have arrived for this long. */
+  /**
+   * A client's direct path to the primary is reported as broken after only relayed messages have arrived for this long.
+   */
   static final long BROKEN_AFTER_NS = 1_000_000_000;
 
-  /** Three keep-alive intervals of a client. */
+  /**
+   * The maximum time that a client may be silent before the primary asks the standbys to relay its messages. This equals three of the client's keep-alive intervals.
+   */
   private static final long MAX_SILENCE_NS = 1_500_000_000;
 
-  /** The same limit as for direct messages. */
+  /**
+   * The maximum number of relayed messages to accept in one duty cycle. Direct messages have the same limit.
+   */
   private static final int MAX_PER_CYCLE = 512;
 
   private final int nodeId;
@@ -36,7 +41,9 @@ public final class RelayInbox {
   private final long silenceNs;
   private final LongConsumer requestIfSilent = this::requestIfSilent;
 
-  /** One entry for each open session of which a relayed message has arrived. */
+  /**
+   * The relay state of each open session that has had a message relayed, by session id.
+   */
   private final Long2ObjectHashMap<Route> routes = new Long2ObjectHashMap<>();
 
   private long nowNs;
@@ -45,20 +52,26 @@ public final class RelayInbox {
   private int takenInCycle;
   private volatile Broken broken = Broken.NONE;
 
-  /** Used only by the apply thread. */
+  /**
+   * The broken client paths that were last reported. Used only by the apply thread.
+   */
   private Broken reported = Broken.NONE;
 
   private static final class Route {
     private int standbyId;
 
-    /** {@link IngressFeed#receivedAtNs} after the last relayed message. */
+    /**
+     * The value of {@link IngressFeed#receivedAtNs} after the session's last relayed message.
+     */
     private long relayedAtNs;
 
     /** The time since which only relayed messages have arrived. */
     private long onlyRelayedSinceNs;
   }
 
-  /** How many clients are cut off, and the one with the lowest session id as an example. */
+  /**
+   * The number of clients that cannot reach the primary directly. The session id and the relaying standby are those of one example: the client with the lowest session id.
+   */
   private record Broken(int clients, long sessionId, int standbyId) {
     static final Broken NONE = new Broken(0, 0, 0);
   }
@@ -77,10 +90,9 @@ public final class RelayInbox {
   }
 
   /**
-   * Handles a message that a standby has relayed.
+   * Handles a client message that a standby has relayed.
    *
-   * @param delivery passes the message to {@link IngressFeed}, and returns false if there is no
-   *     room.
+   * @param delivery an action that passes the message to {@link IngressFeed}, and returns false if there is no room.
    * @return false if the caller must retry with the same message.
    */
   public boolean onRelayed(int standbyId, long sessionId, BooleanSupplier delivery) {
@@ -108,7 +120,9 @@ public final class RelayInbox {
     return isTaken;
   }
 
-  /** Returns whether a direct message has arrived since the previous relayed one. */
+  /**
+   * Records the arrival of a relayed message. Returns whether the client has also reached this node directly since the previous relayed message.
+   */
   private boolean updateRoute(int standbyId, long sessionId, long receivedBeforeNs) {
     Route route = routes.get(sessionId);
     boolean isDirect = route == null || route.relayedAtNs != receivedBeforeNs;
@@ -124,7 +138,9 @@ public final class RelayInbox {
     return isDirect;
   }
 
-  /** Called in every duty cycle, in every role. */
+  /**
+   * Periodically checks for silent clients and broken client paths. Call this in every duty cycle, regardless of the node's role.
+   */
   void onDuty(long timeNs) {
     takenInCycle = 0;
     if (isTimeKnown && timeNs - nextCheckNs < 0) {
@@ -140,8 +156,7 @@ public final class RelayInbox {
   }
 
   /**
-   * Asks the standbys to relay a silent session. An idle client has no pending messages on a
-   * standby, so only the primary can detect the broken path.
+   * Asks the standbys to relay a session if its client has been silent for too long. A standby cannot detect that an idle client has lost its path to the primary, because an idle client has no pending messages.
    */
   private void requestIfSilent(long sessionId) {
     if (sessionId > 0 && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
@@ -176,8 +191,7 @@ public final class RelayInbox {
   }
 
   /**
-   * Reports a change in the broken paths. Call this on the apply thread, because the clients'
-   * addresses are in the replicated state.
+   * Raises an event if there is a change in the clients that cannot reach the primary directly. Call this on the apply thread, because the clients' addresses are in the replicated state.
    */
   @SuppressWarnings("ReferenceEquality") // each change is a new object
   void report(ReplicatedState state) {

@@ -3,9 +3,7 @@ package io.hotpair.engine.internal.node;
 import org.agrona.DirectBuffer;
 
 /**
- * The messages of the client relay (L4). A hot standby sends client messages to the primary of its
- * view, and the primary tells the standbys which sessions need that. Sending never blocks. A method
- * that returns false has sent nothing. Used on the sequencing thread.
+ * Sends the messages of the client relay (L4). A hot standby forwards client messages to the primary of its view. The primary asks the standbys to start or stop forwarding a session. Sending never blocks. A method that returns false has sent nothing. Used on the sequencing thread.
  */
 public interface RelayOutput {
   default boolean relayOperation(
@@ -13,15 +11,18 @@ public interface RelayOutput {
     return false;
   }
 
-  /** Relays a linearizable query. A standby answers the other queries itself. */
+  /**
+   * Relays a linearizable query to the primary. Other queries are not relayed, because a standby answers them itself.
+   */
   default boolean relayQuery(
       long sessionId, long number, DirectBuffer buffer, int offset, int length) {
     return false;
   }
 
   /**
-   * Relays a request to open a session. The channel includes the name of the client's key, which
-   * the standby has checked.
+   * Relays a request to open a session.
+   *
+   * @param responseChannel the client's response channel. It includes the name of the client's key, which the standby has already checked.
    */
   default boolean relaySessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     return false;
@@ -39,6 +40,8 @@ public interface RelayOutput {
     return false;
   }
 
-  /** On the primary: tells all standbys to start or to stop relaying a session. May be lost. */
+  /**
+   * Sends the primary's request that all standbys start or stop relaying a session. The request may be lost.
+   */
   default void requestRelay(long sessionId, boolean isWanted) {}
 }

@@ -5,9 +5,7 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
 
 /**
- * Feeds records from the node's own journal into the ring, where they are applied once they are
- * known to be committed. Replay happens after a restart, and after a truncation has emptied the
- * ring. Nothing else may enter the ring until replay is done. Used on the sequencing thread.
+ * Feeds records from the node's own journal into the ring. Each record is applied once it is known to be committed. Replay happens after a restart, and after a truncation has emptied the ring. Nothing else may enter the ring until replay is done. Used on the sequencing thread.
  */
 public final class ReplayFeed {
   private final Journal journal;
@@ -23,7 +21,7 @@ public final class ReplayFeed {
   /**
    * Prepares to replay all records that are in the journal now.
    *
-   * @param turn limits the duration of each {@link #poll}.
+   * @param turn the time limit for each {@link #poll}.
    */
   ReplayFeed(OperationRing ring, Journal journal, CycleBudget turn) {
     this.journal = journal;

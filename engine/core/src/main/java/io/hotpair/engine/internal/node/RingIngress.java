@@ -31,7 +31,7 @@ final class RingIngress implements InProcessIngress {
    * Creates an ingress.
    *
    * @param sessionId a negative number that no other client uses.
-   * @param answers called on the apply thread.
+   * @param answers the client's callbacks, which are called on the apply thread.
    */
   RingIngress(
       OperationRing ring,
@@ -49,7 +49,9 @@ final class RingIngress implements InProcessIngress {
     client = clients.register(sessionId, this, answers);
   }
 
-  /** Makes this new session a named one. Only the result may be used afterwards. */
+  /**
+   * Wraps this unused ingress in an ingress for a named session. After the call, use only the returned ingress.
+   */
   NamedIngress named(SessionName name, int window, InProcessAnswers answers) {
     InProcessName state =
         new InProcessName(name, sessionId, window, client, answers, clients::areNamesSupported);
@@ -95,7 +97,9 @@ final class RingIngress implements InProcessIngress {
     }
   }
 
-  /** Returns {@link #CLAIMED} if the session can publish now, and otherwise the reason. */
+  /**
+   * Opens the session in the current epoch, if necessary. Returns {@link #CLAIMED} if the session can publish now. Otherwise, returns {@link #NOT_PRIMARY} or {@link #BACK_PRESSURED}.
+   */
   int openSession() {
     long epoch = sharedRole.sequencingEpoch();
     if (epoch == 0 || sharedRole.isStopped()) {
@@ -193,8 +197,7 @@ final class RingIngress implements InProcessIngress {
   }
 
   /**
-   * Throws if there is no claim, because the position would then refer to a slot that another
-   * producer or stage owns.
+   * Throws if this ingress has not claimed a slot. Without the check, the caller could access a slot that another producer or stage owns.
    */
   private void requireClaim(String method) {
     if (position == NOTHING) {

@@ -26,13 +26,17 @@ final class SessionEgress {
   private boolean isOpenedDue;
   private boolean isEverConnected;
 
-  /** The latest reply about the session's name, until it is sent; else null. */
+  /**
+   * The latest unsent reply about the session's name, or null if there is none.
+   */
   private DirectBuffer nameReplyDue;
 
   /** The first client sequence whose answer is unsent, or 0 if all answers were sent. */
   private long firstUnsent;
 
-  /** Unsent answers up to this client sequence are sent as soon as there is room. */
+  /**
+   * The highest client sequence whose answer is no longer delayed. Unsent answers up to this one are sent as soon as the channel has room.
+   */
   private long lastDue;
 
   /** The value that {@link #lastDue} takes when the current delay expires. */
@@ -68,7 +72,9 @@ final class SessionEgress {
     return prefersOtherNode;
   }
 
-  /** Delays an answer. Returns true if no delay was running yet. */
+  /**
+   * Delays an answer. Returns true if this starts a new delay, in which case the caller must set the deadline with {@link #waitUntil}.
+   */
   boolean delay(long clientSequence) {
     firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
     boolean isBeginning = !isWaiting;
@@ -184,8 +190,7 @@ final class SessionEgress {
   }
 
   /**
-   * Sends a message once. Use this directly only if the message may be lost, because it will be
-   * requested or sent again.
+   * Makes a single attempt to send a message. Other classes may call this only for a message whose loss is harmless, such as one that will be requested or sent again.
    */
   Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);

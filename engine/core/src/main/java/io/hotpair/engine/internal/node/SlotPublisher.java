@@ -96,8 +96,7 @@ final class SlotPublisher {
   }
 
   /**
-   * Claims a slot within the quota for local requests or for client records, depending on the
-   * state.
+   * Claims a slot. A LOCAL slot counts against the ring's quota for local requests, and any other slot against the quota for clients.
    */
   private long claimFor(SlotState state) {
     return state == SlotState.LOCAL ? ring.tryClaimForRequest() : ring.tryClaimForClient();

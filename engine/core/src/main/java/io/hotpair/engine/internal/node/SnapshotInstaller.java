@@ -7,8 +7,7 @@ import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.Journal;
 
 /**
- * Loads a snapshot into a node: its own at the start, or the primary's. Used on the sequencing
- * thread.
+ * Loads a snapshot into a node: either a local snapshot at startup, or a snapshot received from the primary. Used on the sequencing thread.
  */
 final class SnapshotInstaller {
   private final Journal journal;
@@ -43,7 +42,9 @@ final class SnapshotInstaller {
     catchUp = parts.catchUp;
   }
 
-  /** Starts from a local snapshot. The journal has the records that follow it. */
+  /**
+   * Restores the node from a local snapshot at startup. The journal must contain the records that follow the snapshot.
+   */
   void startFrom(StateSnapshot snapshot) {
     long sequence = snapshot.header().sequence();
     applyStage.restore(snapshot);
@@ -53,9 +54,7 @@ final class SnapshotInstaller {
   }
 
   /**
-   * Replaces the state and the journal with a snapshot that has arrived from the primary, as soon
-   * as that is possible. This is safe under any primary because a snapshot has only committed
-   * records, and because no commit depends on a node outside the view.
+   * Replaces the state and the journal with a snapshot from the primary, if one has arrived and can be installed now. Installing is safe even if the primary has changed since: a snapshot covers only committed records, and no commit depends on a node outside the view.
    */
   void installReceived() {
     StateSnapshot snapshot = transfers.received();
@@ -91,8 +90,7 @@ final class SnapshotInstaller {
   }
 
   /**
-   * Restores the sequencing thread's own copy of parts of the state. That thread cannot read the
-   * replicated state.
+   * Restores the client sequences, the rules version and the clock from a snapshot. The sequencing thread keeps its own copies of these, because it cannot read the replicated state.
    */
   private void restoreSequencingState(StateSnapshot snapshot) {
     clientSequences.clear();

@@ -4,29 +4,29 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.journal.EpochTable;
 
 /**
- * Decides how a standby aligns its journal with the primary's (P6). It finds the common prefix,
- * which is where the journal is truncated, and determines which records to request. The prefix is
- * found by comparing epochs and never by length, as in Apache Kafka's KIP-101.
+ * Decides how a standby aligns its journal with the primary's (P6). This class finds the common prefix of the two journals, and determines which records to request. The standby's journal is truncated at the end of that prefix. The prefix is found by comparing epochs and never by length, as in Apache Kafka's KIP-101.
  */
 final class StandbyAlignment {
   /**
-   * A joining replica prepares for membership when its lag is within this multiple of the admission
-   * lag.
+   * A joining replica starts to prepare for membership when its lag is at most this multiple of {@link ProtocolSettings#admitLag}.
    */
   private static final int NEAR = 4;
 
   /**
-   * A joining replica stops preparing when its lag exceeds this multiple, because it needs all its
-   * time to catch up.
+   * A joining replica stops preparing for membership when its lag exceeds this multiple of {@link ProtocolSettings#admitLag}. With such a lag, the replica needs all its time to catch up.
    */
   private static final int FAR = 64;
 
   /** The next request that a standby sends to the primary. */
   enum Wanted {
     NOTHING,
-    /** The end of the common prefix of the two journals. */
+    /**
+     * A request for the end of the common prefix of the standby's and the primary's journals.
+     */
     PREFIX,
-    /** A snapshot, because the primary's journal no longer has the next record. */
+    /**
+     * A request for a snapshot, because the primary's journal no longer has the next record that the standby needs.
+     */
     SNAPSHOT,
     RECORDS
   }
@@ -99,7 +99,9 @@ final class StandbyAlignment {
     return verdict;
   }
 
-  /** Handles the primary's append position. This reveals a gap even if no live records arrive. */
+  /**
+   * Handles the append position that the primary has reported. The position reveals missing records even if no live records arrive.
+   */
   void onPrimaryHeld(long held, long nowNs) {
     heldByPrimary = held;
     long lag = held - tail.sequence();

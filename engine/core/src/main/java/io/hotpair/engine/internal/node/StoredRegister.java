@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class StoredRegister implements AutoCloseable {
   /**
-   * Matches no real edition, so that the metadata in the watchdog's next message counts as changed.
+   * A placeholder for an unknown edition of the cluster metadata. It differs from every real edition, so the metadata in the watchdog's next message counts as changed.
    */
   private static final int UNKNOWN_EDITION = -1;
 
@@ -27,16 +27,20 @@ public final class StoredRegister implements AutoCloseable {
   private int edition;
   private PrepareRequest prepareRequest;
 
-  /** Stores the copy in the node's directory. */
+  /**
+   * Stores a node's copy of the register in the node's directory.
+   */
   public interface Store extends AutoCloseable {
     /**
-     * Writes the copy without fsync. After the call, the data survives a process crash.
+     * Writes the node's copy of the register, without fsync. After the call, the data survives a process crash.
      *
      * @param asked the replica that this node has asked to add to the view, or null.
      */
     void write(StoredView view, Member asked);
 
-    /** Fsyncs the copy, and blocks until that is done. */
+    /**
+     * Fsyncs the node's copy of the register, and blocks until the fsync completes.
+     */
     void force();
 
     /**
@@ -61,7 +65,9 @@ public final class StoredRegister implements AutoCloseable {
   public record PrepareRequest(
       long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
 
-  /** Creates the copy from the state that was found in the node's directory. */
+  /**
+   * Creates a node's copy of the register from the state that was found in the node's directory.
+   */
   public StoredRegister(FollowedRegister followed, Store store, StoredView kept, Member newcomer) {
     this.followed = followed;
     this.store = store;
@@ -69,7 +75,9 @@ public final class StoredRegister implements AutoCloseable {
     this.newcomer = newcomer;
   }
 
-  /** Stores a view from the followed register. Call this before acting on the view. */
+  /**
+   * Stores a view from the watchdog register that this node follows. Call this before acting on the view.
+   */
   public void onView(StoredView received) {
     boolean isNewer = received.view().version() > kept.view().version();
     if (isNewer || received.view().version() == kept.view().version()) {
@@ -83,8 +91,7 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Keeps the joining replica's storage identity in the view. The register forgets it when that
-   * replica dies, but a watchdog that takes over still needs it.
+   * Returns the received view, with the joining replica's storage identity added if it is missing. The register forgets that identity when the replica dies, but a watchdog that takes over still needs the identity.
    */
   private StoredView withNewcomer(StoredView received) {
     if (newcomer == null || received.storage(newcomer) != null || !isStorageKnown(newcomer)) {
@@ -96,20 +103,22 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Returns whether the cluster metadata of the stored view has changed since it was last received.
+   * Returns whether a message from the watchdog has the same view version as the stored view, but a different edition of the cluster metadata.
    */
   public boolean isOutdated(long version, int receivedEdition) {
     return version == kept.view().version() && receivedEdition != edition;
   }
 
-  /** Stores a view from the followed register, together with the edition of its metadata. */
+  /**
+   * Stores a view from the watchdog register that this node follows, and notes the edition of the view's cluster metadata.
+   */
   public void onView(StoredView received, int receivedEdition) {
     onView(received);
     edition = receivedEdition;
   }
 
   /**
-   * Stores a view that another member has relayed, if it is newer. Returns whether it was newer.
+   * Stores a view that another member has relayed, if that view is newer than the stored view. Returns whether the view was stored.
    */
   boolean onRelayedView(StoredView passed) {
     boolean isNewer = passed.view().version() > kept.view().version();
@@ -124,7 +133,9 @@ public final class StoredRegister implements AutoCloseable {
     prepareRequest = asked;
   }
 
-  /** Returns and clears the request that needs a response, or returns null if there is none. */
+  /**
+   * Returns and clears the watchdog's unanswered prepare request. Returns null if there is none.
+   */
   public PrepareRequest takePrepareRequest() {
     PrepareRequest taken = prepareRequest;
     prepareRequest = null;
@@ -144,12 +155,9 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Stores the replica that this primary is about to ask the watchdog to admit. A watchdog that
-   * takes over must know about the request, because the old register may have granted it without
-   * any node finding out.
+   * Stores the replica that this primary is about to ask the watchdog to admit. A watchdog that takes over must know about the request, because the previous watchdog may have granted it without any node finding out.
    *
-   * @return whether the request may be sent. The result is false until the write is fsynced, and
-   *     stays false once this node has promised to follow another register.
+   * @return whether the request may be sent. The result is false until the write is fsynced, and stays false once this node has promised to follow another register.
    */
   boolean note(Member asked) {
     if (followed.id() != kept.registerId() || !isStorageKnown(asked)) {
@@ -162,7 +170,9 @@ public final class StoredRegister implements AutoCloseable {
     return store.isForced();
   }
 
-  /** Clears the stored replica, because its admission will not be requested. */
+  /**
+   * Clears the stored joining replica. Call this when the primary will no longer ask the watchdog to admit that replica.
+   */
   void forget() {
     if (newcomer != null) {
       newcomer = null;
@@ -183,8 +193,8 @@ public final class StoredRegister implements AutoCloseable {
   /**
    * Builds the response to a watchdog that may take over.
    *
-   * @param request the claim with which this process was registered.
-   * @param silentNs how long the followed register has been silent.
+   * @param request the request with which this process was registered.
+   * @param silentNs the time since the last message from the watchdog that this node follows.
    */
   public Promise promise(RegistrationRequest request, long silentNs) {
     return new Promise(request, followed.id(), silentNs, kept, newcomer);

@@ -5,10 +5,7 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Determines the highest rules version that all nodes of the cluster support, which is the version
- * that a primary may activate (I4). Only a member's supported version is reliable. A node outside
- * the view may come back with the same build or an older one, regardless of what it last reported.
- * Each set of nodes has one bit per node id.
+ * Determines the highest rules version that all nodes of the cluster support, which is the version that a primary may activate (I4). Only members are trusted to support the version that they have reported. A node outside the view may restart with an older build. Sets of nodes are bit masks with one bit per node id.
  */
 final class UpgradeRule {
   private final int nodeId;
@@ -29,10 +26,9 @@ final class UpgradeRule {
   }
 
   /**
-   * Returns the highest version that may be activated now, or {@code inForce} if no upgrade is
-   * possible.
+   * Returns the highest rules version that may be activated now, or {@code inForce} if no upgrade is possible.
    *
-   * @param without the nodes to ignore while they are outside the view.
+   * @param without the nodes that do not block the upgrade while they are outside the view, with one bit per node id.
    */
   RuleVersions highest(View view, RuleVersions inForce, long without) {
     away = 0;
@@ -56,12 +52,16 @@ final class UpgradeRule {
     return all.covers(inForce) ? all : inForce;
   }
 
-  /** Returns the nodes outside the view that block the upgrade to this node's version. */
+  /**
+   * Returns the nodes that block the upgrade because they are outside the view, with one bit per node id.
+   */
   long away() {
     return away;
   }
 
-  /** Returns the members that block the upgrade because they run an older build. */
+  /**
+   * Returns the members that block the upgrade because they run an older build, with one bit per node id.
+   */
   long older() {
     return older;
   }

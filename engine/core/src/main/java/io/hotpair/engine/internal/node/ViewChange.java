@@ -10,7 +10,9 @@ import org.agrona.concurrent.NanoClock;
  * transition lists its steps in the order in which they must happen. Used on the sequencing thread.
  */
 final class ViewChange {
-  /** A new primary normally starts its epoch within this time, so the thread does not idle. */
+  /**
+   * How long the sequencing thread avoids idling after it has installed a view. A new primary normally starts its epoch within this time.
+   */
   private static final long STAY_AWAKE_NS = 500_000;
 
   private final int nodeId;
@@ -55,7 +57,9 @@ final class ViewChange {
     syncStoredView = register::force;
   }
 
-  /** Installs a newer view now, or in {@link #onDuty} if it is a switchover of this node (P11). */
+  /**
+   * Installs a newer view. If the view is a switchover from or to this node, the installation is deferred to {@link #onDuty} (P11).
+   */
   void onView(View view) {
     View current = protocol.view();
     if (!switchoverDelay.mustDelay(view, current, protocol.self(), nanoClock.nanoTime())) {
@@ -66,7 +70,9 @@ final class ViewChange {
     }
   }
 
-  /** Installs a delayed view that is due. Returns 1 while a new epoch is about to start. */
+  /**
+   * Installs a deferred switchover view if it is due. Returns 1 while a new epoch is about to start, so that the thread does not idle. Otherwise, returns 0.
+   */
   int onDuty(long nowNs) {
     View delayed = switchoverDelay.due(journal.lastSequence(), nowNs);
     if (delayed != null) {
@@ -139,8 +145,7 @@ final class ViewChange {
   }
 
   /**
-   * Installs any other view: the first one after a start, or one in which a standby remains a
-   * standby.
+   * Installs a view in which this node is not promoted, demoted or already sequencing. Examples are the first view after a start, and a view in which a standby remains a standby.
    */
   private void joinView(View view) {
     journalStage.pollAll();
@@ -163,8 +168,7 @@ final class ViewChange {
   }
 
   /**
-   * Publishes a new primary's EpochStart record, which must be the first record of its epoch (P3).
-   * It has to wait for the journal replay and for room in the ring, so the duty cycle retries.
+   * Publishes a new primary's EpochStart record, which must be the first record of the epoch (P3). Does nothing until the journal is replayed and the ring has room, so the duty cycle calls this repeatedly.
    */
   void startEpochIfDue() {
     if (protocol.isEpochStartDue()

@@ -12,7 +12,9 @@ import java.util.function.BiConsumer;
  * relayed view is exactly what the watchdog would have sent, so it is as safe as a delayed message.
  */
 final class ViewRelay {
-  /** The delay before a view is relayed. A running watchdog reaches all members much sooner. */
+  /**
+   * How long a member may lack the current view before this node relays the view to it. A running watchdog reaches all members much sooner.
+   */
   static final long INTERVAL_NS = 10_000_000;
 
   private final StoredRegister register;

@@ -6,9 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * This node's send state for one subscriber. One thread owns it at a time. The {@link OutputSender}
- * thread owns it while the subscriber is caught up, and the {@link LaggingFeeds} thread owns it
- * while the subscriber is behind.
+ * This node's send state for one subscriber. Only one thread owns a feed at a time. The {@link OutputSender} thread is the owner while the subscriber is caught up, and the {@link LaggingFeeds} thread is the owner while the subscriber is behind.
  */
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -51,7 +49,7 @@ final class Feed {
   }
 
   /**
-   * Returns the epoch of the output before {@link #next}, or 0 if the subscriber does not know it.
+   * Returns the epoch of the output before {@link #next}, or 0 if that epoch is unknown.
    */
   long epoch() {
     return epoch;
@@ -83,8 +81,7 @@ final class Feed {
   }
 
   /**
-   * Stops the feed because the next outputs were deleted. The subscriber may resume at {@code
-   * earliest}.
+   * Stops the feed because the outputs that the subscriber needs next have been deleted. The subscriber may resume at output number {@code earliest}.
    */
   void stopAtGap(long earliest) {
     stopped = AnswerChannel.Status.OUTPUTS_GONE;
@@ -97,7 +94,9 @@ final class Feed {
     stoppedText = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns whether no outputs are sent until the subscriber makes a new request. */
+  /**
+   * Returns whether this feed is stopped. A stopped feed sends no outputs until the subscriber makes a new request.
+   */
   boolean isStopped() {
     return stopped != null || request.ask() == 0;
   }

@@ -6,9 +6,7 @@ import io.hotpair.journal.JournalException;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Serves a lagging subscriber from the output log. It follows the stream's back pointers from the
- * last output to the first one that the subscriber needs, and then sends forward. It runs on one
- * background thread, which may block.
+ * Serves a lagging subscriber from the output log. Each output points to the previous output of its stream. This class follows those pointers back to the first output that the subscriber needs, and then sends the outputs in order. Runs on one background thread, which may block.
  */
 final class LaggingFeed {
   private static final int LIMIT = 256;
@@ -24,7 +22,9 @@ final class LaggingFeed {
   private final boolean isDiverged;
   private final OutputRecord output = new OutputRecord();
 
-  /** The log positions of the outputs to send, last first. Used only if there are few of them. */
+  /**
+   * The log positions of the outputs to send, in reverse order. The list is used only if few outputs are due. Otherwise, the log is read sequentially.
+   */
   private final LongArrayList few = new LongArrayList();
 
   private JournalCursor cursor;
@@ -32,8 +32,9 @@ final class LaggingFeed {
   private boolean isRecordWaiting;
 
   /**
-   * Creates a feed from the stream's current position and the result of the subscriber's {@link
-   * AheadCheck}.
+   * Creates a feed that catches a subscriber up to the stream's last output.
+   *
+   * @param isDiverged the result of {@link AheadCheck#isDiverged} for the subscriber.
    */
   LaggingFeed(
       Feed feed,
@@ -56,10 +57,9 @@ final class LaggingFeed {
   }
 
   /**
-   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or is
-   * stopped.
+   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or its feed has stopped.
    *
-   * @throws JournalException if the log cannot be read at that position.
+   * @throws JournalException if the output log cannot be read.
    */
   boolean advance() {
     if (feed.isGivenUp()) {
@@ -79,8 +79,7 @@ final class LaggingFeed {
   }
 
   /**
-   * Handles a subscriber that is at or beyond the end of the stream. It is refused if its history
-   * has diverged.
+   * Handles a subscriber that is at or beyond the end of the stream. The subscriber is refused if its history has diverged from this node's.
    */
   private void checkEnd() {
     if (!isDiverged) {
@@ -113,7 +112,9 @@ final class LaggingFeed {
             + (from - 1));
   }
 
-  /** Refuses a subscriber whose epoch does not show exactly where the two histories diverge. */
+  /**
+   * Refuses a subscriber whose history diverges from this node's at an unknown point, no later than output {@code latest}.
+   */
   private void refuseAtOrBefore(long latest) {
     feed.refuse(
         "history differs from output "
@@ -125,8 +126,7 @@ final class LaggingFeed {
   }
 
   /**
-   * Searches backwards for the first output that the subscriber needs. Returns false if the
-   * subscriber was stopped.
+   * Searches the log backwards for the first output that the subscriber needs. Returns false if the feed was stopped instead, because that output was deleted or the histories differ.
    */
   private boolean find() {
     if (lastPosition < log.first()) {
@@ -174,8 +174,7 @@ final class LaggingFeed {
   }
 
   /**
-   * Searches backwards for the first output with a later epoch than the subscriber's, and refuses
-   * from there.
+   * Refuses the subscriber, and reports the output at which the histories diverge. That is the stream's first output with a later epoch than the subscriber's, which is found by searching the log backwards.
    */
   private void refuseFromFirstOfLaterEpoch() {
     while (output.previousEpoch() > feed.epoch() && output.previous() >= log.first()) {

@@ -22,8 +22,8 @@ public final class LaggingFeeds {
   /**
    * Creates an instance without subscribers.
    *
-   * @param wake wakes the network thread after outputs were sent.
-   * @param onReadError receives the reason if a part of the log cannot be read.
+   * @param wake an action that wakes the network thread after outputs were sent.
+   * @param onReadError a callback that receives the reason if a part of the log cannot be read.
    */
   public LaggingFeeds(Runnable wake, Consumer<String> onReadError) {
     this.wake = wake;

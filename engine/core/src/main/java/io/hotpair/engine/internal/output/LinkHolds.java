@@ -18,8 +18,7 @@ public final class LinkHolds {
   private static final int RANDOM_BITS = 30;
 
   /**
-   * The most samples for a link that reports but makes no progress. Its outputs are still retained
-   * beyond this limit.
+   * The maximum number of position samples stored for a link that keeps reporting but makes no progress. The outputs that the link needs are retained even after the limit is reached.
    */
   private static final int MAX_SAMPLES = 1024;
 
@@ -29,7 +28,9 @@ public final class LinkHolds {
   /** An instance without links, which retains nothing. */
   public static final LinkHolds NONE = new LinkHolds(List.of());
 
-  /** The stream's last number and the log's end position at the time of a link's report. */
+  /**
+   * A stream's last output number, paired with the output log's end position at the same moment. Once a link has received that output, the link no longer needs the log up to that position.
+   */
   private record Sample(long number, long position) {}
 
   private static final class Link {
@@ -38,9 +39,9 @@ public final class LinkHolds {
   }
 
   /**
-   * Creates holds for the links that read this component's streams.
+   * Creates a tracker for the links that read this component's streams.
    *
-   * @param names the links, as returned by {@link #nameOf}.
+   * @param names the names of the links, as returned by {@link #nameOf}.
    */
   public LinkHolds(List<String> names) {
     names.forEach(name -> links.put(keyOf(name), new Link()));
@@ -48,13 +49,15 @@ public final class LinkHolds {
   }
 
   /**
-   * Returns the name by which both sides identify the link from a stream to a receiving cluster.
+   * Returns the name of the link from a stream to a receiving cluster. The sender and the receiver both identify the link by this name.
    */
   public static String nameOf(String stream, String cluster) {
     return stream + " -> " + cluster;
   }
 
-  /** Returns a new subscriber id that identifies its process as a reader of the named link. */
+  /**
+   * Returns a new subscriber id that encodes a link's name. The source component uses the id to recognize the subscriber as that link.
+   */
   public static long newFollowerId(String name) {
     long random = ThreadLocalRandom.current().nextLong(1L << RANDOM_BITS);
     return MARK | keyOf(name) << RANDOM_BITS | random;

@@ -13,12 +13,9 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * Stores a service's outputs in a separate journal, so that subscribers can request what they have
- * missed (O4).
+ * Stores a service's outputs in a separate journal, so that subscribers can request what they have missed (O4).
  *
- * <p>After a restart, replay produces the same outputs again, and they are compared with the log.
- * The log is truncated at the first difference, which can occur after a power failure. Used on the
- * apply thread unless a method states otherwise.
+ * <p>After a restart, replay produces the same outputs again, and each one is compared with the log. A difference is possible after a power failure. The log is then truncated at the first output that differs. Used on the apply thread unless a method states otherwise.
  */
 public final class OutputLog {
   private static final int COPIES_CAPACITY = 1 << 20;
@@ -35,13 +32,12 @@ public final class OutputLog {
   private volatile long firstCopyPosition;
 
   /**
-   * Whether the outputs found at startup were compared with another node's log, or were reproduced.
+   * Whether the outputs that were in the log at startup have been verified, either against another node's log or by replay.
    */
   private volatile boolean isCompared;
 
   /**
-   * Outputs from another node's log, queued because only the apply thread may append. Null if no
-   * copy is in progress.
+   * The outputs received from another node's log. They are queued because only the apply thread may append. The field is null if no copying is in progress.
    */
   private volatile OneToOneRingBuffer copies;
 
@@ -72,7 +68,9 @@ public final class OutputLog {
     journal.resetTo(historyUpTo(position, epoch));
   }
 
-  /** Returns the epoch table for a log that begins after a position; earlier epochs are unknown. */
+  /**
+   * Returns the epoch table for an output log that starts after {@code position}. The earlier epochs are unknown, so the table assigns all earlier positions to {@code epoch}.
+   */
   public static EpochTable historyUpTo(long position, long epoch) {
     EpochTable history = new EpochTable();
     history.restore(epoch, 1);
@@ -87,9 +85,7 @@ public final class OutputLog {
   }
 
   /**
-   * Queues a record from another node's log. A node that installs a snapshot needs these copies,
-   * because it never applies the records that produced them. Returns false if the queue is full.
-   * Call this on the sequencing thread.
+   * Queues an output that was copied from another node's log. A node that installs a snapshot needs such copies, because it never applies the records that produced those outputs. Returns false if the queue is full. Call this on the sequencing thread.
    */
   public boolean offerCopy(DirectBuffer buffer, int offset, int length) {
     OneToOneRingBuffer queue = copies;
@@ -101,13 +97,17 @@ public final class OutputLog {
     return queue.write(COPY, buffer, offset, length);
   }
 
-  /** Ends the copy, releases the queue and fsyncs the log. Call this on the sequencing thread. */
+  /**
+   * Finishes copying outputs from another node's log: releases the queue and fsyncs this log. Call this on the sequencing thread.
+   */
   public void endCopies() {
     copies = null;
     force();
   }
 
-  /** Appends the queued copies. */
+  /**
+   * Appends the queued outputs that were copied from another node's log.
+   */
   void pollCopies() {
     OneToOneRingBuffer queue = copies;
     if (queue != null) {
@@ -124,8 +124,7 @@ public final class OutputLog {
   /**
    * Appends an output that was copied from another node's log.
    *
-   * <p>The first copy overlaps with this log. If the two outputs match, all earlier outputs match
-   * too, because the same record produced both. Otherwise, all unverified outputs are compared.
+   * <p>The first copied output may be one that this log already has. If the two versions match, all earlier outputs match too, because the same record produced both versions. If they differ, all unverified outputs in this log are copied again and compared.
    */
   void appendCopy(OutputRecord output, DirectBuffer buffer, int offset, int length) {
     long position = output.position();
@@ -194,18 +193,16 @@ public final class OutputLog {
   }
 
   /**
-   * Sets the first position in the other node's log. Earlier outputs cannot be copied. Thread-safe.
+   * Sets the first position that is available in the log from which outputs are being copied. Earlier outputs cannot be copied. Thread-safe.
    */
   public void firstCopyPosition(long position) {
     firstCopyPosition = position;
   }
 
   /**
-   * Returns the position up to which this log needs no copies from another node. If the log has
-   * unverified outputs from before the restart, the result makes the caller request the last
-   * relevant one for comparison. Thread-safe.
+   * Returns the position after which outputs must be copied from another node's log. If this log has unverified outputs from before the restart, the result is lowered by one. The caller then fetches an output that this log already has, so that the two can be compared. Thread-safe.
    *
-   * @param position the last output that the snapshot covers.
+   * @param position the position of the last output that the snapshot covers.
    */
   public long copied(long position) {
     long found = Math.min(journal.lastSequence(), position);

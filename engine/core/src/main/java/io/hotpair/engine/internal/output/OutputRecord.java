@@ -39,8 +39,7 @@ public final class OutputRecord {
   }
 
   /**
-   * Returns the stream id, which is -n for public stream n, and the owner's id for an owner's
-   * stream.
+   * Returns the stream id. Public stream n has the id -n, and an owner's stream has the owner's id.
    */
   public long stream() {
     return record.sessionId();
@@ -82,14 +81,15 @@ public final class OutputRecord {
   }
 
   /**
-   * Returns the log position of the stream's previous mark, or 0 if there is none. See {@link
-   * OutputStreams#MARK_INTERVAL}.
+   * Returns the log position of the stream's previous mark, or 0 if there is none. A mark is an output whose number is a multiple of {@link OutputStreams#MARK_INTERVAL}.
    */
   long mark() {
     return output.mark();
   }
 
-  /** Returns the output number of the stream's previous mark. */
+  /**
+   * Returns the number of the stream's previous mark, which is the last earlier output whose number is a multiple of {@link OutputStreams#MARK_INTERVAL}.
+   */
   long markNumber() {
     return (number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
   }

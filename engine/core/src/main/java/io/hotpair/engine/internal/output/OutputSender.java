@@ -18,21 +18,20 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class OutputSender {
   private static final long SILENT_NS = 5 * OutputMerge.FOLLOW_INTERVAL_NS;
 
-  /** The most subscribers beyond the limit that are sent a refusal at the same time. */
+  /**
+   * The maximum number of excess subscribers that are tracked so that they can be sent a refusal. Any further subscribers are ignored.
+   */
   private static final int MAX_REFUSED = 64;
 
   private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
-   * The minimum status interval grows by this much per subscriber. Updating a thousand subscribers
-   * every 50 ms would take most of a node's time.
+   * The minimum interval between status messages grows by this much for each subscriber. Sending a status to a thousand subscribers every 50 ms would take most of a node's time.
    */
   private static final long STATUS_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The most outputs examined per duty cycle, for all subscribers together. This thread may also
-   * send the heartbeats. A burst of outputs to a thousand subscribers could otherwise exceed the
-   * failure-detection timeout.
+   * The maximum number of outputs examined per duty cycle, for all subscribers together. The apply thread may also be the thread that sends heartbeats. Without a limit, a burst of outputs to a thousand subscribers could delay a heartbeat beyond the failure-detection timeout.
    */
   static final int MAX_PER_CYCLE = 4096;
 
@@ -52,8 +51,7 @@ public final class OutputSender {
     private long reportedAtNs;
 
     /**
-     * Sends the stream's last number. A new number is sent several times in case of loss, and then
-     * at a lower rate.
+     * Sends the stream's last output number to the subscriber. A new number is sent several times in case of loss, and is then repeated at a lower rate.
      */
     void report(long last, long nowNs) {
       statusRepeats = last == reportedNumber ? statusRepeats + 1 : 0;
@@ -71,7 +69,9 @@ public final class OutputSender {
   private final LaggingFeeds late;
   private final LinkHolds holds;
 
-  /** Each subscriber costs memory, so any beyond this number is refused. */
+  /**
+   * The maximum number of subscribers. Further subscribers are refused, because each one costs memory.
+   */
   private final int maxFollowers;
 
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
@@ -272,7 +272,7 @@ public final class OutputSender {
   }
 
   /**
-   * Applies a refusal or a new request. This is deferred while the background thread owns the feed.
+   * Applies a subscriber's pending refusal or new request to its feed. Does nothing while the background thread owns the feed, and is called again when the feed returns.
    */
   private void settle(Follower follower) {
     if (follower.isLate) {
@@ -288,7 +288,9 @@ public final class OutputSender {
     }
   }
 
-  /** Starts a feed from the log, where the subscriber's history is checked against this node's. */
+  /**
+   * Starts serving a subscriber by handing its feed to the background thread. That thread checks the subscriber's history against the output log.
+   */
   private void begin(Follower follower) {
     if (!follower.isLate && !follower.feed.isStopped()) {
       handOver(follower);
@@ -323,8 +325,7 @@ public final class OutputSender {
   }
 
   /**
-   * Ensures that each owner has only one subscriber. Every node chooses the subscriber that started
-   * last.
+   * Ensures that each owner has only one subscriber. If two subscribers claim an owner, every node keeps the one that started last and refuses the other.
    */
   private void claim(Follower newcomer) {
     for (Follower other : followers) {
@@ -370,8 +371,7 @@ public final class OutputSender {
   }
 
   /**
-   * Checks for a diverged subscriber. The check is repeated, because a subscriber may reconnect
-   * before this node has applied the start of the new epoch.
+   * Checks whether a subscriber's history has diverged from this node's. The check runs periodically, because a subscriber may reconnect before this node has applied the first record of a new epoch.
    */
   private void checkHistory(Follower follower, long currentEpoch) {
     if (streams == null || follower.feed.isStopped()) {
@@ -385,7 +385,9 @@ public final class OutputSender {
     }
   }
 
-  /** Returns the total number of outputs, across restarts. Thread-safe. */
+  /**
+   * Returns the total number of outputs that the service has published, including those before a restart. Thread-safe.
+   */
   public long said() {
     return said.get();
   }

@@ -6,9 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a node for repair after a background reader has found corrupt data, but only while another
- * node can serve. Until then, the node keeps serving from memory. Use this class on the sequencing
- * thread.
+ * Stops a node for repair after a background reader has found corrupt data. The node stops only when another node can serve, and keeps serving from memory until then. Use this class on the sequencing thread.
  */
 public final class RepairTrigger {
   private final ReplicaProtocol protocol;
@@ -21,10 +19,9 @@ public final class RepairTrigger {
   /**
    * Creates the trigger.
    *
-   * @param corruption supplies the corruption found in the node's current files, or null
-   * @param maxSilenceNs the silence after which a peer or the watchdog may be dead
-   * @param primaryDelayNs how much longer a primary waits than a standby; if both find corruption,
-   *     the standby stops first and the primary stays, so they never stop together
+   * @param corruption a supplier of the error for corrupt data in the node's current files, or of null if none was found
+   * @param maxSilenceNs how long a peer or the watchdog may be silent before it is treated as possibly dead
+   * @param primaryDelayNs how much longer a primary waits than a standby before it stops. If both nodes find corruption, the standby stops first and the primary keeps serving.
    */
   public RepairTrigger(
       ReplicaProtocol protocol,
@@ -38,9 +35,9 @@ public final class RepairTrigger {
   }
 
   /**
-   * Checks the node's files.
+   * Checks whether corruption has been found and the node can safely stop for repair.
    *
-   * @throws RepairNeededException if the node is to stop now.
+   * @throws RepairNeededException if the node must stop now.
    */
   public void onDuty(long nowNs) {
     RuntimeException found = corruption.get();
@@ -58,8 +55,7 @@ public final class RepairTrigger {
   }
 
   /**
-   * Returns whether another node can keep serving. The watchdog must be reachable too, or that node
-   * would wait for this one.
+   * Returns whether another node could keep serving if this node stopped. The watchdog must be reachable too, because the other node would otherwise keep waiting for this node.
    */
   private boolean canStop(long nowNs) {
     if (protocol.watchdogSilentNs(nowNs) > maxSilenceNs) {

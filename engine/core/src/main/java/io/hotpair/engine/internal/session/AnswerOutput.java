@@ -7,7 +7,9 @@ import org.agrona.DirectBuffer;
  * methods do nothing. Methods are called on the apply thread, and must not block.
  */
 public interface AnswerOutput {
-  /** Discards everything. It suits a replay, because the live node has already sent the answers. */
+  /**
+   * An output that discards everything. Use it for a replay, where the live node has already sent the answers.
+   */
   AnswerOutput NONE = new AnswerOutput() {};
 
   /**
@@ -30,7 +32,7 @@ public interface AnswerOutput {
   default void onNameReply(Session session, NameReply reply) {}
 
   /**
-   * Called when another session has opened this session's name. This session may already be closed.
+   * Called when another session has taken over the name of {@code session}, which may already be closed.
    */
   default void onNameLost(Session session) {}
 

@@ -6,13 +6,9 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameAction;
 
 /**
- * The client's state machine for a named session. Remote clients, in-process clients and the
- * simulator all use it. It has no network and no clock: the caller sends {@link #request} until a
- * reply changes it. Not thread-safe.
+ * The client's state machine for opening and releasing a session name. Remote clients, in-process clients and the simulator all use this class. It has no network and no clock: the caller keeps sending the result of {@link #request}, and passes each reply to {@link #onReply}. Not thread-safe.
  *
- * <p>A new process does not know the name's current generation. It learns the generation from the
- * refusal of its first request, and then asks again. Only a live process can do that, so a delayed
- * request from a dead process cannot evict the name's holder (C2).
+ * <p>A name gets a new generation number each time it is opened, and an open request must state the current generation. A new process learns that number from the refusal of its first request, and then asks again. Only a live process can ask again, so a delayed request from a dead process cannot evict the name's holder (C2).
  */
 public final class NameClaim {
   private final SessionName name;
@@ -24,7 +20,9 @@ public final class NameClaim {
   private NamedSession session;
 
   private enum State {
-    /** The client is asking to replace a generation of the name. */
+    /**
+     * The client is asking to open the name, which fences any session that holds it.
+     */
     OPENING,
     /** The client has the name, and is telling the primary which client sequence to expect next. */
     RESUMING,
@@ -34,7 +32,7 @@ public final class NameClaim {
   }
 
   /**
-   * Creates a claim for a session, which must be new.
+   * Creates a claim on a name for a session. The session must be new.
    *
    * @param window the cluster's {@code hotpair.session.window}.
    */
@@ -47,7 +45,9 @@ public final class NameClaim {
     generation = previous == null ? 0 : previous.generation();
   }
 
-  /** Returns the request that awaits a reply, or null. */
+  /**
+   * Returns the request that the caller should send until a reply arrives, or null if there is none.
+   */
   public NameRequest request() {
     return switch (state) {
       case OPENING -> request(NameAction.OPEN, 0);
@@ -133,7 +133,9 @@ public final class NameClaim {
             + " or give each process its own name.");
   }
 
-  /** Starts to release the name, if it is open. Returns whether a release is under way. */
+  /**
+   * Starts to release the session's name if the name is open. Returns whether a release is in progress.
+   */
   public boolean release() {
     if (state == State.OPEN) {
       state = State.RELEASING;
@@ -141,7 +143,9 @@ public final class NameClaim {
     return state == State.RELEASING;
   }
 
-  /** Ends the session for a reason other than a reply, unless it has already ended. */
+  /**
+   * Ends the session and reports it to the listener as lost. Has no effect if the session has already ended.
+   */
   public void lose(String reason) {
     if (state != State.ENDED) {
       state = State.ENDED;

@@ -8,12 +8,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The result of a {@link NameRequest}, or the notice that a session was fenced.
+ * The result of a {@link NameRequest}, or the notification that a session was fenced.
  *
- * @param generation the name's current generation; 0 if there is no such name.
- * @param holderId the process that has the name; 0 if there is no such name.
+ * @param generation the name's current generation, which changes each time the name is opened. It is 0 if the name does not exist.
+ * @param holderId the id of the process that holds the name, or 0 if the name does not exist.
  * @param lastApplied the last client sequence that was applied for the receiving session.
- * @param reason why the request was REFUSED; else empty.
+ * @param reason the reason for the refusal if the result is REFUSED, and empty otherwise.
  */
 public record NameReply(
     NameResult result, long generation, long holderId, long lastApplied, String reason) {
@@ -31,7 +31,9 @@ public record NameReply(
     return new NameReply(result, 0, 0, session.lastClientSequence(), "");
   }
 
-  /** Returns null if the bytes are not a valid reply. */
+  /**
+   * Decodes a reply. Returns null if the bytes are not a valid reply.
+   */
   public static NameReply decode(DirectBuffer buffer, int offset, int length) {
     if (length < FIXED_LENGTH) {
       return null;
@@ -49,7 +51,9 @@ public record NameReply(
         : null;
   }
 
-  /** Returns a buffer that the reply fills exactly. */
+  /**
+   * Encodes this reply into a new buffer of exactly the encoded length.
+   */
   public DirectBuffer encode() {
     byte[] text = reason.getBytes(StandardCharsets.US_ASCII);
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[FIXED_LENGTH + text.length]);

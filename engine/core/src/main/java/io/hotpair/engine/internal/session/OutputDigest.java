@@ -27,8 +27,7 @@ final class OutputDigest {
   }
 
   /**
-   * Adds an output. Only the record's header is hashed, because it includes the checksum and the
-   * position.
+   * Adds an output to the digest. Hashing the record's header is sufficient, because the header includes the record's checksum and position.
    */
   void add(DirectBuffer record, int length) {
     add(length, record, RecordLayout.PAYLOAD_OFFSET);

@@ -10,7 +10,9 @@ import io.hotpair.journal.RecordFlyweight;
 public final class RecordPlayer {
   private final RecordFlyweight record;
 
-  /** Marked as a possible repeat, because a journaled operation may have been answered before. */
+  /**
+   * The reusable operation that is passed to the service. It is marked as a possible repeat, because a journaled operation may have been answered before.
+   */
   private final BytesOperation operation = new BytesOperation(true);
 
   /**

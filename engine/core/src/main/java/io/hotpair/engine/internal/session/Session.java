@@ -2,7 +2,9 @@ package io.hotpair.engine.internal.session;
 
 /** The replicated state of one client session. Used only on the apply thread. */
 public final class Session {
-  /** The transport appends this and the key's name to the channel of a client with its own key. */
+  /**
+   * The parameter that carries a client key's name in a response channel. If a client uses its own key, the transport appends this parameter and the key's name to the channel.
+   */
   private static final String KEY_PARAMETER = "|alias=";
 
   private final long id;
@@ -17,7 +19,9 @@ public final class Session {
   enum Naming {
     ANONYMOUS,
     NAMED,
-    /** A later session has opened the name. */
+    /**
+     * A later session has opened this session's name.
+     */
     FENCED,
     RELEASED
   }
@@ -25,9 +29,8 @@ public final class Session {
   /**
    * Creates a session.
    *
-   * @param id chosen by the client.
-   * @param responseChannel the client's address. It is empty for an in-process client. For a link,
-   *     it names the source component and stream.
+   * @param id the session id, which the client has chosen.
+   * @param responseChannel the client's address. It is empty for an in-process client. For a link, it names the source component and stream.
    * @param window the session window, a power of two.
    */
   public Session(long id, int responseStreamId, String responseChannel, int window) {
@@ -53,8 +56,7 @@ public final class Session {
   }
 
   /**
-   * Detaches this session from its name. It also gives up the reply cache, because a successor
-   * reuses this session's later client sequences.
+   * Detaches this session from its name. The session also gives up its reply cache, because the name's next holder uses the same client sequences for different operations.
    */
   void loseName(Naming how) {
     naming = how;
@@ -74,16 +76,14 @@ public final class Session {
   }
 
   /**
-   * Returns whether answers are cached, because this client or its successor may ask for them
-   * again.
+   * Returns whether this session's answers are cached. Caching is needed if a remote client, or the next holder of the session's name, may ask for the answers again.
    */
   boolean cachesReplies() {
     return isRemote() || naming == Naming.NAMED;
   }
 
   /**
-   * Returns the name of the client's own key, or an empty string if it uses the cluster's key or
-   * none.
+   * Returns the name of the client's own key. Returns an empty string if the client uses the cluster's key or no key.
    */
   String clientKey() {
     int at = responseChannel.lastIndexOf(KEY_PARAMETER);

@@ -22,11 +22,10 @@ final class SessionNames {
   private final int window;
 
   /**
-   * A name and its latest session.
+   * A session name and the session that opened it most recently.
    *
-   * @param clientKey the name of the client key that owns the name, or empty for the cluster's own
-   *     key.
-   * @param session holds the last client sequence and the cached answers, even after it has closed.
+   * @param clientKey the name of the client key that owns the session name, or empty for the cluster's own key.
+   * @param session the latest session. It keeps the last client sequence and the cached answers even after it has closed.
    */
   record Entry(String name, String clientKey, long generation, long holderId, Session session) {
     NameReply reply(NameResult result) {
@@ -40,7 +39,7 @@ final class SessionNames {
   }
 
   /**
-   * Applies a request from an open session.
+   * Applies a session's request to open, resume or release a name, and returns the reply.
    *
    * @param sequence the sequence of the record that carries the request.
    */
@@ -98,7 +97,9 @@ final class SessionNames {
     return NameReply.ended(entry.session());
   }
 
-  /** Explains that the table is full. The text lists only names that the client may release. */
+  /**
+   * Returns the error message for a full name table. The message suggests names to release, and lists only names that belong to the client's key.
+   */
   private String whyFull(String clientKey) {
     String oldest =
         entries.values().stream()

@@ -57,8 +57,7 @@ final class StateSnapshotReader {
   }
 
   /**
-   * Fills the empty tables, and leaves the input at the service's first frame. Returns the
-   * snapshot's rules version.
+   * Reads the sessions, timers and other tables from a snapshot. The tables must be empty before the call. Afterwards, the input is positioned at the service's first frame. Returns the snapshot's rules version.
    */
   RuleVersions read(SnapshotInput input) {
     SnapshotOutput handler = this::onFrame;
@@ -111,8 +110,7 @@ final class StateSnapshotReader {
   }
 
   /**
-   * Checks a text's length first, because SBE allocates the stated length before it checks any
-   * bound.
+   * Checks a text's stated length before the text is decoded. SBE would allocate that many bytes before checking any bounds.
    */
   private static void requireText(String what, int length, int frameLength) {
     if (length < 0 || length > frameLength) {

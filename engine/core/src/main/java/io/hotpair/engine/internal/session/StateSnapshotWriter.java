@@ -23,8 +23,7 @@ import org.agrona.collections.LongArrayList;
  */
 final class StateSnapshotWriter {
   /**
-   * Separates a link's stream name from the epoch of its last output. Both are stored in the
-   * channel field.
+   * The separator between a link's stream name and the epoch of the link's last output. A snapshot stores both values in the session's channel field.
    */
   static final char LINK_EPOCH = '@';
 

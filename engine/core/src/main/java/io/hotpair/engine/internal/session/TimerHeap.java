@@ -90,7 +90,9 @@ final class TimerHeap {
     timer.index = index;
   }
 
-  /** Removes all timers. They must not be reused afterwards. */
+  /**
+   * Removes all timers. The removed {@link Timer} objects must not be reused.
+   */
   void clear() {
     Arrays.fill(timers, 0, size, null);
     size = 0;

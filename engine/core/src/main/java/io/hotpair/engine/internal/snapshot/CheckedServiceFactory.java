@@ -12,7 +12,9 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class CheckedServiceFactory implements Supplier<ReplicatedService> {
-  /** The number of instances to remember, in addition to the serving instance. */
+  /**
+   * The number of recently returned instances that are remembered to detect reuse. The serving instance is remembered in addition.
+   */
   private static final int REMEMBERED = 64;
 
   private final Supplier<ReplicatedService> factory;
@@ -42,9 +44,9 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   }
 
   /**
-   * Returns a new instance.
+   * Returns a new service instance.
    *
-   * @throws IllegalStateException if the factory returns null or a known instance.
+   * @throws IllegalStateException if the factory returns null, or an instance that it has returned before.
    */
   @Override
   public ReplicatedService get() {

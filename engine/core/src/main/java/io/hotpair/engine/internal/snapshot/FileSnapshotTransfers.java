@@ -35,10 +35,9 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   private long reportedTenths;
 
   /**
-   * Creates the depot and picks up any partial snapshot that an earlier process received.
+   * Creates an instance, and picks up any partial snapshot that an earlier process received.
    *
-   * @param shortcutRecords a joining replica that lacks at least this many records is sent a
-   *     snapshot even though the journal has the records; 0 to always send the records
+   * @param shortcutRecords the number of missing records from which a joining replica is sent a snapshot, even though the journal has the records. With 0, the records are always sent.
    * @param pacer the pacer of the thread that calls {@link #work}
    */
   public FileSnapshotTransfers(
@@ -159,11 +158,10 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   /**
-   * Performs the slow tasks. Call this from a single background thread.
+   * Verifies, fsyncs and restores snapshots as needed. These tasks are slow, so call this from a single background thread.
    *
    * @return 0 if there was nothing to do
-   * @throws IllegalStateException if a snapshot from the primary belongs to another service or
-   *     cluster
+   * @throws IllegalStateException if a snapshot from the primary belongs to another service or cluster
    * @throws NewerSnapshotException if a snapshot from the primary has a newer format
    */
   public int work() {
@@ -188,8 +186,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   /**
-   * Closes files that are no longer needed, because a deleted file occupies disk space until it is
-   * closed. Closing can be slow, so the sequencing thread does not do it.
+   * Closes the snapshot files that are no longer needed, because a deleted file occupies disk space until it is closed. Closing can be slow, so this runs on the background thread.
    */
   private void closeUnused() {
     for (int i = open.size() - 1; i >= 0; i--) {
@@ -252,7 +249,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   /**
-   * Opens the snapshot that the joining replica has partly received, or else the newest snapshot.
+   * Opens a snapshot for sending. Prefers the snapshot that the joining replica has partly received, and otherwise chooses the newest. Returns whether a file was opened.
    */
   private boolean serve(long preferredSequence) {
     ServedFile now = served;

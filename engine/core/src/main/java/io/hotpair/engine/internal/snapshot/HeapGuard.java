@@ -3,25 +3,21 @@ package io.hotpair.engine.internal.snapshot;
 import java.lang.ref.SoftReference;
 
 /**
- * Prevents the second service instance, which is used for snapshots, from taking heap that the
- * serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and
- * both nodes would get the error at the same record.
+ * Prevents the second service instance, which is used for snapshots, from taking heap that the serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and both nodes would get the error at the same record.
  *
- * <p>A snapshot does not start if the second instance is estimated not to fit. The estimate can be
- * too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM
- * frees the reserve before it throws the error in any thread. The serving threads then have room,
- * and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
+ * <p>A snapshot does not start unless the second instance is estimated to fit. The estimate can be too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM frees the reserve before it throws the error in any thread. The serving threads then have room, and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
  */
 public final class HeapGuard {
   private static final int RESERVE_FRACTION = 16;
   private static final long MAX_RESERVE_BYTES = 32 << 20;
 
-  /** Small enough not to be a humongous object in G1. */
+  /**
+   * The size of each array in the heap reserve. It is small enough that G1 does not treat an array as a humongous object.
+   */
   private static final int CHUNK_BYTES = 256 << 10;
 
   /**
-   * The assumed maximum ratio of the state's heap size to its snapshot's length. Without this
-   * limit, the heap of the embedding application would count as state.
+   * The assumed maximum ratio between the state's heap size and the length of its snapshot. Without this limit, heap that the embedding application uses would be counted as service state.
    */
   private static final int MAX_EXPANSION = 32;
 
@@ -30,15 +26,18 @@ public final class HeapGuard {
   private final long baselineBytes;
   private final long reserveBytes;
 
-  /** Null while the heap is not tight. Package-private so that tests can clear it. */
+  /**
+   * Memory that the JVM frees before it throws an {@link OutOfMemoryError}, or null while the heap has enough room. Package-private so that tests can clear the reference.
+   */
   SoftReference<byte[][]> reserve;
 
-  /** Whether the last attempt ran out of memory. */
+  /**
+   * Whether the last attempt to build the second service instance ran out of memory.
+   */
   private boolean wasExhausted;
 
   /**
-   * An outdated value of {@link Heap#retainedBytes}, which includes an instance that has since been
-   * dropped.
+   * The value of {@link Heap#retainedBytes} when the second service instance was dropped. The value still includes that instance, so it must not be used for estimates.
    */
   private long staleBytes;
 
@@ -59,10 +58,10 @@ public final class HeapGuard {
   }
 
   /**
-   * Checks that a second instance can be expected to fit.
+   * Checks that a second service instance is expected to fit in the heap.
    *
-   * @param snapshotBytes length of the newest snapshot; 0 if there is none.
-   * @throws SnapshotException if it cannot.
+   * @param snapshotBytes the length of the newest snapshot, or 0 if there is none.
+   * @throws SnapshotException if the instance is not expected to fit.
    */
   void requireRoom(long snapshotBytes) {
     long measured = heap.retainedBytes();

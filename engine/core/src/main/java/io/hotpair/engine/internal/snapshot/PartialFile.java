@@ -88,8 +88,7 @@ final class PartialFile implements AutoCloseable {
   /**
    * Fsyncs the file.
    *
-   * @throws SnapshotException if the fsync fails. Discard the file in that case: the data can still
-   *     be read and a second fsync succeeds, but the data is not on disk.
+   * @throws SnapshotException if the fsync fails. The caller must then discard the file, because the data may not be on disk even if reads and a second fsync succeed.
    */
   void force() {
     try {

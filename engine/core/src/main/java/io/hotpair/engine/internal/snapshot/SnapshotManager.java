@@ -22,14 +22,12 @@ public final class SnapshotManager {
   public static final String REQUEST_NAME = "REQUEST";
 
   /**
-   * The request file is renamed to this name if the snapshot fails. The file then contains the
-   * reason.
+   * The name to which the {@link #REQUEST_NAME} file is renamed if the requested snapshot fails. The renamed file contains the reason.
    */
   public static final String FAILED_REQUEST_NAME = "REQUEST.failed";
 
   /**
-   * The number of records replayed per call, which takes a fraction of a second. Other tasks on
-   * this thread run between calls.
+   * The maximum number of records replayed in one call to {@link #work}, which takes a fraction of a second. The background thread runs its other tasks between calls.
    */
   private static final long PIECE_RECORDS = 1 << 16;
 
@@ -61,10 +59,9 @@ public final class SnapshotManager {
   private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isUrgent) {}
 
   /**
-   * Creates the keeper.
+   * Creates the snapshot manager.
    *
-   * @param factor supplies a multiplier for the snapshot intervals, which depends on the node's
-   *     role; 0 disables scheduled snapshots
+   * @param factor a supplier of the multiplier for the snapshot intervals. The multiplier depends on the node's role, and 0 disables scheduled snapshots.
    */
   public SnapshotManager(
       Snapshotter snapshotter,
@@ -132,9 +129,7 @@ public final class SnapshotManager {
   }
 
   /**
-   * Returns whether a snapshot is due under a configured interval, and not merely to speed up the
-   * next start. If the replay falls behind under load, this eventually becomes true, which keeps
-   * the journal bounded.
+   * Returns whether one of the configured snapshot intervals has passed. A snapshot that would merely speed up the next start is not urgent. If the background replay falls behind under load, the snapshot eventually becomes urgent, which keeps the journal bounded.
    */
   private boolean isUrgent() {
     long bytes = source.journal().appendedBytes() - lastBytes;
@@ -143,8 +138,7 @@ public final class SnapshotManager {
   }
 
   /**
-   * Returns the last committed record at which the live node computed a digest. Before the first
-   * digest, returns the last committed record.
+   * Returns the sequence at which to take the next snapshot. That is the last committed record at which the live node computed a digest. If no digest has been computed yet, returns the last committed sequence.
    */
   private long target() {
     long committed = source.committed();
@@ -225,8 +219,7 @@ public final class SnapshotManager {
   }
 
   /**
-   * Called after a snapshot from the primary has been installed. The next snapshot is built from
-   * it.
+   * Called after a snapshot from the primary has been installed. The next local snapshot is built from the installed one.
    */
   public void onInstalled(long sequence) {
     lastSequence = Math.max(lastSequence, sequence);

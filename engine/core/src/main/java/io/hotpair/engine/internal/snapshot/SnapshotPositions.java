@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The position of each session and each stream in a snapshot. Only the start of the file is read.
+ * The last client sequence of each session, and the last output number of each stream, as stored in a snapshot. Only the start of the snapshot file is read.
  */
 public final class SnapshotPositions {
   private final Map<Long, Long> sessions = new HashMap<>();
@@ -19,9 +19,9 @@ public final class SnapshotPositions {
   private SnapshotPositions() {}
 
   /**
-   * Reads the frames that precede the service's state.
+   * Reads the positions from a snapshot file. Only the frames that precede the service's state are read.
    *
-   * @throws SnapshotException if they are corrupt.
+   * @throws SnapshotException if those frames are corrupt.
    */
   public static SnapshotPositions read(Path snapshot) throws IOException {
     SnapshotPositions positions = new SnapshotPositions();

@@ -49,7 +49,7 @@ public final class Snapshotter {
   /**
    * Creates a snapshotter. Nothing is read until the first snapshot.
    *
-   * @param services supplies new, empty instances of the service
+   * @param services a supplier of new, empty instances of the service
    */
   public Snapshotter(
       SnapshotStore store,
@@ -214,8 +214,7 @@ public final class Snapshotter {
   }
 
   /**
-   * Returns the corruption that would prevent the node from restarting from its snapshots, or null.
-   * Thread-safe.
+   * Returns the error for a corrupt snapshot that would prevent the node from restarting, or null if none was found. Thread-safe.
    */
   public CorruptSnapshotException corruption() {
     return corruption;
@@ -236,7 +235,9 @@ public final class Snapshotter {
     forget();
   }
 
-  /** Marks the second instance as in use, so that the JVM keeps it while memory is sufficient. */
+  /**
+   * Accesses the soft reference to the second service instance, so that the JVM does not collect the instance while memory is sufficient.
+   */
   @SuppressWarnings("ReturnValueIgnored")
   void keepAlive() {
     if (retained != null) {

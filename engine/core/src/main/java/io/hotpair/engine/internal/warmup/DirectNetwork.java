@@ -18,10 +18,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Connects nodes on one thread through method calls, so that all node code runs without Aeron.
- * Records and acks are delivered within the call that sends them. Control messages are queued until
- * {@link #deliver}, because a node is not reentrant, and pass through their real encoding. Every
- * node has incarnation 1.
+ * Connects nodes on one thread through method calls, so that all node code runs without Aeron. Records and acks are delivered within the call that sends them. Control messages are queued until {@link #deliver} is called, because a node is not reentrant. Each control message is encoded and decoded as on a real network. Every node has incarnation 1.
  */
 public final class DirectNetwork {
   /** The incarnation of every node. */
@@ -38,7 +35,11 @@ public final class DirectNetwork {
   /** Stands in for the watchdog, and receives a primary's admission requests. */
   @FunctionalInterface
   public interface Admissions {
-    /** Handles a request to add a node to the view with the given version. */
+    /**
+     * Handles a primary's request to add a node to the view.
+     *
+     * @param version the version of the view that the request is based on.
+     */
     void onAdmitRequest(long version, int newcomerId);
   }
 
@@ -51,7 +52,7 @@ public final class DirectNetwork {
   /**
    * Returns the output for a node that is about to be added.
    *
-   * @param answers supplies the channel to a client.
+   * @param answers a supplier of the channel on which the node answers a client.
    */
   public PeerOutput output(int nodeId, Supplier<AnswerChannel> answers) {
     return new Output(nodeId, answers);

@@ -38,7 +38,9 @@ final class WarmUpClient {
     Arrays.fill(delivered, answered);
   }
 
-  /** Offers a node the operations that it has not received yet, until it applies back pressure. */
+  /**
+   * Offers a node the operations that the node has not received yet. Stops at the first back pressure.
+   */
   void sendTo(int nodeId, Node node) {
     if (node.sharedRole().isAnswering()) {
       node.pollIngress(limit -> offerPending(nodeId, node, limit), WINDOW);
