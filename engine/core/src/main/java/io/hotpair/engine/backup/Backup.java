@@ -156,7 +156,8 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * Stops the backup. {@link #follow} then returns soon, and an unfinished {@link #run} may fail. A stopped backup cannot be restarted.
+   * Stops the backup. {@link #follow} then returns soon, and an unfinished {@link #run} may fail. A
+   * stopped backup cannot be restarted.
    */
   public void stop() {
     stopped.countDown();

@@ -95,9 +95,11 @@ public final class BackupContext {
   }
 
   /**
-   * Limits how far back the backup can be restored. The backup deletes a file once no restore point within this limit needs the file.
+   * Limits how far back the backup can be restored. The backup deletes a file once no restore point
+   * within this limit needs the file.
    *
-   * @param age the age of the oldest restore point to keep. With null, the default, everything is kept.
+   * @param age the age of the oldest restore point to keep. With null, the default, everything is
+   *     kept.
    */
   public BackupContext keep(@Nullable Duration age) {
     if (age != null && age.isNegative()) {

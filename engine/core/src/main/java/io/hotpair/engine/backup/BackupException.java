@@ -35,7 +35,8 @@ public final class BackupException extends RuntimeException {
   }
 
   /**
-   * Returns a sentence that describes an exception. If the exception's message is missing or is only a file name, the sentence includes the exception's type.
+   * Returns a sentence that describes an exception. If the exception's message is missing or is
+   * only a file name, the sentence includes the exception's type.
    */
   static String describe(Exception cause) {
     Throwable inner = cause instanceof UncheckedIOException ? cause.getCause() : cause;

@@ -31,7 +31,8 @@ final class BackupStore implements AutoCloseable {
           Log.OUTPUTS.directory());
 
   /**
-   * Matches the names of the files that a backup writes. A backup never deletes a file with any other name.
+   * Matches the names of the files that a backup writes. A backup never deletes a file with any
+   * other name.
    */
   private static final Pattern OWN_NAME =
       Pattern.compile("\\.draft|[0-9]{15}|[0-9]{15,}-[0-9]{15,}\\.gz|s[0-9]+-e[0-9]+");
@@ -42,7 +43,8 @@ final class BackupStore implements AutoCloseable {
   private final LockFile lock;
 
   /**
-   * A cache of the retained manifests, keyed by number. The cache cannot become stale, because manifests are immutable and the directory is locked.
+   * A cache of the retained manifests, keyed by number. The cache cannot become stale, because
+   * manifests are immutable and the directory is locked.
    */
   private final Map<Long, BackupManifest> manifests = new HashMap<>();
 
@@ -69,7 +71,8 @@ final class BackupStore implements AutoCloseable {
   }
 
   /**
-   * Returns whether a directory contains a Hotpair backup, which may be unfinished. A subdirectory named "manifests" is not enough, because other tools also use that name.
+   * Returns whether a directory contains a Hotpair backup, which may be unfinished. A subdirectory
+   * named "manifests" is not enough, because other tools also use that name.
    */
   private static boolean isOwn(Path directory) throws IOException {
     if (!BackupManifests.isBackup(directory)) {
@@ -134,7 +137,8 @@ final class BackupStore implements AutoCloseable {
   }
 
   /**
-   * Writes a manifest, which becomes the backup's newest manifest. The caller must already have fsynced every file that the manifest lists.
+   * Writes a manifest, which becomes the backup's newest manifest. The caller must already have
+   * fsynced every file that the manifest lists.
    */
   void commit(BackupManifest manifest) throws IOException {
     long number = ManifestRetention.nextNumber(BackupManifests.numbers(directory), clock.instant());
@@ -146,7 +150,8 @@ final class BackupStore implements AutoCloseable {
   }
 
   /**
-   * Deletes old manifests, and every backup file that no remaining manifest lists. This includes the leftovers of an interrupted run.
+   * Deletes old manifests, and every backup file that no remaining manifest lists. This includes
+   * the leftovers of an interrupted run.
    */
   void deleteUnlisted() throws IOException {
     Set<String> listed = new HashSet<>();

@@ -30,12 +30,14 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the backup of one cluster up to date. */
 final class ClusterBackup implements AutoCloseable {
   /**
-   * The share of one core that a backup may use. The backup works in short bursts, so it only briefly delays other threads on that core.
+   * The share of one core that a backup may use. The backup works in short bursts, so it only
+   * briefly delays other threads on that core.
    */
   private static final int CPU_PERCENT = 50;
 
   /**
-   * The maximum number of copy attempts in one backup run. Another attempt is needed if the node prunes records before they are copied.
+   * The maximum number of copy attempts in one backup run. Another attempt is needed if the node
+   * prunes records before they are copied.
    */
   private static final int MAX_INCREMENTS = 5;
 
@@ -62,7 +64,8 @@ final class ClusterBackup implements AutoCloseable {
   /**
    * Copies the node's data that the backup does not have yet.
    *
-   * @param skipsSnapshots true to skip a new snapshot if the backup already has a recent snapshot, and only a short journal follows that snapshot.
+   * @param skipsSnapshots true to skip a new snapshot if the backup already has a recent snapshot,
+   *     and only a short journal follows that snapshot.
    */
   BackupResult run(boolean skipsSnapshots) {
     try {
@@ -159,7 +162,9 @@ final class ClusterBackup implements AutoCloseable {
   }
 
   /**
-   * Returns whether to copy a new snapshot, which is the case if the backup's newest snapshot is old or is followed by a long journal. A node may take snapshots far more often than a backup needs them.
+   * Returns whether to copy a new snapshot, which is the case if the backup's newest snapshot is
+   * old or is followed by a long journal. A node may take snapshots far more often than a backup
+   * needs them.
    */
   private boolean isWorthCopying(SnapshotStore.Entry entry, BackupManifest backup, Instant now) {
     if (backup.snapshots().isEmpty()) {
@@ -192,7 +197,8 @@ final class ClusterBackup implements AutoCloseable {
   }
 
   /**
-   * Warns the listener of new gaps in the backup. The warning cannot wait for the end of the run: if the run failed, later runs would not report these gaps.
+   * Warns the listener of new gaps in the backup. The warning cannot wait for the end of the run:
+   * if the run failed, later runs would not report these gaps.
    */
   private void warnOfGaps(BackupManifest before, BackupManifest after) {
     for (SequenceRange gap : Coverage.gapsAfter(after, Log.JOURNAL, before.lastSequence())) {
@@ -235,7 +241,8 @@ final class ClusterBackup implements AutoCloseable {
   }
 
   /**
-   * Builds the result of a backup run. Gaps are read from {@code after} instead of {@code kept}, because {@code kept} omits the history that has expired.
+   * Builds the result of a backup run. Gaps are read from {@code after} instead of {@code kept},
+   * because {@code kept} omits the history that has expired.
    */
   private BackupResult result(BackupManifest before, BackupManifest after, BackupManifest kept) {
     Set<BackupFile> known = new HashSet<>(before.files());

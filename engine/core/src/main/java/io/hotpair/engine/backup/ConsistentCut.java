@@ -25,9 +25,13 @@ import java.util.function.Function;
 /**
  * Chooses mutually consistent restore points for the components of a system.
  *
- * <p>A link feeds the outputs of one component (the sender) to another component (the receiver). Each component is backed up at a slightly different moment. The receiver's backup may therefore contain an output that the sender's backup has not produced yet. The receiver's restore point then moves back to just before that output, which may in turn move other components back.
+ * <p>A link feeds the outputs of one component (the sender) to another component (the receiver).
+ * Each component is backed up at a slightly different moment. The receiver's backup may therefore
+ * contain an output that the sender's backup has not produced yet. The receiver's restore point
+ * then moves back to just before that output, which may in turn move other components back.
  *
- * <p>A sender that is ahead of its receiver is harmless, provided that the sender still has the undelivered outputs. The link delivers them after the restore (O9).
+ * <p>A sender that is ahead of its receiver is harmless, provided that the sender still has the
+ * undelivered outputs. The link delivers them after the restore (O9).
  */
 final class ConsistentCut {
   private final Map<String, RestorePoint> points;
@@ -39,7 +43,8 @@ final class ConsistentCut {
    * The latest point to which a link's receiving component may be restored.
    *
    * @param sequence the sequence number of the receiver's last record.
-   * @param number the number of the last output from the link that the receiver has applied at that record.
+   * @param number the number of the last output from the link that the receiver has applied at that
+   *     record.
    */
   private record Received(long sequence, long number) {}
 
@@ -48,7 +53,8 @@ final class ConsistentCut {
   }
 
   /**
-   * Returns consistent restore points, keyed by component. Each point is as late as possible, but no later than the component's point in {@code wanted}.
+   * Returns consistent restore points, keyed by component. Each point is as late as possible, but
+   * no later than the component's point in {@code wanted}.
    */
   static Map<String, RestorePoint> of(
       Map<String, RestorePoint> wanted, List<Link> links, Function<String, List<String>> streams) {
@@ -94,7 +100,8 @@ final class ConsistentCut {
   }
 
   /**
-   * Returns the latest point at which a link's receiving component has applied no output with a number above {@code maxNumber}.
+   * Returns the latest point at which a link's receiving component has applied no output with a
+   * number above {@code maxNumber}.
    */
   private Received received(Link link, long maxNumber) {
     RestorePoint receiver = points.get(link.to());
@@ -119,7 +126,9 @@ final class ConsistentCut {
   }
 
   /**
-   * Extends the restore of a link's sending component to include the outputs that the link has not delivered yet. This only concerns outputs from before the sender's snapshot, because replay recreates the later outputs.
+   * Extends the restore of a link's sending component to include the outputs that the link has not
+   * delivered yet. This only concerns outputs from before the sender's snapshot, because replay
+   * recreates the later outputs.
    */
   private void keepUndeliveredOutputs(Link link) {
     RestorePoint sender = points.get(link.from());

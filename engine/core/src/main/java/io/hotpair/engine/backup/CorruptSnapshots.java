@@ -14,7 +14,8 @@ final class CorruptSnapshots {
   private final Set<Version> corrupt = new HashSet<>();
 
   /**
-   * Identifies a snapshot file by path and modification time, so that the replacement of a corrupt file does not count as corrupt.
+   * Identifies a snapshot file by path and modification time, so that the replacement of a corrupt
+   * file does not count as corrupt.
    */
   private record Version(Path path, long modifiedMs) {
     static Version of(Entry entry) {

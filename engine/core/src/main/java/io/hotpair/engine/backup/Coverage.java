@@ -28,7 +28,9 @@ final class Coverage {
   }
 
   /**
-   * Returns the gaps in the backup's copy of a log, after the given sequence number. Returns an empty list if the log has no such gaps. With sequence number 0, records missing before the first segment do not count as a gap.
+   * Returns the gaps in the backup's copy of a log, after the given sequence number. Returns an
+   * empty list if the log has no such gaps. With sequence number 0, records missing before the
+   * first segment do not count as a gap.
    */
   static List<SequenceRange> gapsAfter(BackupManifest manifest, Log log, long sequence) {
     List<SequenceRange> gaps = new ArrayList<>();
@@ -51,7 +53,9 @@ final class Coverage {
   }
 
   /**
-   * Returns a manifest that omits the files that are needed only to restore a time before the cutoff. Outputs that the node still retains are never omitted, because subscribers and links may need them after a restore.
+   * Returns a manifest that omits the files that are needed only to restore a time before the
+   * cutoff. Outputs that the node still retains are never omitted, because subscribers and links
+   * may need them after a restore.
    */
   static BackupManifest since(BackupManifest manifest, long cutoffNs, long firstRetainedOutput) {
     Snapshot base =

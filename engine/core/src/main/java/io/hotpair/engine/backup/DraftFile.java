@@ -11,14 +11,16 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * A file that is written under a temporary name, and renamed once it is complete and fsynced. Closing the file before the rename deletes it.
+ * A file that is written under a temporary name, and renamed once it is complete and fsynced.
+ * Closing the file before the rename deletes it.
  */
 final class DraftFile extends OutputStream {
   private static final String NAME = ".draft";
   private static final int COPY_BYTES = 64 << 10;
 
   /**
-   * The number of bytes between two fsyncs. A larger fsync would delay the node's writes if the node and the backup share a disk.
+   * The number of bytes between two fsyncs. A larger fsync would delay the node's writes if the
+   * node and the backup share a disk.
    */
   private static final int FSYNC_BYTES = 1 << 20;
 

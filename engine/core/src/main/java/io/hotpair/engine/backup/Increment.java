@@ -23,9 +23,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass of a backup run. It copies the data that the backup lacks, up to the last record that the node had applied when the pass began.
+ * One pass of a backup run. It copies the data that the backup lacks, up to the last record that
+ * the node had applied when the pass began.
  *
- * <p>The node never waits for the copy, and may delete files meanwhile. The pass therefore first opens the snapshots, which keeps them readable, and then copies the logs before the snapshots. If the node prunes records that are still needed, the pass ends early, but its result is consistent.
+ * <p>The node never waits for the copy, and may delete files meanwhile. The pass therefore first
+ * opens the snapshots, which keeps them readable, and then copies the logs before the snapshots. If
+ * the node prunes records that are still needed, the pass ends early, but its result is consistent.
  */
 final class Increment {
   private final SourceNode node;
@@ -43,7 +46,8 @@ final class Increment {
   private long last;
 
   /**
-   * The position of the oldest output in the node's output log. It is 0 until that log has been read, so that no output is assumed to be pruned.
+   * The position of the oldest output in the node's output log. It is 0 until that log has been
+   * read, so that no output is assumed to be pruned.
    */
   private long firstRetainedOutput;
 
@@ -66,11 +70,14 @@ final class Increment {
   }
 
   /**
-   * Copies the node's new records, outputs and snapshots into the backup. If the node has pruned records that the backup lacks, the backup resumes from one of the node's snapshots.
+   * Copies the node's new records, outputs and snapshots into the backup. If the node has pruned
+   * records that the backup lacks, the backup resumes from one of the node's snapshots.
    *
-   * @param isHurried true to resume from the node's newest snapshot, false to resume from its oldest snapshot.
+   * @param isHurried true to resume from the node's newest snapshot, false to resume from its
+   *     oldest snapshot.
    * @param isWanted decides whether to copy an optional snapshot.
-   * @return false if the snapshot from which the backup resumes is corrupt. The copied data cannot be restored then, so discard this increment.
+   * @return false if the snapshot from which the backup resumes is corrupt. The copied data cannot
+   *     be restored then, so discard this increment.
    */
   boolean copy(boolean isHurried, Predicate<SnapshotStore.Entry> isWanted) throws IOException {
     long first = node.journal().firstSequence();
@@ -171,7 +178,8 @@ final class Increment {
   }
 
   /**
-   * Returns whether an output was produced by a committed record that the backup covers. After a power failure, the output log may end with outputs of discarded records (O4).
+   * Returns whether an output was produced by a committed record that the backup covers. After a
+   * power failure, the output log may end with outputs of discarded records (O4).
    */
   private boolean isCommitted(OutputRecord output) {
     return output.madeBy() <= last && output.epoch() == epochs.epochOf(output.madeBy());
@@ -238,7 +246,8 @@ final class Increment {
   }
 
   /**
-   * Returns a manifest of the backup, including the files that this increment copied. The manifest covers at least the time up to {@code untilNs}.
+   * Returns a manifest of the backup, including the files that this increment copied. The manifest
+   * covers at least the time up to {@code untilNs}.
    */
   BackupManifest manifest(long untilNs) {
     long lastNs =

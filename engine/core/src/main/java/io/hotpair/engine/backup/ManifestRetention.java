@@ -6,9 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides which of a backup's manifests are kept. A data file is kept as long as a manifest lists it. The decision needs only the manifests' numbers, which are their commit times in milliseconds.
+ * Decides which of a backup's manifests are kept. A data file is kept as long as a manifest lists
+ * it. The decision needs only the manifests' numbers, which are their commit times in milliseconds.
  *
- * <p>An external tool may copy the backup directory while the backup changes. To make this safe, the first manifest of each {@link #PERIOD} is a checkpoint. A checkpoint is kept until the next checkpoint is older than {@link #COPY_TIME}. A copy that finishes within that time therefore contains one checkpoint with all its files, in whatever order the tool reads them.
+ * <p>An external tool may copy the backup directory while the backup changes. To make this safe,
+ * the first manifest of each {@link #PERIOD} is a checkpoint. A checkpoint is kept until the next
+ * checkpoint is older than {@link #COPY_TIME}. A copy that finishes within that time therefore
+ * contains one checkpoint with all its files, in whatever order the tool reads them.
  *
  * <p>At most 13 checkpoints and {@link #RECENT} other manifests are kept (L3).
  */
@@ -17,12 +21,14 @@ final class ManifestRetention {
   static final Duration PERIOD = Duration.ofMinutes(5);
 
   /**
-   * The number of recent manifests to keep. They are a fallback if the newest manifest is corrupt. They also let a quick copy of the backup directory be restored to a more recent point.
+   * The number of recent manifests to keep. They are a fallback if the newest manifest is corrupt.
+   * They also let a quick copy of the backup directory be restored to a more recent point.
    */
   private static final int RECENT = 5;
 
   /**
-   * The minimum number of manifests to keep, however old they are: the newest manifest and one fallback.
+   * The minimum number of manifests to keep, however old they are: the newest manifest and one
+   * fallback.
    */
   private static final int ALWAYS = 2;
 

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * The directory of a node during a restore. The restore writes its files to the subdirectory RESTORING, and finally moves them into the node's directory. A node refuses to start while that subdirectory exists.
+ * The directory of a node during a restore. The restore writes its files to the subdirectory
+ * RESTORING, and finally moves them into the node's directory. A node refuses to start while that
+ * subdirectory exists.
  */
 final class NodeDirectory implements AutoCloseable {
   private static final List<String> RESTORED =
@@ -29,7 +31,8 @@ final class NodeDirectory implements AutoCloseable {
   private final LockFile lock;
 
   /**
-   * Creates the RESTORING subdirectory, locks the node's directory, and deletes any files left by an interrupted restore.
+   * Creates the RESTORING subdirectory, locks the node's directory, and deletes any files left by
+   * an interrupted restore.
    */
   NodeDirectory(Path directory, DiskHook hook) throws IOException {
     this.directory = directory;
@@ -72,7 +75,8 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Deletes the restored files, unless the restore is complete. The RESTORING subdirectory remains, so that no node can start here.
+   * Deletes the restored files, unless the restore is complete. The RESTORING subdirectory remains,
+   * so that no node can start here.
    */
   void clear() throws IOException {
     if (!Files.exists(staging)) {
@@ -86,7 +90,8 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Moves the restored files into the node's directory. Then deletes the RESTORING subdirectory, so that the node can start.
+   * Moves the restored files into the node's directory. Then deletes the RESTORING subdirectory, so
+   * that the node can start.
    */
   void complete() throws IOException {
     for (String name : RESTORED) {

@@ -17,7 +17,8 @@ record NodePosition(long applied, boolean isCurrent) {
   private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Reads the position from the counters of the node that is running in a directory. The counters are needed because the node's files do not show which records are committed.
+   * Reads the position from the counters of the node that is running in a directory. The counters
+   * are needed because the node's files do not show which records are committed.
    */
   static Optional<NodePosition> ofRunningNode(Path directory) {
     return ProcessState.of(directory).stream()
@@ -28,7 +29,9 @@ record NodePosition(long applied, boolean isCurrent) {
   }
 
   /**
-   * Returns whether a node or an observer is up to date and in contact with the cluster. The role alone does not show this: a partitioned node keeps its role, and an observer has its role even while it catches up.
+   * Returns whether a node or an observer is up to date and in contact with the cluster. The role
+   * alone does not show this: a partitioned node keeps its role, and an observer has its role even
+   * while it catches up.
    */
   static boolean isCurrent(NodeStatus node) {
     if (node.value("watchdog silent ns") >= MAX_SILENCE_NS

@@ -22,7 +22,8 @@ import java.util.List;
 /** Writes the snapshot, the journal and the output log of one restored node. */
 final class NodeWriter {
   /**
-   * The maximum size of a restored log segment. A node prunes only whole segments, so a segment must be small compared with the retention limits.
+   * The maximum size of a restored log segment. A node prunes only whole segments, so a segment
+   * must be small compared with the retention limits.
    */
   private static final long MAX_SEGMENT_BYTES = 64 << 20;
 
@@ -145,7 +146,8 @@ final class NodeWriter {
   }
 
   /**
-   * Writes an empty output log that continues after the snapshot's last output. A node would treat its output log as corrupt if the log ended before the snapshot (B3).
+   * Writes an empty output log that continues after the snapshot's last output. A node would treat
+   * its output log as corrupt if the log ended before the snapshot (B3).
    */
   private void writeEmptyOutputLog() throws IOException {
     Path logDirectory = directory.resolve(NodeFiles.OUTPUTS);
@@ -159,7 +161,8 @@ final class NodeWriter {
   }
 
   /**
-   * Returns the position of the first output to restore. Older outputs are skipped, because a backup may contain far more outputs than a node retains.
+   * Returns the position of the first output to restore. Older outputs are skipped, because a
+   * backup may contain far more outputs than a node retains.
    */
   private long firstOutput(List<Segment> run, long maxBytes) {
     long needed = Math.min(point.neededOutput(), point.baseOutputs() + 1);

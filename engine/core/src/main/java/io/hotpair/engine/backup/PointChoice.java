@@ -52,7 +52,9 @@ final class PointChoice {
   }
 
   /**
-   * Looks for the restore point in the backup's second-newest manifest. Returns empty if the restore is to the end of the backup, because an older manifest has a different end. An explicit sequence number or time means the same in every manifest that covers it.
+   * Looks for the restore point in the backup's second-newest manifest. Returns empty if the
+   * restore is to the end of the backup, because an older manifest has a different end. An explicit
+   * sequence number or time means the same in every manifest that covers it.
    */
   private static Optional<RestorePoint> fromEarlierManifest(
       RestoreContext context, Path backup, String clusterName) throws IOException {

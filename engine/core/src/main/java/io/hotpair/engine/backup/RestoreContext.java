@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RestoreContext {
   /**
-   * A value for {@link #restoreId} that starts a new restore with a new id. With this value, the restore can start on any node's host.
+   * A value for {@link #restoreId} that starts a new restore with a new id. With this value, the
+   * restore can start on any node's host.
    */
   public static final String NEW_ID = "new";
 

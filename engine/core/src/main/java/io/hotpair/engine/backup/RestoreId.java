@@ -12,18 +12,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Identifies one restore. All directories of the new cluster are restored with the same id, even if they are on different hosts.
+ * Identifies one restore. All directories of the new cluster are restored with the same id, even if
+ * they are on different hosts.
  *
  * @param nonce a random number, so that each restore creates a different cluster.
  * @param ballot the upper half of the new register's id.
- * @param points a hash of the restore points, which ensures that all hosts restore to the same points.
- * @param lineages the lineage part of each original cluster's id, in the order of the system's components.
+ * @param points a hash of the restore points, which ensures that all hosts restore to the same
+ *     points.
+ * @param lineages the lineage part of each original cluster's id, in the order of the system's
+ *     components.
  */
 record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
   private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{8}){3,}");
 
   /**
-   * The number of ballots that a restored cluster skips, because the original cluster may have used more ballots after the backup. Skipping them puts the new epochs above any epoch that a subscriber has seen. Only then can the subscriber find the exact output at which the two histories diverge (O6).
+   * The number of ballots that a restored cluster skips, because the original cluster may have used
+   * more ballots after the backup. Skipping them puts the new epochs above any epoch that a
+   * subscriber has seen. Only then can the subscriber find the exact output at which the two
+   * histories diverge (O6).
    */
   private static final int SKIPPED_BALLOTS = 8;
 
@@ -84,7 +90,9 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
   }
 
   /**
-   * Returns the id of the restored cluster's register. The random part of the id is 0, so the first epoch depends only on the clock. A later restore of the same backup therefore gets higher epochs than an earlier restore.
+   * Returns the id of the restored cluster's register. The random part of the id is 0, so the first
+   * epoch depends only on the clock. A later restore of the same backup therefore gets higher
+   * epochs than an earlier restore.
    */
   long registerId() {
     return (long) ballot << Integer.SIZE;

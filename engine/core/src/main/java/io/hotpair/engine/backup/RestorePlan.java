@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 /**
  * The plan for a restore, which has passed all checks that are possible before files are written.
  *
- * @param points the restore points, keyed by cluster name. The map is empty if only watchdogs are restored.
+ * @param points the restore points, keyed by cluster name. The map is empty if only watchdogs are
+ *     restored.
  */
 record RestorePlan(
     RestoreId id,

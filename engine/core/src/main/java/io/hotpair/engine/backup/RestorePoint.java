@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * A sequence number to which a backup can be restored.
  *
  * @param base the snapshot from which replay starts, or null to replay from record 1.
- * @param neededOutput the position of the first output that a link to another component still has to deliver.
+ * @param neededOutput the position of the first output that a link to another component still has
+ *     to deliver.
  */
 record RestorePoint(
     Path backup,
@@ -25,7 +26,9 @@ record RestorePoint(
     long neededOutput) {
 
   /**
-   * Returns the restore point for a sequence number, or empty if the backup does not cover that number. The point uses the newest suitable snapshot that is older than the record {@code snapshotBefore}.
+   * Returns the restore point for a sequence number, or empty if the backup does not cover that
+   * number. The point uses the newest suitable snapshot that is older than the record {@code
+   * snapshotBefore}.
    */
   static Optional<RestorePoint> find(
       Path backup, BackupManifest manifest, long sequence, long snapshotBefore) {
@@ -40,7 +43,8 @@ record RestorePoint(
   }
 
   /**
-   * Returns the sequence number of the last record at or before a time, or 0 if the backup does not cover that time.
+   * Returns the sequence number of the last record at or before a time, or 0 if the backup does not
+   * cover that time.
    */
   static long sequenceAt(Path backup, BackupManifest manifest, long timeNs) {
     if (timeNs > manifest.untilNs()) {
@@ -94,7 +98,8 @@ record RestorePoint(
   }
 
   /**
-   * Returns the contiguous output log segments around this restore point's snapshot. Replay recreates any outputs after these segments.
+   * Returns the contiguous output log segments around this restore point's snapshot. Replay
+   * recreates any outputs after these segments.
    */
   List<Segment> outputRun() {
     List<Segment> run = manifest.runAround(Log.OUTPUTS, baseOutputs());

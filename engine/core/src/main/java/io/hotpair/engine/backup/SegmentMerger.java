@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Merges the small log segments that frequent backup runs create. The number of files then depends on the amount of data, not on the number of runs. A merge only concatenates the files, because concatenated gzip files form a valid gzip file.
+ * Merges the small log segments that frequent backup runs create. The number of files then depends
+ * on the amount of data, not on the number of runs. A merge only concatenates the files, because
+ * concatenated gzip files form a valid gzip file.
  */
 final class SegmentMerger {
   static final int MIN_SEGMENTS = 32;
@@ -16,7 +18,8 @@ final class SegmentMerger {
   private SegmentMerger() {}
 
   /**
-   * Merges the small segments at the end of the list into one segment, if there are at least {@link #MIN_SEGMENTS} of them.
+   * Merges the small segments at the end of the list into one segment, if there are at least {@link
+   * #MIN_SEGMENTS} of them.
    */
   static void mergeTail(BackupStore store, List<Segment> segments, Throttle throttle)
       throws IOException {

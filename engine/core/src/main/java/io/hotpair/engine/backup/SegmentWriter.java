@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Compresses the records of one log into new segments of a backup. */
 final class SegmentWriter implements AutoCloseable {
   /**
-   * The target size of a segment. It is small enough to find a record quickly, and large enough to keep the manifest short.
+   * The target size of a segment. It is small enough to find a record quickly, and large enough to
+   * keep the manifest short.
    */
   static final long TARGET_BYTES = 32 << 20;
 
@@ -29,9 +30,7 @@ final class SegmentWriter implements AutoCloseable {
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private @Nullable OpenSegment open;
 
-  /**
-   * Creates a writer that adds each finished segment to {@code segments}.
-   */
+  /** Creates a writer that adds each finished segment to {@code segments}. */
   SegmentWriter(BackupStore store, Log log, List<Segment> segments) {
     this.store = store;
     this.log = log;
@@ -120,7 +119,8 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     /**
-     * Frees the compressor's native memory. Unlike {@code close}, this method writes nothing, so it also works on a full disk.
+     * Frees the compressor's native memory. Unlike {@code close}, this method writes nothing, so it
+     * also works on a full disk.
      */
     void release() {
       def.end();

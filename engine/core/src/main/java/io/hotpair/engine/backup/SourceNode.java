@@ -94,7 +94,8 @@ final class SourceNode {
   }
 
   /**
-   * Opens the node's journal archive. Returns null unless the archive has every record from the given sequence number to the start of the node's journal.
+   * Opens the node's journal archive. Returns null unless the archive has every record from the
+   * given sequence number to the start of the node's journal.
    */
   @Nullable JournalReader archiveFrom(long sequence) {
     String configured = settings.get(Setting.RETENTION_ARCHIVE_DIR);
@@ -118,7 +119,8 @@ final class SourceNode {
   }
 
   /**
-   * Returns the node's committed snapshots, newest first. A snapshot is omitted if there is a gap between the snapshot and the start of the journal.
+   * Returns the node's committed snapshots, newest first. A snapshot is omitted if there is a gap
+   * between the snapshot and the start of the journal.
    */
   List<SnapshotStore.Entry> snapshots() {
     return new SnapshotStore(directory)
@@ -129,7 +131,8 @@ final class SourceNode {
   }
 
   /**
-   * Opens a snapshot, so that it stays readable if the node deletes it. Returns null if the snapshot is already deleted.
+   * Opens a snapshot, so that it stays readable if the node deletes it. Returns null if the
+   * snapshot is already deleted.
    */
   static @Nullable PinnedSnapshot pin(SnapshotStore.Entry entry) throws IOException {
     try {
@@ -140,7 +143,8 @@ final class SourceNode {
   }
 
   /**
-   * Throws an exception if the node has restarted since this object was created. A restarted node may have replaced records, for example after a forced promotion.
+   * Throws an exception if the node has restarted since this object was created. A restarted node
+   * may have replaced records, for example after a forced promotion.
    */
   void requireNotRestarted() throws IOException {
     if (!NodeFiles.read(directory).opening().equals(files.opening())) {

@@ -8,16 +8,12 @@ import java.util.function.Consumer;
 
 /** Limits the disk rate and the CPU share of a copy, reports its progress, and cancels it. */
 final class Throttle {
-  /**
-   * The number of bytes to process between two checks of the rate limit.
-   */
+  /** The number of bytes to process between two checks of the rate limit. */
   private static final int STEP_BYTES = 8 << 10;
 
   private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * The maximum lost time that a stalled copy may make up for by exceeding its rate limit.
-   */
+  /** The maximum lost time that a stalled copy may make up for by exceeding its rate limit. */
   private static final long MAX_CREDIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String cluster;
@@ -35,9 +31,7 @@ final class Throttle {
     private static final long serialVersionUID = 1L;
   }
 
-  /**
-   * Creates a throttle. If {@code bytesPerSecond} is 0, the disk rate is unlimited.
-   */
+  /** Creates a throttle. If {@code bytesPerSecond} is 0, the disk rate is unlimited. */
   Throttle(
       String cluster,
       long bytesPerSecond,
@@ -76,7 +70,8 @@ final class Throttle {
   }
 
   /**
-   * Returns the CPU limiter. Use it for work that reads only from the page cache, and so needs no limit on the disk rate.
+   * Returns the CPU limiter. Use it for work that reads only from the page cache, and so needs no
+   * limit on the disk rate.
    */
   Pacer pacer() {
     return pacer;

@@ -84,14 +84,19 @@ public interface AsyncClient extends AutoCloseable {
   CompletableFuture<Response> submit(byte[] operation, Duration timeout, SequenceRecorder recorder);
 
   /**
-   * Looks up the outcome of an operation by the generation and client sequence that its {@link SequenceRecorder} stored. The operation may be from this process, or from an earlier process with the same session name. If the operation is in flight, the future completes when its outcome is known.
+   * Looks up the outcome of an operation by the generation and client sequence that its {@link
+   * SequenceRecorder} stored. The operation may be from this process, or from an earlier process
+   * with the same session name. If the operation is in flight, the future completes when its
+   * outcome is known.
    *
-   * <p>Do not look up an operation that has failed with a {@link NotAppliedException}. Its client sequence is reused, so the result may describe a later operation.
+   * <p>Do not look up an operation that has failed with a {@link NotAppliedException}. Its client
+   * sequence is reused, so the result may describe a later operation.
    *
    * @param generation the generation that was passed to the recorder.
    * @param clientSequence the client sequence that was passed to the recorder.
    * @param timeout how long to wait.
-   * @return a future for the operation's response. If the future fails with a {@link RequestException}, the exception describes the operation and not the lookup.
+   * @return a future for the operation's response. If the future fails with a {@link
+   *     RequestException}, the exception describes the operation and not the lookup.
    * @throws IllegalStateException if the client has no session name.
    * @throws IllegalArgumentException if an argument is not positive.
    */

@@ -47,7 +47,8 @@ final class AsyncSession {
   private Connection connection;
 
   /**
-   * How the current connection ended, or null if it has not ended. The end is handled only after the current poll, because that poll may still deliver responses.
+   * How the current connection ended, or null if it has not ended. The end is handled only after
+   * the current poll, because that poll may still deliver responses.
    */
   private Ending ending;
 
@@ -65,7 +66,8 @@ final class AsyncSession {
       Connector connector) {}
 
   /**
-   * Creates the session and opens its first connection. This happens on the calling thread, so that invalid settings cause an exception in the caller.
+   * Creates the session and opens its first connection. This happens on the calling thread, so that
+   * invalid settings cause an exception in the caller.
    */
   AsyncSession(Parts parts, SessionName name, long sessionTimeoutNs, long nowNs) {
     completer = parts.completer;
@@ -93,7 +95,8 @@ final class AsyncSession {
   }
 
   /**
-   * Queues a request. If the session has already stopped, the request fails in the next call of {@link #stop}.
+   * Queues a request. If the session has already stopped, the request fails in the next call of
+   * {@link #stop}.
    */
   void add(Request request) {
     deadlines.add(request);
@@ -184,7 +187,8 @@ final class AsyncSession {
   }
 
   /**
-   * Stops the session, and completes the futures of all pending requests. A session that has already stopped keeps its earlier final state.
+   * Stops the session, and completes the futures of all pending requests. A session that has
+   * already stopped keeps its earlier final state.
    */
   void stop(State finalState, String problem) {
     if (isStopped()) {
@@ -237,7 +241,8 @@ final class AsyncSession {
   }
 
   /**
-   * Returns a future that completes when the first session is open. Any thread may call this method.
+   * Returns a future that completes when the first session is open. Any thread may call this
+   * method.
    */
   CompletableFuture<SessionInfo> opened() {
     return opened.copy();

@@ -28,7 +28,8 @@ import org.agrona.ErrorHandler;
  */
 public final class ClientDriver implements AutoCloseable {
   /**
-   * The maximum time that {@code close} waits for a blocked callback. A longer wait would only delay the shutdown, because a client has no data to fsync.
+   * The maximum time that {@code close} waits for a blocked callback. A longer wait would only
+   * delay the shutdown, because a client has no data to fsync.
    */
   static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -37,7 +38,8 @@ public final class ClientDriver implements AutoCloseable {
   private volatile boolean isClosed;
 
   /**
-   * The clients and subscribers that use the driver. The driver stops only when this set is empty, because stopping unmaps buffers that a polling thread may still be using.
+   * The clients and subscribers that use the driver. The driver stops only when this set is empty,
+   * because stopping unmaps buffers that a polling thread may still be using.
    */
   private final Set<Object> users = new HashSet<>();
 
@@ -71,7 +73,8 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /**
-   * Wraps an error handler to catch its exceptions. An uncaught exception would end the media driver thread that called the handler.
+   * Wraps an error handler to catch its exceptions. An uncaught exception would end the media
+   * driver thread that called the handler.
    */
   static ErrorHandler guarded(ErrorHandler handler) {
     return error -> {
@@ -105,7 +108,8 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /**
-   * Closes this driver, so that it accepts no more clients. The driver stops once all of its clients and subscribers are closed. Any thread may call this method, more than once.
+   * Closes this driver, so that it accepts no more clients. The driver stops once all of its
+   * clients and subscribers are closed. Any thread may call this method, more than once.
    */
   @Override
   public void close() {

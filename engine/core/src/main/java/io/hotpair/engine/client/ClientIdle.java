@@ -12,7 +12,9 @@ final class ClientIdle {
   private ClientIdle() {}
 
   /**
-   * Returns the idle mode that {@code hotpair.idle} selects, but treats "auto" as "wait". On a large machine, "auto" would select yielding, and an idle application would then use a whole core.
+   * Returns the idle mode that {@code hotpair.idle} selects, but treats "auto" as "wait". On a
+   * large machine, "auto" would select yielding, and an idle application would then use a whole
+   * core.
    */
   static IdleMode mode(Settings settings) {
     boolean isAuto = settings.getEnum(Setting.IDLE, IdlePolicy.class) == IdlePolicy.AUTO;

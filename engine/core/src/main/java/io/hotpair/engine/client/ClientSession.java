@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientSession {
   /**
-   * The maximum number of answers to read in one poll, from all nodes together. The limit must be high enough for the answers that arrive while this thread is descheduled. A client with many unanswered operations polls at most once per {@link PollPace} interval.
+   * The maximum number of answers to read in one poll, from all nodes together. The limit must be
+   * high enough for the answers that arrive while this thread is descheduled. A client with many
+   * unanswered operations polls at most once per {@link PollPace} interval.
    */
   private static final int POLL_LIMIT = 1024;
 
@@ -194,7 +196,8 @@ final class ClientSession {
   }
 
   /**
-   * Completes the discovery of the cluster, and starts using the session. From now on, this client's messages carry the cluster's id. Until now, they reached every cluster on the network.
+   * Completes the discovery of the cluster, and starts using the session. From now on, this
+   * client's messages carry the cluster's id. Until now, they reached every cluster on the network.
    */
   private void finishDiscovery() {
     if (finder.isAmbiguous()) {
@@ -392,7 +395,8 @@ final class ClientSession {
   }
 
   /**
-   * Handles the events of a named session. Each method updates the session's state, and then calls the application's listener.
+   * Handles the events of a named session. Each method updates the session's state, and then calls
+   * the application's listener.
    */
   private final class NameEvents implements NamedSessionListener {
     @Override

@@ -3,7 +3,9 @@ package io.hotpair.engine.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the earliest deadline of all pending requests. The requests are scanned for timeouts only when that deadline has passed. This is cheaper than a timer per request, because most requests complete in time.
+ * Tracks the earliest deadline of all pending requests. The requests are scanned for timeouts only
+ * when that deadline has passed. This is cheaper than a timer per request, because most requests
+ * complete in time.
  */
 final class Deadlines {
   private static final long MAX_SCAN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);

@@ -35,7 +35,8 @@ final class Deliveries {
   }
 
   /**
-   * A queued listener call, with a copy of its arguments. {@code output} is null unless the call delivers an output.
+   * A queued listener call, with a copy of its arguments. {@code output} is null unless the call
+   * delivers an output.
    */
   private record Call(Kind kind, OutputCopy output, Runnable invocation) {}
 
@@ -63,7 +64,8 @@ final class Deliveries {
   }
 
   /**
-   * Calls a listener at once. If the listener throws or cannot be called yet, queues the call for a later poll. Use this method only for infrequent events.
+   * Calls a listener at once. If the listener throws or cannot be called yet, queues the call for a
+   * later poll. Use this method only for infrequent events.
    */
   void deliver(Kind kind, Runnable invocation) {
     if (isClear()) {

@@ -16,7 +16,8 @@ import org.agrona.DirectBuffer;
  */
 final class NameExchange {
   /**
-   * The maximum interval between resends of a request. It is longer than a typical failover, because every resent request adds a journal record.
+   * The maximum interval between resends of a request. It is longer than a typical failover,
+   * because every resent request adds a journal record.
    */
   private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -21,7 +21,8 @@ final class ObserverQueries {
   private long triedNs;
 
   /**
-   * Creates a router for one observer. {@code timeoutNs} is the time after which the client resends an unanswered query.
+   * Creates a router for one observer. {@code timeoutNs} is the time after which the client resends
+   * an unanswered query.
    */
   ObserverQueries(int observerId, IngressPublisher publisher, long timeoutNs) {
     this.observerId = observerId;

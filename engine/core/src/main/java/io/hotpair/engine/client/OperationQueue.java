@@ -14,13 +14,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the caller (C1). Use this class only on the session's thread.
  */
 final class OperationQueue {
-  /**
-   * The value of the last applied client sequence when it is unknown.
-   */
+  /** The value of the last applied client sequence when it is unknown. */
   static final long UNKNOWN = -1;
 
   /**
-   * How long the primary may be silent before the client stops sending new operations. An operation that is never sent times out as "not applied", which is far more useful to the caller than "outcome unknown".
+   * How long the primary may be silent before the client stops sending new operations. An operation
+   * that is never sent times out as "not applied", which is far more useful to the caller than
+   * "outcome unknown".
    */
   private static final long HOLD_BACK_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -33,13 +33,12 @@ final class OperationQueue {
   private final Deque<Request> waiting = new ArrayDeque<>();
 
   /**
-   * Operations that were sent in a lost session but not applied. They must be resent with the same client sequences, because the caller has stored those numbers.
+   * Operations that were sent in a lost session but not applied. They must be resent with the same
+   * client sequences, because the caller has stored those numbers.
    */
   private final Deque<Request> toResend = new ArrayDeque<>();
 
-  /**
-   * The operations in flight, oldest first. The session window limits their number.
-   */
+  /** The operations in flight, oldest first. The session window limits their number. */
   private final Deque<Request> sent = new ArrayDeque<>();
 
   /** The client sequence of the first waiting operation. */
@@ -48,12 +47,15 @@ final class OperationQueue {
   private long generation;
 
   /**
-   * The current call of a {@link SequenceRecorder}, or null. The field stays set until the call's result has been processed.
+   * The current call of a {@link SequenceRecorder}, or null. The field stays set until the call's
+   * result has been processed.
    */
   private Recording recording;
 
   /**
-   * Whether the current call of {@link #send} has withdrawn an operation whose client sequence the caller had already stored. That number is not reused until the next call, so that pending outcome lookups can see that the operation was never sent.
+   * Whether the current call of {@link #send} has withdrawn an operation whose client sequence the
+   * caller had already stored. That number is not reused until the next call, so that pending
+   * outcome lookups can see that the operation was never sent.
    */
   private boolean isNumberFreed;
 
@@ -86,9 +88,7 @@ final class OperationQueue {
     return clientSequence < next || (clientSequence == next && isNextTaken);
   }
 
-  /**
-   * Sends as many operations as the session accepts. Returns the amount of work done.
-   */
+  /** Sends as many operations as the session accepts. Returns the amount of work done. */
   int send(Connection connection, long nowNs) {
     int count = 0;
     for (; !toResend.isEmpty(); count++) {
@@ -111,7 +111,8 @@ final class OperationQueue {
   }
 
   /**
-   * Advances the first waiting operation by one step: withdraws the operation, starts its recorder, or sends it. Returns false if the connection cannot accept the operation now.
+   * Advances the first waiting operation by one step: withdraws the operation, starts its recorder,
+   * or sends it. Returns false if the connection cannot accept the operation now.
    */
   private boolean advanceFirst(Connection connection, long nowNs) {
     Request operation = waiting.getFirst();
@@ -202,7 +203,8 @@ final class OperationQueue {
   }
 
   /**
-   * Fails all operations in flight with an {@link OutcomeUnknownException}, because the outcomes of a lost anonymous session cannot be recovered.
+   * Fails all operations in flight with an {@link OutcomeUnknownException}, because the outcomes of
+   * a lost anonymous session cannot be recovered.
    */
   void onAnonymousSessionLost(String detail) {
     settleSent(UNKNOWN, Reason.CLOSED, detail);

@@ -5,11 +5,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Holds a client's unanswered operations. The outbox sends operations in order, and resends them in order when the {@link RetransmitPolicy} requires it. It delivers the first answer to each operation, also in order.
+ * Holds a client's unanswered operations. The outbox sends operations in order, and resends them in
+ * order when the {@link RetransmitPolicy} requires it. It delivers the first answer to each
+ * operation, also in order.
  *
- * <p>The session window limits the number of operations in the outbox. The nodes cache the same number of answers, so they can always answer a resent operation.
+ * <p>The session window limits the number of operations in the outbox. The nodes cache the same
+ * number of answers, so they can always answer a resent operation.
  *
- * <p>This class uses neither the network nor a clock, and allocates only while its buffers grow. Not thread-safe.
+ * <p>This class uses neither the network nor a clock, and allocates only while its buffers grow.
+ * Not thread-safe.
  */
 final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
@@ -52,7 +56,8 @@ final class Outbox {
   }
 
   /**
-   * Returns the slot for an operation. Slots are created on first use, because a full set takes 0.7 MB and many clients need only a few slots.
+   * Returns the slot for an operation. Slots are created on first use, because a full set takes 0.7
+   * MB and many clients need only a few slots.
    */
   private Entry entry(long clientSequence) {
     int index = (int) clientSequence & (entries.length - 1);
@@ -63,7 +68,9 @@ final class Outbox {
   }
 
   /**
-   * Continues the client sequences of earlier sessions with the same session name. Call this method only on a new outbox. The operations from {@code first} to {@code lastApplied} count as unanswered, and are resent without a payload. The nodes respond with the cached answers.
+   * Continues the client sequences of earlier sessions with the same session name. Call this method
+   * only on a new outbox. The operations from {@code first} to {@code lastApplied} count as
+   * unanswered, and are resent without a payload. The nodes respond with the cached answers.
    */
   void continueAfter(long first, long lastApplied, long nowNs) {
     oldest = first;
@@ -152,7 +159,8 @@ final class Outbox {
   }
 
   /**
-   * Removes the oldest operation, and then passes its answer to the listener. The order matters, because the listener may offer another operation.
+   * Removes the oldest operation, and then passes its answer to the listener. The order matters,
+   * because the listener may offer another operation.
    */
   private void deliver(
       long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {

@@ -43,7 +43,9 @@ final class OutputListenerAdapter implements OutputMerge.Taker, Output {
   }
 
   /**
-   * Asks the listener whether to continue after missing outputs. Unlike other listener calls, this call is never queued, because the caller needs the decision at once. If the listener throws or cannot be called yet, the result is {@code ASK_AGAIN}.
+   * Asks the listener whether to continue after missing outputs. Unlike other listener calls, this
+   * call is never queued, because the caller needs the decision at once. If the listener throws or
+   * cannot be called yet, the result is {@code ASK_AGAIN}.
    */
   @Override
   public OutputMerge.Gone decideOnGone(long from, long to) {

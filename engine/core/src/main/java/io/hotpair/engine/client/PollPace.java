@@ -13,7 +13,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class PollPace {
   /**
-   * The number of unanswered operations at which the client starts to limit its poll rate. At 100,000 operations per second, a client stays below this number as long as answers take less than 2.5 ms.
+   * The number of unanswered operations at which the client starts to limit its poll rate. At
+   * 100,000 operations per second, a client stays below this number as long as answers take less
+   * than 2.5 ms.
    */
   static final long MANY = 256;
 

@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores a subscriber's position in a text file. The text has a fixed length, so a single write replaces it. The second line contains the cluster id, and is missing in files from earlier releases. The file survives a crash of the process, but not a power failure. Not thread-safe.
+ * Stores a subscriber's position in a text file. The text has a fixed length, so a single write
+ * replaces it. The second line contains the cluster id, and is missing in files from earlier
+ * releases. The file survives a crash of the process, but not a power failure. Not thread-safe.
  */
 final class PositionFile implements AutoCloseable {
   private static final Pattern LINE =

@@ -25,12 +25,14 @@ final class Request {
   long clientSequence;
 
   /**
-   * For an outcome lookup, the generation of the named session in which the client sequence was assigned.
+   * For an outcome lookup, the generation of the named session in which the client sequence was
+   * assigned.
    */
   long generation;
 
   /**
-   * The future for the eventual outcome of an operation that timed out in flight. Null until such a timeout, which completes {@link #future}.
+   * The future for the eventual outcome of an operation that timed out in flight. Null until such a
+   * timeout, which completes {@link #future}.
    */
   private CompletableFuture<Response> lateOutcome;
 
@@ -69,7 +71,9 @@ final class Request {
   }
 
   /**
-   * Handles the timeout of an operation in flight, by failing its future with an {@link OutcomeUnknownException}. The operation stays in flight, and the exception's own future receives the eventual outcome. Repeated calls do nothing.
+   * Handles the timeout of an operation in flight, by failing its future with an {@link
+   * OutcomeUnknownException}. The operation stays in flight, and the exception's own future
+   * receives the eventual outcome. Repeated calls do nothing.
    */
   void timeOutInFlight(Completer completer) {
     if (lateOutcome == null) {

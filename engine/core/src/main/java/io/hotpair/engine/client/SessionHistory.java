@@ -30,7 +30,8 @@ final class SessionHistory {
   private NamedSession latest;
 
   /**
-   * The results of earlier processes that used this session name. Null until their cached responses have arrived.
+   * The results of earlier processes that used this session name. Null until their cached responses
+   * have arrived.
    */
   private SessionInfo inherited;
 
@@ -88,7 +89,8 @@ final class SessionHistory {
   }
 
   /**
-   * Completes each outcome lookup whose result is now known: its operation was either applied or never sent.
+   * Completes each outcome lookup whose result is now known: its operation was either applied or
+   * never sent.
    */
   void resolve(LongPredicate isAssigned) {
     if (latest != null) {
@@ -131,7 +133,8 @@ final class SessionHistory {
   }
 
   /**
-   * Completes all outcome lookups, because the client is stopping. A lookup whose result is not known yet fails with an {@link OutcomeUnknownException}.
+   * Completes all outcome lookups, because the client is stopping. A lookup whose result is not
+   * known yet fails with an {@link OutcomeUnknownException}.
    */
   void failAll(String detail) {
     resolve(number -> true);

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Silence {
   /**
-   * How long the cluster must be silent before the client reports a problem. This is far longer than a failover takes.
+   * How long the cluster must be silent before the client reports a problem. This is far longer
+   * than a failover takes.
    */
   static final long LONG_NS = TimeUnit.SECONDS.toNanos(5);
 

@@ -58,9 +58,7 @@ public final class StreamFollower implements AutoCloseable {
   private final OutputMerge merge;
   private final PositionFile positionFile;
 
-  /**
-   * The id of the cluster to which this subscriber's position refers, or 0 if it is unknown.
-   */
+  /** The id of the cluster to which this subscriber's position refers, or 0 if it is unknown. */
   private long clusterId;
 
   private boolean isFound;
@@ -281,7 +279,8 @@ public final class StreamFollower implements AutoCloseable {
   }
 
   /**
-   * Returns whether the subscription has ended. This is the case after {@link OutputListener#onStopped} has been called, and after {@link #close}.
+   * Returns whether the subscription has ended. This is the case after {@link
+   * OutputListener#onStopped} has been called, and after {@link #close}.
    */
   public boolean isStopped() {
     boolean hasEnded = (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;

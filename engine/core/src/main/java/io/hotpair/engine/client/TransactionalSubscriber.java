@@ -32,14 +32,16 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class TransactionalSubscriber implements AutoCloseable {
   /**
-   * The approximate maximum size of a batch. A limit on the number of outputs is not enough, because outputs can be large.
+   * The approximate maximum size of a batch. A limit on the number of outputs is not enough,
+   * because outputs can be large.
    */
   private static final int MAX_BATCH_BYTES = 16 << 20;
 
   private static final int POLL_LIMIT = 64;
 
   /**
-   * How long a retry must run without an exception to count as successful, when it has no outputs to commit.
+   * How long a retry must run without an exception to count as successful, when it has no outputs
+   * to commit.
    */
   private static final long RECOVERED_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -131,7 +133,9 @@ public final class TransactionalSubscriber implements AutoCloseable {
   }
 
   /**
-   * Subscribes at the sink's committed position, and commits outputs until the subscriber stops or an exception occurs. Each call creates a new subscription, so no state remains from a failed attempt.
+   * Subscribes at the sink's committed position, and commits outputs until the subscriber stops or
+   * an exception occurs. Each call creates a new subscription, so no state remains from a failed
+   * attempt.
    */
   private void subscribe() throws Exception {
     StreamPosition position =

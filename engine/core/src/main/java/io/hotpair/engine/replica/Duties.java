@@ -8,11 +8,14 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Handles the termination of a replica's sequencing agent and apply agent. When either agent ends, for any reason, the replica stops reporting its role. When both agents have ended, every pending in-process operation gets its callback.
+ * Handles the termination of a replica's sequencing agent and apply agent. When either agent ends,
+ * for any reason, the replica stops reporting its role. When both agents have ended, every pending
+ * in-process operation gets its callback.
  */
 final class Duties {
   /**
-   * How long a shutdown waits for pending in-process operations. A healthy cluster answers them in less than a millisecond. The timeout is long enough even if the standby fails meanwhile.
+   * How long a shutdown waits for pending in-process operations. A healthy cluster answers them in
+   * less than a millisecond. The timeout is long enough even if the standby fails meanwhile.
    */
   private static final long DRAIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -29,7 +32,8 @@ final class Duties {
   }
 
   /**
-   * Wraps an agent to detect its termination. Wrap both the sequencing agent and the apply agent before starting either of them.
+   * Wraps an agent to detect its termination. Wrap both the sequencing agent and the apply agent
+   * before starting either of them.
    */
   Agent watch(Agent agent) {
     running.incrementAndGet();
@@ -41,9 +45,7 @@ final class Duties {
     isEndExpected = true;
   }
 
-  /**
-   * Waits up to one second for the accepted in-process operations to be answered.
-   */
+  /** Waits up to one second for the accepted in-process operations to be answered. */
   void drain() {
     long deadlineNs = System.nanoTime() + DRAIN_TIMEOUT_NS;
     while (node.hasInProcessPending()

@@ -13,7 +13,9 @@ import java.util.List;
 /**
  * Tracks the clients that {@link Replica#client} creates. Thread-safe.
  *
- * <p>These clients send to all nodes, like remote clients, instead of writing into this node's ring buffer. The standby therefore receives every operation, so no outcome becomes unknown in a role change. This design also keeps client code off the node's threads.
+ * <p>These clients send to all nodes, like remote clients, instead of writing into this node's ring
+ * buffer. The standby therefore receives every operation, so no outcome becomes unknown in a role
+ * change. This design also keeps client code off the node's threads.
  */
 final class EmbeddedClients implements AutoCloseable {
   private final List<AsyncClient> clients = new ArrayList<>();
@@ -31,7 +33,9 @@ final class EmbeddedClients implements AutoCloseable {
   }
 
   /**
-   * Closes a client that is fenced, failed or closed, and returns whether the client was in one of these states. Closing waits until the client has released its media driver, which may be this node's driver.
+   * Closes a client that is fenced, failed or closed, and returns whether the client was in one of
+   * these states. Closing waits until the client has released its media driver, which may be this
+   * node's driver.
    */
   private static boolean closeIfStopped(AsyncClient client) {
     ClientStatus.State state = client.status().state();

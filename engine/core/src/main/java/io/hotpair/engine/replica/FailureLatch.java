@@ -41,9 +41,7 @@ final class FailureLatch {
     }
   }
 
-  /**
-   * Stops all agents of the replica, without calling the failure handler.
-   */
+  /** Stops all agents of the replica, without calling the failure handler. */
   void silence() {
     failure.compareAndSet(null, new AgentTerminationException());
   }

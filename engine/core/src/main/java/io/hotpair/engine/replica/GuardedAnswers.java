@@ -8,7 +8,8 @@ import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;
 
 /**
- * Wraps the application's answer callbacks, so that their exceptions do not stop the apply thread. Continuing is safe, because an operation is fully applied before its callback runs.
+ * Wraps the application's answer callbacks, so that their exceptions do not stop the apply thread.
+ * Continuing is safe, because an operation is fully applied before its callback runs.
  */
 record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProcessAnswers {
   @Override
@@ -81,7 +82,8 @@ record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProce
   }
 
   /**
-   * Runs a callback, and reports any exception as a notice. This method may allocate, so use it only for infrequent callbacks.
+   * Runs a callback, and reports any exception as a notice. This method may allocate, so use it
+   * only for infrequent callbacks.
    */
   private void guard(String method, String outcome, Runnable call) {
     try {

@@ -5,7 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
- * Wraps the application's clock, and returns the last reading if that clock throws an exception. Falling back to the host's clock would be unsafe: the host's clock may be far ahead, and replicated time never moves backwards. Thread-safe.
+ * Wraps the application's clock, and returns the last reading if that clock throws an exception.
+ * Falling back to the host's clock would be unsafe: the host's clock may be far ahead, and
+ * replicated time never moves backwards. Thread-safe.
  */
 final class GuardedClock implements EpochNanoClock {
   private final EpochNanoClock clock;

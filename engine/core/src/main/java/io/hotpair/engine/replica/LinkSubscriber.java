@@ -36,7 +36,8 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
   record Source(String component, String stream, Settings settings) {}
 
   /**
-   * Creates a subscriber. Call this constructor only on a thread that is allowed to use the Aeron client.
+   * Creates a subscriber. Call this constructor only on a thread that is allowed to use the Aeron
+   * client.
    */
   LinkSubscriber(Source source, String taker, Aeron aeron) {
     this.source = source;

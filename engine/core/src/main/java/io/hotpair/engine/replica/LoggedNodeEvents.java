@@ -123,7 +123,8 @@ final class LoggedNodeEvents implements NodeEvents {
   }
 
   /**
-   * Updates the notice about a blocked service upgrade. The notice is raised only after a delay, because every normal upgrade is blocked briefly.
+   * Updates the notice about a blocked service upgrade. The notice is raised only after a delay,
+   * because every normal upgrade is blocked briefly.
    */
   @Override
   public void onRulesAwaited(BlockedUpgrade awaited) {
@@ -216,7 +217,8 @@ final class LoggedNodeEvents implements NodeEvents {
   }
 
   /**
-   * Records a new view. If the view shows that a diverged node has restarted and rejoined, clears the divergence notice. The rejoined node has the same state as this node.
+   * Records a new view. If the view shows that a diverged node has restarted and rejoined, clears
+   * the divergence notice. The rejoined node has the same state as this node.
    */
   private void noteView(View view) {
     known = view;

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 /** Writes a node's snapshot events to its event log. */
 record LoggedSnapshotEvents(EventLog log, StorageHealth health) implements SnapshotEvents {
   /**
-   * The key of the notice about an unusable snapshot. The notice about a failed snapshot has the same key, so each notice replaces the other. The next successful snapshot clears either notice.
+   * The key of the notice about an unusable snapshot. The notice about a failed snapshot has the
+   * same key, so each notice replaces the other. The next successful snapshot clears either notice.
    */
   private static final String NOTICE = StorageHealth.SNAPSHOT_NOTICE;
 

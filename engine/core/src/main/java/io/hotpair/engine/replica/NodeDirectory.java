@@ -15,7 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Maintains the membership file in a replica's directory, and periodically fsyncs the replica's journal (I2).
+ * Maintains the membership file in a replica's directory, and periodically fsyncs the replica's
+ * journal (I2).
  */
 final class NodeDirectory implements MembershipKeeper.Store {
   private static final long FORCE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -33,7 +34,8 @@ final class NodeDirectory implements MembershipKeeper.Store {
   }
 
   /**
-   * Returns the request with which this process registers with the watchdog. The request identifies the host, the directory and the journal.
+   * Returns the request with which this process registers with the watchdog. The request identifies
+   * the host, the directory and the journal.
    */
   RegistrationRequest registrationRequest(ReplicaSettings settings) {
     Topology topology = settings.host.topology();

@@ -15,7 +15,8 @@ final class NodeOutputs implements Agent {
   private static final long UPKEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
-   * The interval between fsyncs of the output log. Frequent fsyncs keep restarts short, because a starting node must verify all outputs that were not fsynced.
+   * The interval between fsyncs of the output log. Frequent fsyncs keep restarts short, because a
+   * starting node must verify all outputs that were not fsynced.
    */
   private static final long FORCE_NS = TimeUnit.SECONDS.toNanos(1);
 

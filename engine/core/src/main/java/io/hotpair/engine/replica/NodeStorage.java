@@ -10,7 +10,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's journal, snapshots and output log. All three are opened before any state is loaded into the service. If a file is corrupt, the node can therefore repair its files and open them again.
+ * A node's journal, snapshots and output log. All three are opened before any state is loaded into
+ * the service. If a file is corrupt, the node can therefore repair its files and open them again.
  */
 final class NodeStorage {
   static final String OUTPUTS_NAME = "outputs";
@@ -28,7 +29,8 @@ final class NodeStorage {
   private @Nullable RuntimeException reported;
 
   /**
-   * Opens all of the node's files, and adds them to {@code resources} for closing. If this constructor fails, no file stays open.
+   * Opens all of the node's files, and adds them to {@code resources} for closing. If this
+   * constructor fails, no file stays open.
    */
   NodeStorage(ReplicaContext context, StorageHealth health, ReplicaResources resources) {
     settings = context.checked;
@@ -59,7 +61,8 @@ final class NodeStorage {
   }
 
   /**
-   * Records a corruption if the output log ends before the snapshot's last output. Replay cannot recreate outputs from before the snapshot, so only another node can supply them.
+   * Records a corruption if the output log ends before the snapshot's last output. Replay cannot
+   * recreate outputs from before the snapshot, so only another node can supply them.
    */
   private void checkOutputsReachSnapshot() {
     long last = outputLog == null ? 0 : outputLog.lastSequence();

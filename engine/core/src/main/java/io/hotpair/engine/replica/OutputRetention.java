@@ -19,7 +19,8 @@ final class OutputRetention {
   private static final long MAX_SEGMENT_BYTES = 256 << 20;
 
   /**
-   * The minimum block size of the output log. A block must be four times as long as the longest record, which contains 64 KiB of output.
+   * The minimum block size of the output log. A block must be four times as long as the longest
+   * record, which contains 64 KiB of output.
    */
   private static final long MIN_BLOCK_BYTES = 512 << 10;
 

@@ -13,7 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 /** Runs a {@link RepairProbe} on the network, on the thread that launches the replica. */
 final class PeerSearch {
   /**
-   * How long to search for a serving node. This timeout is longer than a newly started watchdog waits for a member's first heartbeat.
+   * How long to search for a serving node. This timeout is longer than a newly started watchdog
+   * waits for a member's first heartbeat.
    */
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -28,7 +29,8 @@ final class PeerSearch {
   }
 
   /**
-   * Returns whether the cluster is serving without this node. The caller must hold the lock on this node's directory.
+   * Returns whether the cluster is serving without this node. The caller must hold the lock on this
+   * node's directory.
    */
   boolean isPeerServing() {
     Membership membership = Membership.open(settings.directory);

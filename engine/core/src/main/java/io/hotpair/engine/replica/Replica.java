@@ -105,7 +105,9 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Creates an in-process ingress whose session has a durable name. This method does not open the name, and does not fence the session that currently holds it. To open the name, call {@link NamedIngress#tryOpen} while this node is the primary.
+   * Creates an in-process ingress whose session has a durable name. This method does not open the
+   * name, and does not fence the session that currently holds it. To open the name, call {@link
+   * NamedIngress#tryOpen} while this node is the primary.
    *
    * @param name the session name, which also specifies the cached answers to redeliver.
    * @param answers receives the results on the apply thread. It must not block.
@@ -213,11 +215,15 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Stops the replica, fsyncs its journal and releases its resources. Accepted in-process operations get up to one second to complete, and every such operation gets its callback.
+   * Stops the replica, fsyncs its journal and releases its resources. Accepted in-process
+   * operations get up to one second to complete, and every such operation gets its callback.
    *
-   * <p>Any thread may call this method, more than once and concurrently. The call waits until the replica is closed, even if the caller is interrupted. A call from a listener or from the service returns at once, and the replica closes after that callback has returned.
+   * <p>Any thread may call this method, more than once and concurrently. The call waits until the
+   * replica is closed, even if the caller is interrupted. A call from a listener or from the
+   * service returns at once, and the replica closes after that callback has returned.
    *
-   * @throws JournalException if the final fsync failed. Only the first call throws. If the first call came from a callback, the failure handler receives the exception instead.
+   * @throws JournalException if the final fsync failed. Only the first call throws. If the first
+   *     call came from a callback, the failure handler receives the exception instead.
    */
   @Override
   public void close() {

@@ -33,7 +33,8 @@ final class ReplicaAgent implements Agent {
   private static final int TURN_LIMIT = 512;
 
   /**
-   * The maximum number of catch-up records per duty cycle. It is higher than the limit for live records, because a node could otherwise never catch up with a busy primary.
+   * The maximum number of catch-up records per duty cycle. It is higher than the limit for live
+   * records, because a node could otherwise never catch up with a busy primary.
    */
   private static final int CATCH_UP_LIMIT = 2 * TURN_LIMIT;
 
@@ -47,7 +48,8 @@ final class ReplicaAgent implements Agent {
   private static final long COUNTER_INTERVAL_NS = 1_000_000;
 
   /**
-   * The time without a heartbeat after which a member counts as silent. It is far longer than the heartbeat interval. A working watchdog would have dropped the member much earlier.
+   * The time without a heartbeat after which a member counts as silent. It is far longer than the
+   * heartbeat interval. A working watchdog would have dropped the member much earlier.
    */
   private static final long SILENT_NS = 1_000_000_000;
 
@@ -163,7 +165,9 @@ final class ReplicaAgent implements Agent {
   }
 
   /**
-   * Chooses the network ports on which a datagram wakes this thread. Client messages wake the primary, an observer, and a standby that relays them to the primary. Any other standby only stores client messages, so it can sleep until the primary's record arrives.
+   * Chooses the network ports on which a datagram wakes this thread. Client messages wake the
+   * primary, an observer, and a standby that relays them to the primary. Any other standby only
+   * stores client messages, so it can sleep until the primary's record arrives.
    */
   private void chooseWhatWakes(long nowNs) {
     NodeRole role = node.protocol().role();
@@ -206,7 +210,8 @@ final class ReplicaAgent implements Agent {
   }
 
   /**
-   * Returns whether another member of the view has stopped sending heartbeats. Returns false if this node is not in the view, because such a node does not receive every member's heartbeats.
+   * Returns whether another member of the view has stopped sending heartbeats. Returns false if
+   * this node is not in the view, because such a node does not receive every member's heartbeats.
    */
   private static boolean isMemberSilent(ReplicaProtocol protocol, long nowNs) {
     if (protocol.role() != NodeRole.PRIMARY && protocol.role() != NodeRole.HOT) {

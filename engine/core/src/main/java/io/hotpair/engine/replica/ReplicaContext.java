@@ -45,7 +45,10 @@ public final class ReplicaContext {
   EpochNanoClock clock;
 
   /**
-   * Whether the node skips its startup delays, so that a test gets a working node quickly. The node then does not listen for another cluster with the same name, does not run the warm-up, and does not wait for JIT compilation. In production, the warm-up and the wait for compilation save clients a few milliseconds.
+   * Whether the node skips its startup delays, so that a test gets a working node quickly. The node
+   * then does not listen for another cluster with the same name, does not run the warm-up, and does
+   * not wait for JIT compilation. In production, the warm-up and the wait for compilation save
+   * clients a few milliseconds.
    */
   boolean isInTest;
 

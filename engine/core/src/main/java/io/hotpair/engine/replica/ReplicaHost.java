@@ -44,7 +44,8 @@ public final class ReplicaHost implements AutoCloseable {
   }
 
   /**
-   * Closes this host, so that it accepts no more replicas. The shared resources are released once all of its replicas are closed. Any thread may call this method, more than once.
+   * Closes this host, so that it accepts no more replicas. The shared resources are released once
+   * all of its replicas are closed. Any thread may call this method, more than once.
    */
   @Override
   public void close() {

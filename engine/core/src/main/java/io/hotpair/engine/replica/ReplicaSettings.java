@@ -22,19 +22,22 @@ final class ReplicaSettings {
   private static final long SEND_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
-   * The number of duty cycle stages that must fit into one heartbeat interval. This limits the duration of each stage, because several stages run between two heartbeats.
+   * The number of duty cycle stages that must fit into one heartbeat interval. This limits the
+   * duration of each stage, because several stages run between two heartbeats.
    */
   private static final int STAGES_IN_HEARTBEAT = 2;
 
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The minimum heartbeat interval of an observer. It is long because nothing waits for an observer, and every node has to process the observer's heartbeats.
+   * The minimum heartbeat interval of an observer. It is long because nothing waits for an
+   * observer, and every node has to process the observer's heartbeats.
    */
   private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * The off-heap memory that a replica needs in addition to its ring buffer, for example for the media driver and the journal.
+   * The off-heap memory that a replica needs in addition to its ring buffer, for example for the
+   * media driver and the journal.
    */
   private static final long REST_MIB = 256;
 
@@ -66,7 +69,8 @@ final class ReplicaSettings {
   final long forceIntervalNs;
 
   /**
-   * The chunk size in which the journal is written back to disk in the background, or 0 for no write-back. This value applies only if no setting enables fsyncs.
+   * The chunk size in which the journal is written back to disk in the background, or 0 for no
+   * write-back. This value applies only if no setting enables fsyncs.
    */
   final long writeBehindBytes;
 
@@ -137,7 +141,8 @@ final class ReplicaSettings {
   }
 
   /**
-   * Creates the error for a ring buffer that does not fit into off-heap memory. The message names both settings that determine the buffer's size.
+   * Creates the error for a ring buffer that does not fit into off-heap memory. The message names
+   * both settings that determine the buffer's size.
    */
   private SettingsException refuseRing() {
     long needed = (ringBytes() >> 20) + 1;

@@ -38,7 +38,8 @@ final class ReplicaThreads implements AutoCloseable {
   static final long BACKGROUND_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * The idle time of the task that pre-touches the journal's pages. It is short enough for the task to stay ahead of any append rate.
+   * The idle time of the task that pre-touches the journal's pages. It is short enough for the task
+   * to stay ahead of any append rate.
    */
   private static final long PAGES_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -130,7 +131,8 @@ final class ReplicaThreads implements AutoCloseable {
   }
 
   /**
-   * Waits briefly for the accepted in-process operations to complete. Does nothing if the application drives the duty cycle.
+   * Waits briefly for the accepted in-process operations to complete. Does nothing if the
+   * application drives the duty cycle.
    */
   void drain() {
     if (!context.isDriven) {

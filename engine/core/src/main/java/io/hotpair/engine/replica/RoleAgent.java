@@ -27,7 +27,8 @@ final class RoleAgent implements Agent {
   private final NanoClock clock;
 
   /**
-   * The view changes that the listener has not received yet. The queue can be unbounded, because view changes are rare.
+   * The view changes that the listener has not received yet. The queue can be unbounded, because
+   * view changes are rare.
    */
   private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
 

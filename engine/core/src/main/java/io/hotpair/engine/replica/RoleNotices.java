@@ -66,7 +66,8 @@ final class RoleNotices {
   }
 
   /**
-   * Returns the notice that explains why this node is waiting: it has no role yet, or the primary is unreachable. Returns null if neither is the case.
+   * Returns the notice that explains why this node is waiting: it has no role yet, or the primary
+   * is unreachable. Returns null if neither is the case.
    */
   private static NoticeCode whatIsMissing(NodeRole role, long primarySilentNs) {
     if (role == NodeRole.RECOVERING) {

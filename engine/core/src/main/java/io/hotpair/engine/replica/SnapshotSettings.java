@@ -33,12 +33,16 @@ record SnapshotSettings(
   private static final long MAX_SEGMENT_BYTES = 1 << 30;
 
   /**
-   * How far a joining replica must be behind to get a snapshot instead of records, as a multiple of {@code hotpair.snapshot.replay.records}. At about this distance, both ways of catching up take the same time.
+   * How far a joining replica must be behind to get a snapshot instead of records, as a multiple of
+   * {@code hotpair.snapshot.replay.records}. At about this distance, both ways of catching up take
+   * the same time.
    */
   private static final int RECORDS_TO_REPLAY = 5;
 
   /**
-   * Returns how many records a joining replica must be behind to get a snapshot instead of the records. If old journal segments are kept or archived, returns 0, which disables this shortcut. The shortcut would leave a permanent gap in the replica's journal.
+   * Returns how many records a joining replica must be behind to get a snapshot instead of the
+   * records. If old journal segments are kept or archived, returns 0, which disables this shortcut.
+   * The shortcut would leave a permanent gap in the replica's journal.
    */
   long shortcutRecords() {
     return policy == RetentionPolicy.DELETE ? RECORDS_TO_REPLAY * schedule.replayRecords() : 0;

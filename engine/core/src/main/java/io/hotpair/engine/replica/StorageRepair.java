@@ -19,14 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Replaces a node's corrupt files with another node's data (B3). The corrupt files are moved aside only during a launch, and only after {@link PeerSearch} has confirmed that the cluster is serving without this node. If a running node finds corruption, it writes the file {@value #REQUEST_NAME}, which makes the next launch do the repair.
+ * Replaces a node's corrupt files with another node's data (B3). The corrupt files are moved aside
+ * only during a launch, and only after {@link PeerSearch} has confirmed that the cluster is serving
+ * without this node. If a running node finds corruption, it writes the file {@value #REQUEST_NAME},
+ * which makes the next launch do the repair.
  */
 final class StorageRepair {
   static final String REQUEST_NAME = "REPAIR";
 
-  /**
-   * The first line of a repair request file if the node cannot run without the corrupt data.
-   */
+  /** The first line of a repair request file if the node cannot run without the corrupt data. */
   private static final String FATAL = "fatal\n";
 
   private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -46,7 +47,8 @@ final class StorageRepair {
   }
 
   /**
-   * Opens the node's files. If the files are corrupt and another node is serving, moves them aside and opens new, empty files.
+   * Opens the node's files. If the files are corrupt and another node is serving, moves them aside
+   * and opens new, empty files.
    *
    * @throws JournalException if the files are corrupt and may be the only copy of the data.
    */
@@ -104,7 +106,8 @@ final class StorageRepair {
   }
 
   /**
-   * Handles the repair request that the node's previous run left. The request is deleted even if no repair is possible, so that the node starts normally once an operator has restored its files.
+   * Handles the repair request that the node's previous run left. The request is deleted even if no
+   * repair is possible, so that the node starts normally once an operator has restored its files.
    */
   private void serveRequest(String text) {
     boolean isFatal = text.startsWith(FATAL);

@@ -88,7 +88,9 @@ final class StoredViewFile implements StoredRegister.Store {
   }
 
   /**
-   * Decodes the view from a slot that has a correct checksum. Such a slot was written completely, so the node may already have acted on that view. A decoding error is therefore fatal: falling back to the older slot would be unsafe.
+   * Decodes the view from a slot that has a correct checksum. Such a slot was written completely,
+   * so the node may already have acted on that view. A decoding error is therefore fatal: falling
+   * back to the older slot would be unsafe.
    */
   private StoredView decode(byte[] view) throws IOException {
     try {
@@ -113,7 +115,8 @@ final class StoredViewFile implements StoredRegister.Store {
   }
 
   /**
-   * Returns the joining replica that was recorded in the file when the file was opened, or null. This node had asked the watchdog to add that replica to the view.
+   * Returns the joining replica that was recorded in the file when the file was opened, or null.
+   * This node had asked the watchdog to add that replica to the view.
    */
   Member foundNewcomer() {
     return foundNewcomer;

@@ -21,7 +21,8 @@ public final class TestReplica implements AutoCloseable {
   private final Replica replica;
 
   /**
-   * The handle of the current pause, or null if the replica is not paused. Closing the handle resumes the replica.
+   * The handle of the current pause, or null if the replica is not paused. Closing the handle
+   * resumes the replica.
    */
   private AutoCloseable activePause;
 

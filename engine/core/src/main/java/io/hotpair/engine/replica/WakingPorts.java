@@ -3,7 +3,10 @@ package io.hotpair.engine.replica;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Controls whether datagrams on a group of ports wake the node's duty thread. Datagrams wake the thread while the caller marks the ports as urgent, and for one second afterwards. Changing the setting takes system calls. The extra second keeps those calls out of the busy moment just after a primary has lost its role.
+ * Controls whether datagrams on a group of ports wake the node's duty thread. Datagrams wake the
+ * thread while the caller marks the ports as urgent, and for one second afterwards. Changing the
+ * setting takes system calls. The extra second keeps those calls out of the busy moment just after
+ * a primary has lost its role.
  */
 final class WakingPorts {
   private static final long AFTERWARDS_NS = TimeUnit.SECONDS.toNanos(1);

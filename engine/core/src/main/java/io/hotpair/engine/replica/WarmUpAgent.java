@@ -32,9 +32,11 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs the warm-up, which simulates failovers to load and compile the failover code. The first real failover may come months later, and would otherwise run uncompiled code.
+ * Runs the warm-up, which simulates failovers to load and compile the failover code. The first real
+ * failover may come months later, and would otherwise run uncompiled code.
  *
- * <p>The warm-up starts only after the node has its role, so that it does not delay waiting clients. If the warm-up fails, the node keeps serving.
+ * <p>The warm-up starts only after the node has its role, so that it does not delay waiting
+ * clients. If the warm-up fails, the node keeps serving.
  */
 final class WarmUpAgent implements Agent {
   private static final int CPU_PERCENT = 25;

@@ -5,14 +5,18 @@ import java.util.List;
 import org.agrona.UnsafeApi;
 
 /**
- * Makes the iteration order of {@code Set.of}, {@code Map.of} and their copies reproducible. Each JVM derives a salt for that order from its clock, and has no option to set the salt. This class therefore overwrites the JDK's salt field before the service under test iterates over such a collection.
+ * Makes the iteration order of {@code Set.of}, {@code Map.of} and their copies reproducible. Each
+ * JVM derives a salt for that order from its clock, and has no option to set the salt. This class
+ * therefore overwrites the JDK's salt field before the service under test iterates over such a
+ * collection.
  */
 final class CollectionOrder {
   /** The JVM option that reverses the iteration order. */
   static final String REVERSED = "-Dcheck.reversed=true";
 
   /**
-   * JVM options that prevent JIT compilation of the JDK methods that read the iteration-order salt. Compiled code would keep using the original salt after this class has overwritten it.
+   * JVM options that prevent JIT compilation of the JDK methods that read the iteration-order salt.
+   * Compiled code would keep using the original salt after this class has overwritten it.
    */
   static final List<String> JVM_OPTIONS =
       List.of(

@@ -29,7 +29,8 @@ public final class DeterminismCheck {
   private static final int LONGEST_VALUE = 300;
 
   /**
-   * The number of extra, identical runs that look for random behavior. A random result may repeat once by chance, but rarely this many times.
+   * The number of extra, identical runs that look for random behavior. A random result may repeat
+   * once by chance, but rarely this many times.
    */
   private static final int MORE_RUNS = 3;
 
@@ -137,7 +138,8 @@ public final class DeterminismCheck {
   }
 
   /**
-   * Repeats the baseline run unchanged, to check whether the service behaves randomly at or before the call with the given index.
+   * Repeats the baseline run unchanged, to check whether the service behaves randomly at or before
+   * the call with the given index.
    */
   private void probeRandomness(long index) throws IOException, InterruptedException {
     for (; moreRuns > 0 && index < firstRandomIndex; moreRuns--) {

@@ -10,9 +10,11 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the answer and the outputs of one service call, for comparison with another run or build. Recording does not allocate. Not thread-safe.
+ * Records the answer and the outputs of one service call, for comparison with another run or build.
+ * Recording does not allocate. Not thread-safe.
  *
- * <p>Each output is stored as its destination, its length and its bytes. A negative destination identifies a stream. Any other destination identifies an owner.
+ * <p>Each output is stored as its destination, its length and its bytes. A negative destination
+ * identifies a stream. Any other destination identifies an owner.
  */
 public final class Effects implements AnswerOutput {
   private static final int HEADER = Long.BYTES + Integer.BYTES;
@@ -76,7 +78,8 @@ public final class Effects implements AnswerOutput {
   }
 
   /**
-   * Compares two results of {@link #outputs}, and finds the first output that differs. Returns that output from each result, as text. The text is "none" for a result that has fewer outputs.
+   * Compares two results of {@link #outputs}, and finds the first output that differs. Returns that
+   * output from each result, as text. The text is "none" for a result that has fewer outputs.
    */
   public static String[] firstDifferentOutput(byte[] one, byte[] other, ServiceCodec codec) {
     int at = 0;

@@ -15,7 +15,8 @@ final class OtherJava {
   private OtherJava() {}
 
   /**
-   * Returns the newest installed JDK whose feature release differs from the running JDK's. Searches only the parent directory of the running JDK.
+   * Returns the newest installed JDK whose feature release differs from the running JDK's. Searches
+   * only the parent directory of the running JDK.
    */
   static Optional<Path> find() {
     Path own = Path.of(System.getProperty("java.home"));

@@ -70,7 +70,8 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
   }
 
   /**
-   * Describes the first difference between two snapshot files. Returns one text for each file. Each text contains the position of the difference and the bytes from that position on.
+   * Describes the first difference between two snapshot files. Returns one text for each file. Each
+   * text contains the position of the difference and the bytes from that position on.
    */
   static String[] difference(Path first, Path second) throws IOException {
     try (DataInputStream one = open(first);

@@ -28,7 +28,10 @@ record Variation(
       of("the same again", "a clock, a random source, other threads, the process id");
 
   /**
-   * The baseline run, with which all other runs are compared. In this run, all objects have the same identity hash code. A dependency on identity hash codes therefore shows only in the run that varies those codes. The time zone is UTC-12, so that the local date always differs from the date in the run that varies the time zone.
+   * The baseline run, with which all other runs are compared. In this run, all objects have the
+   * same identity hash code. A dependency on identity hash codes therefore shows only in the run
+   * that varies those codes. The time zone is UTC-12, so that the local date always differs from
+   * the date in the run that varies the time zone.
    */
   static final Variation FIRST =
       of(

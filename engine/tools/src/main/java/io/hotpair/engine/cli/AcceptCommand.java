@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Tells the running watchdog to accept node directories that were moved, or to accept its own register after the register was moved.
+ * Tells the running watchdog to accept node directories that were moved, or to accept its own
+ * register after the register was moved.
  */
 @Command(
     name = "accept",

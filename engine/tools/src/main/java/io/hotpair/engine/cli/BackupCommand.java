@@ -186,7 +186,8 @@ final class BackupCommand extends Subcommand implements BackupListener {
   }
 
   /**
-   * Prints a warning unless it is the same as the previous warning. This avoids repeating one message for every backup attempt while a node is down.
+   * Prints a warning unless it is the same as the previous warning. This avoids repeating one
+   * message for every backup attempt while a node is down.
    */
   private void warn(String message) {
     if (!message.equals(lastWarning)) {

@@ -8,7 +8,8 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Groups the commands in {@code hotpair --help} by purpose. Each command is listed with the first sentence of its description.
+ * Groups the commands in {@code hotpair --help} by purpose. Each command is listed with the first
+ * sentence of its description.
  */
 final class CommandGroups {
   private static final int NAME_WIDTH = 12;

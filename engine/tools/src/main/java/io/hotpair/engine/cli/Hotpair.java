@@ -51,7 +51,8 @@ public final class Hotpair {
   private Hotpair() {}
 
   /**
-   * A root command that has only the subcommands whose startup time matters. Loading the options of all subcommands would delay their start.
+   * A root command that has only the subcommands whose startup time matters. Loading the options of
+   * all subcommands would delay their start.
    */
   @Command(
       name = "hotpair",
@@ -71,7 +72,8 @@ public final class Hotpair {
   }
 
   /**
-   * Returns the parser for all commands. The command reference in the manual is generated from this parser.
+   * Returns the parser for all commands. The command reference in the manual is generated from this
+   * parser.
    */
   public static CommandLine commandLine() {
     CommandLine command = new CommandLine(new Hotpair());

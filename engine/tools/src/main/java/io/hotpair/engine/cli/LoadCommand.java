@@ -85,7 +85,8 @@ final class LoadCommand extends Subcommand {
   }
 
   /**
-   * Handles a termination signal. After the first signal, the load stops sending and waits for the outstanding answers. A second signal stops the load immediately.
+   * Handles a termination signal. After the first signal, the load stops sending and waits for the
+   * outstanding answers. A second signal stops the load immediately.
    */
   private void end(LoadRunner load) {
     if (isEnding) {

@@ -19,7 +19,8 @@ class OperationsOption {
   private Path operations;
 
   /**
-   * Returns the input file, and accepts it for a built-in service as well as for a user's own service. The result is empty if operations are generated.
+   * Returns the input file, and accepts it for a built-in service as well as for a user's own
+   * service. The result is empty if operations are generated.
    */
   Optional<Path> anyFileFor(ServiceKind service) {
     return service.recorded(operations);

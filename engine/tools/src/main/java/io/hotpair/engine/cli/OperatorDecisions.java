@@ -56,7 +56,8 @@ final class OperatorDecisions {
   private Long acceptedRegister;
 
   /**
-   * The argument of an option such as {@code --force NODE@VERSION}: a node id, and the view version to which the decision applies.
+   * The argument of an option such as {@code --force NODE@VERSION}: a node id, and the view version
+   * to which the decision applies.
    */
   private record NodeAtVersion(int nodeId, long version) implements ITypeConverter<NodeAtVersion> {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,2})(?:@(.+))?");
@@ -102,7 +103,9 @@ final class OperatorDecisions {
   }
 
   /**
-   * Executes the decisions, unless the process is stopped first. Each decision waits up to a minute for the node that it names. A decision that no longer applies is reported and skipped, so it can safely remain in a start script.
+   * Executes the decisions, unless the process is stopped first. Each decision waits up to a minute
+   * for the node that it names. A decision that no longer applies is reported and skipped, so it
+   * can safely remain in a start script.
    */
   void carryOut(RunningWatchdog watchdog, Lifetime lifetime, PrintWriter out)
       throws InterruptedException {

@@ -15,13 +15,16 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Fixes the ownership of files that a command wrote in {@code hotpair.dir} while running as root. The files are given to the user who owns the directory. The service runs as that user, and could otherwise not write to the files at its next start.
+ * Fixes the ownership of files that a command wrote in {@code hotpair.dir} while running as root.
+ * The files are given to the user who owns the directory. The service runs as that user, and could
+ * otherwise not write to the files at its next start.
  */
 final class RootOwnedFiles {
   private static final int ROOT = 0;
 
   /**
-   * The tolerance for deciding whether a file was written after the command started. File timestamps are coarser than the system clock.
+   * The tolerance for deciding whether a file was written after the command started. File
+   * timestamps are coarser than the system clock.
    */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 

@@ -32,7 +32,8 @@ final class ServiceOptions {
   }
 
   /**
-   * Returns the settings with these options applied. Also loads the service, so that an invalid service is reported immediately.
+   * Returns the settings with these options applied. Also loads the service, so that an invalid
+   * service is reported immediately.
    */
   Settings over(Settings settings) {
     Settings all = service == null ? settings : settings.with(Setting.SERVICE, service);

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs one node until it is stopped. If the node fails in a way that a restart fixes, this class restarts the node within the same process.
+ * Runs one node until it is stopped. If the node fails in a way that a restart fixes, this class
+ * restarts the node within the same process.
  */
 final class ServingNode implements Server {
   private final Settings settings;

@@ -52,7 +52,8 @@ final class SettingsOptions {
   private Settings inForce;
 
   /**
-   * Returns the effective settings. Any setting that would have no effect is omitted. The first call prints a warning for each omitted setting.
+   * Returns the effective settings. Any setting that would have no effect is omitted. The first
+   * call prints a warning for each omitted setting.
    */
   Settings settings() {
     if (inForce == null) {
@@ -95,7 +96,8 @@ final class SettingsOptions {
   }
 
   /**
-   * Returns the default settings with the {@code --set} overrides applied. All components of a built-in system use these settings.
+   * Returns the default settings with the {@code --set} overrides applied. All components of a
+   * built-in system use these settings.
    */
   Settings settingsOfAll() {
     return overridden(Settings.defaults());
@@ -122,7 +124,9 @@ final class SettingsOptions {
   }
 
   /**
-   * Returns the settings of every process that may run on this host and that the options select. Each map key is a display prefix that names the process's component and host. If the options select a single process, its key is the empty string.
+   * Returns the settings of every process that may run on this host and that the options select.
+   * Each map key is a display prefix that names the process's component and host. If the options
+   * select a single process, its key is the empty string.
    */
   Map<String, Settings> onThisHost() {
     if (!isOfSystem() || (component != null && host != null)) {

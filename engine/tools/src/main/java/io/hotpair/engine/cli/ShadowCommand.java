@@ -32,12 +32,14 @@ final class ShadowCommand extends Subcommand {
   private static final int RECORDS = 10_000;
 
   /**
-   * How long to pause after catching up with the node. More frequent polling would take CPU time from the node.
+   * How long to pause after catching up with the node. More frequent polling would take CPU time
+   * from the node.
    */
   private static final long IDLE_MS = 100;
 
   /**
-   * The percentage of one core that the command may use while a node is running on the same host. The work is done in short slices, so that other threads on the core wait only briefly.
+   * The percentage of one core that the command may use while a node is running on the same host.
+   * The work is done in short slices, so that other threads on the core wait only briefly.
    */
   private static final int CORE_PERCENT = 50;
 

@@ -154,7 +154,8 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Returns the options for each combination of run kind and cluster size that is to be simulated. All combinations are validated before any run starts.
+   * Returns the options for each combination of run kind and cluster size that is to be simulated.
+   * All combinations are validated before any run starts.
    */
   private List<SimulationOptions> batches() {
     Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
@@ -187,9 +188,7 @@ final class SimulateCommand extends Subcommand {
     return batches;
   }
 
-  /**
-   * Runs the range of seeds in the given options, and returns the number of failed runs.
-   */
+  /** Runs the range of seeds in the given options, and returns the number of failed runs. */
   private int simulate(SimulationOptions options) {
     AtomicLong done = new AtomicLong();
     SimulationReport report =
@@ -213,7 +212,8 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Loads the user's service, if any, and its operations. Loads only as many operations as one run can use.
+   * Loads the user's service, if any, and its operations. Loads only as many operations as one run
+   * can use.
    */
   private UserService userService() {
     if (!serviceOptions.isGiven()) {
@@ -237,7 +237,8 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Prints a failed run. The run is minimized before it is printed, except if it is a long-life run or its failure is not reproducible.
+   * Prints a failed run. The run is minimized before it is printed, except if it is a long-life run
+   * or its failure is not reproducible.
    */
   private void show(SimRunResult failed, SimulationOptions options) {
     out().println();

@@ -143,7 +143,8 @@ final class SoakCommand extends Subcommand {
   }
 
   /**
-   * Returns settings that schedule snapshots often enough for disk use to level off within the test. Values that the user has set explicitly are not changed.
+   * Returns settings that schedule snapshots often enough for disk use to level off within the
+   * test. Values that the user has set explicitly are not changed.
    */
   private Settings withSchedule(Settings settings, long seconds) {
     long operations = Math.max(1, rate * seconds / SNAPSHOTS_PER_SOAK);

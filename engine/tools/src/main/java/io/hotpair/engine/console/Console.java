@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Builds the console's HTTP responses. Data that comes from disk is cached. All other data is read again for each request.
+ * Builds the console's HTTP responses. Data that comes from disk is cached. All other data is read
+ * again for each request.
  */
 final class Console {
   private final Map<String, Settings> processes;

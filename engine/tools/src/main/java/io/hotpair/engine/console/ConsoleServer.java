@@ -57,7 +57,8 @@ public final class ConsoleServer implements AutoCloseable {
    * Starts the server.
    *
    * @param address the address to listen on; port 0 selects a free port
-   * @param processes the settings of every process that may run on this host. Each key is the prefix of the process's display name.
+   * @param processes the settings of every process that may run on this host. Each key is the
+   *     prefix of the process's display name.
    * @param pairs the clusters to which those processes belong
    */
   public static ConsoleServer start(

@@ -5,7 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Caches a value that is read from disk. If the cached value is stale, a request returns it anyway and starts a refresh on a background thread. A stalled disk therefore never blocks the caller. Thread-safe.
+ * Caches a value that is read from disk. If the cached value is stale, a request returns it anyway
+ * and starts a refresh on a background thread. A stalled disk therefore never blocks the caller.
+ * Thread-safe.
  */
 final class DiskReadCache<T> {
   private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Extracts the steps of each failover from the event log of one process. Each step is tagged with the new epoch that results from the failover. A complete timeline needs the steps from all hosts. Not thread-safe.
+ * Extracts the steps of each failover from the event log of one process. Each step is tagged with
+ * the new epoch that results from the failover. A complete timeline needs the steps from all hosts.
+ * Not thread-safe.
  */
 final class FailoverSteps {
   private static final int MOST = 200;

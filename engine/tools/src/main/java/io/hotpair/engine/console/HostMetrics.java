@@ -24,7 +24,8 @@ final class HostMetrics {
   private final Metrics metrics = new Metrics();
 
   /**
-   * Adds the metrics of a cluster. These metrics are exported even while no process runs, so that alerts can detect that the cluster is down.
+   * Adds the metrics of a cluster. These metrics are exported even while no process runs, so that
+   * alerts can detect that the cluster is down.
    */
   void add(ShownPair pair) {
     Labels of = Labels.of("cluster", pair.cluster());

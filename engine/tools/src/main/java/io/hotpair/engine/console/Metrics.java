@@ -82,7 +82,8 @@ final class Metrics {
   }
 
   /**
-   * Asserts that the labels match the metric's declaration. The reference documentation is generated from that declaration, so a mismatch would make the documentation wrong.
+   * Asserts that the labels match the metric's declaration. The reference documentation is
+   * generated from that declaration, so a mismatch would make the documentation wrong.
    */
   private static Labels checked(Metric metric, Labels labels) {
     assert labels.size() == metric.labelNames().size()

@@ -39,7 +39,10 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
   /**
    * Describes the cluster for the status page, including a command that starts each process.
    *
-   * <p>This console's options specify the directory and id of one process. The start command of that process reuses those options. For every other process, the start command uses the process's systemd unit. If several consoles supply a command for a process, the page shows the command from the console on that process's host.
+   * <p>This console's options specify the directory and id of one process. The start command of
+   * that process reuses those options. For every other process, the start command uses the
+   * process's systemd unit. If several consoles supply a command for a process, the page shows the
+   * command from the console on that process's host.
    *
    * @param seen the names of the processes that have run in the console's directories
    */
@@ -69,7 +72,9 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
   }
 
   /**
-   * Returns whether this console's command-line options are also valid on every other host. A system file describes all hosts, but a setting that overrides the file may be meant for this host only.
+   * Returns whether this console's command-line options are also valid on every other host. A
+   * system file describes all hosts, but a setting that overrides the file may be meant for this
+   * host only.
    */
   private boolean fitsAllHosts() {
     return !component.isEmpty() && !start.contains(" --set ");

@@ -43,7 +43,8 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
   }
 
   /**
-   * Returns lines that describe a node's storage. The list is empty if the process is a watchdog, or if the disk is stalled.
+   * Returns lines that describe a node's storage. The list is empty if the process is a watchdog,
+   * or if the disk is stalled.
    */
   public List<String> storageText() {
     return storage().map(storage -> storage.text(state.own().counters())).orElse(List.of());

@@ -46,7 +46,8 @@ record StorageStatus(
   private static final String SEGMENTS = "segments";
 
   /**
-   * The last backup and its age. The age is the time since the backup's restore point: the time up to which the backup contains every committed record.
+   * The last backup and its age. The age is the time since the backup's restore point: the time up
+   * to which the backup contains every committed record.
    */
   record BackupAge(LastBackup last, long seconds) {
     static BackupAge of(LastBackup last, long nowMs) {

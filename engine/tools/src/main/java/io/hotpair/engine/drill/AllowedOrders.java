@@ -7,7 +7,9 @@ import io.hotpair.engine.risk.RiskService;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Inserts operations at the start of an order flow that give every account the maximum risk limits. Without these limits, the risk service would reject the order sizes of real flows, and nothing would trade.
+ * Inserts operations at the start of an order flow that give every account the maximum risk limits.
+ * Without these limits, the risk service would reject the order sizes of real flows, and nothing
+ * would trade.
  */
 final class AllowedOrders extends SourceFilter {
   private final int accounts;

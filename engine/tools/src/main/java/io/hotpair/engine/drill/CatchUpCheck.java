@@ -10,13 +10,17 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects when the effects of all client operations have propagated through a system. Not thread-safe.
+ * Detects when the effects of all client operations have propagated through a system. Not
+ * thread-safe.
  *
- * <p>A component with recurring timers never becomes idle. In that case, this class records where each journal and link currently ends, and waits until every consumer has reached that point. This step is repeated once for each link, because an effect may have to cross every link.
+ * <p>A component with recurring timers never becomes idle. In that case, this class records where
+ * each journal and link currently ends, and waits until every consumer has reached that point. This
+ * step is repeated once for each link, because an effect may have to cross every link.
  */
 public final class CatchUpCheck {
   /**
-   * How long to wait for the system to become idle. A service that is still busy after this time is assumed to have recurring timers.
+   * How long to wait for the system to become idle. A service that is still busy after this time is
+   * assumed to have recurring timers.
    */
   private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -83,7 +87,8 @@ public final class CatchUpCheck {
   }
 
   /**
-   * Returns the sequence of the last record that all nodes of a component had applied when the system caught up. Returns 0 if no sequence was recorded.
+   * Returns the sequence of the last record that all nodes of a component had applied when the
+   * system caught up. Returns 0 if no sequence was recorded.
    */
   long caughtUpSequence(DrilledComponent component) {
     return held.getOrDefault(component, 0L);

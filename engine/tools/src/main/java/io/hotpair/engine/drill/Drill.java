@@ -133,9 +133,7 @@ public final class Drill {
     return Polling.until(condition, timeoutS, STEP_MS, this::step);
   }
 
-  /**
-   * Performs the kills and injects the faults that are due, and updates the display.
-   */
+  /** Performs the kills and injects the faults that are due, and updates the display. */
   private void step() throws IOException {
     LoadRunner load = clients.get(0).load();
     AnswerLog answers = clients.get(0).answers();

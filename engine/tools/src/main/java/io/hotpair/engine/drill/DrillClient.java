@@ -43,9 +43,7 @@ final class DrillClient {
             "drill-client-" + index);
   }
 
-  /**
-   * Opens a new source that yields this client's operations from the beginning.
-   */
+  /** Opens a new source that yields this client's operations from the beginning. */
   OperationSource openSource() {
     OperationSource flow =
         FlowSources.open(

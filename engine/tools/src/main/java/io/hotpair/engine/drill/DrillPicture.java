@@ -18,14 +18,10 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
   private static final double NS_PER_MS = 1e6;
   private static final double US_PER_MS = 1_000;
 
-  /**
-   * How much time a close-up plot shows before the kill, and after answers have resumed.
-   */
+  /** How much time a close-up plot shows before the kill, and after answers have resumed. */
   private static final double MARGIN_MS = 40;
 
-  /**
-   * Returns the HTML page. The lines of {@code summary} appear at the end of the page.
-   */
+  /** Returns the HTML page. The lines of {@code summary} appear at the end of the page. */
   String html(List<FailoverGap> failovers, List<String> summary) {
     ReportPage page =
         new ReportPage(
@@ -78,7 +74,9 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
   }
 
   /**
-   * Returns a latency point for each answered operation whose intended send time is between {@code fromMs} and {@code toMs}, measured from {@code zeroNs}. One unit on the x axis is {@code unitMs} milliseconds.
+   * Returns a latency point for each answered operation whose intended send time is between {@code
+   * fromMs} and {@code toMs}, measured from {@code zeroNs}. One unit on the x axis is {@code
+   * unitMs} milliseconds.
    */
   private List<double[]> points(long zeroNs, double fromMs, double toMs, double unitMs) {
     List<double[]> points = new ArrayList<>();
@@ -93,7 +91,8 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
   }
 
   /**
-   * Reduces the number of points by keeping only the highest of each group of consecutive points. The worst latencies therefore stay visible.
+   * Reduces the number of points by keeping only the highest of each group of consecutive points.
+   * The worst latencies therefore stay visible.
    */
   private static List<double[]> thinned(List<double[]> points) {
     int each = 1 + points.size() / 4_000;

@@ -17,14 +17,18 @@ import java.util.Optional;
 /**
  * The parameters of a drill.
  *
- * <p>The rate and the count are divided among the clients. Before each kill or fault, the drill waits until the cluster is fully redundant again.
+ * <p>The rate and the count are divided among the clients. Before each kill or fault, the drill
+ * waits until the cluster is fully redundant again.
  *
  * @param system the system to test, or empty to test a single cluster
  * @param orders the input file for the first client, or empty to generate operations
  * @param at the point within each repetition at which the kill is due, as a fraction from 0 to 1
- * @param repeat the number of times to repeat the kill or fault. Each repetition gets an equal share of the operations.
- * @param directory the working directory. If no directory is given, the drill creates one. That directory is deleted after a successful drill unless {@code isKept} is true.
- * @param fault the fault to inject instead of a kill. For a network fault, the drill creates its own network.
+ * @param repeat the number of times to repeat the kill or fault. Each repetition gets an equal
+ *     share of the operations.
+ * @param directory the working directory. If no directory is given, the drill creates one. That
+ *     directory is deleted after a successful drill unless {@code isKept} is true.
+ * @param fault the fault to inject instead of a kill. For a network fault, the drill creates its
+ *     own network.
  */
 public record DrillPlan(
     Optional<SystemLayout> system,
@@ -49,7 +53,9 @@ public record DrillPlan(
     long faultForMs) {
 
   /**
-   * How long the load may continue beyond the planned number of operations while a kill is still pending. If the drill kills hosts, each kill gets this much time, because a host has many components to restart.
+   * How long the load may continue beyond the planned number of operations while a kill is still
+   * pending. If the drill kills hosts, each kill gets this much time, because a host has many
+   * components to restart.
    */
   private static final long GRACE_SECONDS = 60;
 
@@ -67,7 +73,8 @@ public record DrillPlan(
   }
 
   /**
-   * Returns the input file for all clients except the first. Returns an empty result if those clients generate their operations.
+   * Returns the input file for all clients except the first. Returns an empty result if those
+   * clients generate their operations.
    */
   Optional<Path> othersOrders() {
     return service.flow() == FlowKind.RECORDED ? orders : Optional.empty();
@@ -86,9 +93,7 @@ public record DrillPlan(
     return fault.isPresent() ? repeat : 0;
   }
 
-  /**
-   * Returns how many processes the drill kills in a row before it lets the cluster recover.
-   */
+  /** Returns how many processes the drill kills in a row before it lets the cluster recover. */
   int killsInTurn() {
     return switch (target) {
       case SUCCESSION -> TopologySettings.nodesOf(settings).size();
@@ -109,9 +114,7 @@ public record DrillPlan(
     return system.map(layout -> "drill of the system " + layout.name()).orElse("drill");
   }
 
-  /**
-   * Prepares an empty directory with the settings files for the drill's processes.
-   */
+  /** Prepares an empty directory with the settings files for the drill's processes. */
   Site site(Testbed testbed) throws IOException {
     return system.isPresent()
         ? Site.ofSystem(system.get(), directory, settings, testbed)
@@ -119,7 +122,9 @@ public record DrillPlan(
   }
 
   /**
-   * Creates the drill's network. The processes use the loopback interface unless the plan asks for network namespaces or has a network fault. In both of those cases, each host gets its own namespace. For a network fault, the drill's process also acts as the switch between the hosts.
+   * Creates the drill's network. The processes use the loopback interface unless the plan asks for
+   * network namespaces or has a network fault. In both of those cases, each host gets its own
+   * namespace. For a network fault, the drill's process also acts as the switch between the hosts.
    */
   Testbed testbed() {
     List<String> hosts =

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tracks one component during a drill, using the event logs and counters of the component's processes. Records and prints each kill and the resulting failover. Not thread-safe.
+ * Tracks one component during a drill, using the event logs and counters of the component's
+ * processes. Records and prints each kill and the resulting failover. Not thread-safe.
  */
 public final class DrilledComponent {
   /**
-   * How long to wait after a failover before reporting the gap in answers. The wait gives the client time to record its answers.
+   * How long to wait after a failover before reporting the gap in answers. The wait gives the
+   * client time to record its answers.
    */
   private static final long NOTICE_NS = 100_000_000;
 
@@ -53,7 +55,8 @@ public final class DrilledComponent {
   }
 
   /**
-   * Returns the name of the process that currently has the given role, such as {@link Fault#PRIMARY}. For {@link Fault#CLIENT}, returns the role itself.
+   * Returns the name of the process that currently has the given role, such as {@link
+   * Fault#PRIMARY}. For {@link Fault#CLIENT}, returns the role itself.
    */
   String processOf(String role) {
     return switch (role) {
@@ -69,7 +72,8 @@ public final class DrilledComponent {
   }
 
   /**
-   * Records the death of a watchdog or a node. Returns a label that names the dead process's component and role.
+   * Records the death of a watchdog or a node. Returns a label that names the dead process's
+   * component and role.
    */
   String onDeath(String name, long atNs, boolean isExternal) {
     int nodeId = PairObserver.nodeOf(name);
@@ -87,9 +91,7 @@ public final class DrilledComponent {
     return observer.isFullyRedundant() && kills.stream().allMatch(kill -> failover(kill).isOver());
   }
 
-  /**
-   * Returns whether service has resumed after every kill.
-   */
+  /** Returns whether service has resumed after every kill. */
   boolean isServiceResumed() {
     return kills.stream().allMatch(kill -> failover(kill).isServiceResumed());
   }
@@ -108,7 +110,8 @@ public final class DrilledComponent {
   }
 
   /**
-   * Prints how long the client went without answers during each failover. A failover is printed only once, after it has completed and answers have resumed.
+   * Prints how long the client went without answers during each failover. A failover is printed
+   * only once, after it has completed and answers have resumed.
    */
   void printGaps(LoadRunner load, AnswerLog answers) {
     long nowNs = System.nanoTime();

@@ -67,7 +67,8 @@ public final class DrilledSystem implements AutoCloseable {
   }
 
   /**
-   * Returns the id of the output stream that feeds a link. The source component's n-th public stream has the id -n.
+   * Returns the id of the output stream that feeds a link. The source component's n-th public
+   * stream has the id -n.
    */
   long streamOf(SystemSettings.Link link) {
     ServiceKind source = ServiceKind.of(component(link.from()).site().settings());

@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The timeline of the recovery from one kill, derived from the event logs. Times are from the monotonic clock. A step that did not happen has the time {@link #NEVER}.
+ * The timeline of the recovery from one kill, derived from the event logs. Times are from the
+ * monotonic clock. A step that did not happen has the time {@link #NEVER}.
  *
- * @param killedAtNs the time of the kill. For a node that was killed externally, this is the time of the node's last heartbeat.
- * @param grantedAtNs the time at which the watchdog stored a view without the killed node. If a watchdog was killed, this is when another watchdog became active.
+ * @param killedAtNs the time of the kill. For a node that was killed externally, this is the time
+ *     of the node's last heartbeat.
+ * @param grantedAtNs the time at which the watchdog stored a view without the killed node. If a
+ *     watchdog was killed, this is when another watchdog became active.
  * @param sequencingAtNs the time at which the new primary started sequencing
- * @param hotAtNs the time at which the restarted node became a member again. If a watchdog was killed, this is when the restarted watchdog had received heartbeats from all nodes.
+ * @param hotAtNs the time at which the restarted node became a member again. If a watchdog was
+ *     killed, this is when the restarted watchdog had received heartbeats from all nodes.
  */
 public record Failover(
     Kill kill,
@@ -73,7 +77,8 @@ public record Failover(
   }
 
   /**
-   * Returns the event with which the watchdog detected the kill. This is the last {@code suspected} event for the killed incarnation. Returns null if there is no such event.
+   * Returns the event with which the watchdog detected the kill. This is the last {@code suspected}
+   * event for the killed incarnation. Returns null if there is no such event.
    */
   private static LoggedEvent suspicion(Kill kill, List<LoggedEvent> events) {
     LoggedEvent last = null;

@@ -23,7 +23,8 @@ public record FailoverGap(Failover failover, AnswerGap gap) {
   }
 
   /**
-   * Returns the time from the kill until answers resumed, or null if that time is unknown. If the kill did not interrupt the answers, returns the time until the next answer.
+   * Returns the time from the kill until answers resumed, or null if that time is unknown. If the
+   * kill did not interrupt the answers, returns the time until the next answer.
    */
   Double firstAnswerMicros() {
     return gap.isKnown() ? microsAfterKill(gap.toNs()) : null;

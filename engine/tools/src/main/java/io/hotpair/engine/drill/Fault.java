@@ -26,7 +26,8 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     /** Sends SIGSTOP, then SIGCONT when the fault ends. */
     STOP,
     /**
-     * Kills the process repeatedly with SIGKILL. Each kill comes soon after the process has restarted.
+     * Kills the process repeatedly with SIGKILL. Each kill comes soon after the process has
+     * restarted.
      */
     STORM,
     /** Drops all frames. */

@@ -79,7 +79,8 @@ final class FaultDriver {
   }
 
   /**
-   * Starts or ends a fault if that is due. Call this method repeatedly until {@link #isDone} returns true.
+   * Starts or ends a fault if that is due. Call this method repeatedly until {@link #isDone}
+   * returns true.
    *
    * @param isFlowing whether the client is sending operations
    * @param isSettled whether all processes are running and the cluster is fully redundant

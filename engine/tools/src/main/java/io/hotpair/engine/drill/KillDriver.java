@@ -23,7 +23,8 @@ final class KillDriver {
   private static final int SIGKILL_EXIT = 137;
 
   /**
-   * How long a newly promoted primary serves before it is killed too, in a drill with consecutive kills.
+   * How long a newly promoted primary serves before it is killed too, in a drill with consecutive
+   * kills.
    */
   private static final long SUCCESSOR_SERVES_NS = 1_000_000_000;
 
@@ -108,7 +109,9 @@ final class KillDriver {
   }
 
   /**
-   * Returns whether the next of several consecutive kills may happen. This requires that the last failover is complete, that answers have flowed for {@link #SUCCESSOR_SERVES_NS}, and that the surviving nodes are in the view.
+   * Returns whether the next of several consecutive kills may happen. This requires that the last
+   * failover is complete, that answers have flowed for {@link #SUCCESSOR_SERVES_NS}, and that the
+   * surviving nodes are in the view.
    */
   private boolean isSucceeded() {
     return system.components().stream().allMatch(DrilledComponent::isServiceResumed)
@@ -127,7 +130,8 @@ final class KillDriver {
   }
 
   /**
-   * Returns the name of the process to kill. If the drill kills a host, it chooses the host of the primary to which clients connect, because that failure affects clients most.
+   * Returns the name of the process to kill. If the drill kills a host, it chooses the host of the
+   * primary to which clients connect, because that failure affects clients most.
    */
   private String target() {
     List<Integer> replicas = entry.site().replicaIds();

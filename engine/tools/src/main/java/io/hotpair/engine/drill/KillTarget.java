@@ -6,9 +6,7 @@ public enum KillTarget {
   PRIMARY,
   /** A hot standby. */
   HOT,
-  /**
-   * The primary, and then each newly promoted primary, until no node is left.
-   */
+  /** The primary, and then each newly promoted primary, until no node is left. */
   SUCCESSION,
   /** All processes on one host of a system, at the same time. */
   HOST,
@@ -17,7 +15,8 @@ public enum KillTarget {
   /** The active watchdog. */
   WATCHDOG,
   /**
-   * The active watchdog, which also loses its register. After another watchdog has become active, the primary is killed too.
+   * The active watchdog, which also loses its register. After another watchdog has become active,
+   * the primary is killed too.
    */
   WATCHDOG_PRIMARY,
   /** No process is killed. */

@@ -21,12 +21,14 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * The final state of a component's nodes, and the result of a reference run over their journal. The maps are keyed by each node's display letter.
+ * The final state of a component's nodes, and the result of a reference run over their journal. The
+ * maps are keyed by each node's display letter.
  *
  * @param prefix the text that precedes each printed line about the component
  * @param lastSequence the sequence number up to which all journals match
  * @param digests each node's digest in hexadecimal, as in the event log
- * @param level the sequence of the last record that all nodes had applied before the first node stopped. The journals may contain later records, which timers have added.
+ * @param level the sequence of the last record that all nodes had applied before the first node
+ *     stopped. The journals may contain later records, which timers have added.
  */
 record NodeEvidence(
     String prefix,
@@ -42,7 +44,8 @@ record NodeEvidence(
   /**
    * Collects the final state of a component's nodes.
    *
-   * @param reference a function that performs the reference run. Its argument contains the last applied sequence of each node.
+   * @param reference a function that performs the reference run. Its argument contains the last
+   *     applied sequence of each node.
    */
   static NodeEvidence of(
       DrilledComponent component,
@@ -89,7 +92,9 @@ record NodeEvidence(
   }
 
   /**
-   * Describes the first difference between the journals, if any. A shorter journal does not count as different if it is a prefix of the other journal and reaches at least sequence {@code level}.
+   * Describes the first difference between the journals, if any. A shorter journal does not count
+   * as different if it is a prefix of the other journal and reaches at least sequence {@code
+   * level}.
    */
   static Optional<String> difference(List<Comparison> comparisons, long level) {
     return comparisons.stream()

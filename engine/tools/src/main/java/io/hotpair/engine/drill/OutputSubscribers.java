@@ -19,11 +19,14 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives a service's outputs during a drill, on one thread. This class subscribes to public streams, and opens a session for each owner whose private outputs it receives. These sessions send no operations, so every output that they receive is caused by another session.
+ * Receives a service's outputs during a drill, on one thread. This class subscribes to public
+ * streams, and opens a session for each owner whose private outputs it receives. These sessions
+ * send no operations, so every output that they receive is caused by another session.
  */
 final class OutputSubscribers implements AnswerListener {
   /**
-   * How long the thread sleeps when it is idle. Subscribers do not need low latency, and sleeping leaves the cores to the nodes.
+   * How long the thread sleeps when it is idle. Subscribers do not need low latency, and sleeping
+   * leaves the cores to the nodes.
    */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 

@@ -9,23 +9,27 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks that service resumes while a fault is still present (L1), and not only after the drill has removed the fault.
+ * Checks that service resumes while a fault is still present (L1), and not only after the drill has
+ * removed the fault.
  *
  * @param boundNs the maximum time that the cluster may take to resume service.
  */
 record ProgressCheck(Fault fault, long boundNs) {
   /**
-   * Extra time that is added to the recovery limit. It allows for a register write, a client's retransmission and a busy machine.
+   * Extra time that is added to the recovery limit. It allows for a register write, a client's
+   * retransmission and a busy machine.
    */
   private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /**
-   * The number of failure-detection timeouts to allow for. The watchdog waits for two timeouts before it removes a node that can still reach its peer.
+   * The number of failure-detection timeouts to allow for. The watchdog waits for two timeouts
+   * before it removes a node that can still reach its peer.
    */
   private static final int DETECTION_TIMEOUTS = 2;
 
   /**
-   * Returns the check for a fault. Returns an empty result if the cluster is not expected to serve during that fault.
+   * Returns the check for a fault. Returns an empty result if the cluster is not expected to serve
+   * during that fault.
    *
    * @param intervalNs the time between two operations of the client.
    */
@@ -55,7 +59,8 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Returns whether both nodes may keep sending heartbeats during the fault. In that case, the watchdog can detect the fault only because the nodes make no progress.
+   * Returns whether both nodes may keep sending heartbeats during the fault. In that case, the
+   * watchdog can detect the fault only because the nodes make no progress.
    */
   private static boolean mayHideFromWatchdog(Fault fault) {
     return fault.action() != Fault.Action.CUT
@@ -67,7 +72,8 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Returns a description of the problem if service did not resume in time. A fault that lasts less than {@code boundNs} always passes.
+   * Returns a description of the problem if service did not resume in time. A fault that lasts less
+   * than {@code boundNs} always passes.
    *
    * @param atEnd the client's gap between answers at the time when the fault ended
    */

@@ -36,9 +36,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Collects the evidence for a drill's verdict from the files that the processes have written. Not thread-safe.
+ * Collects the evidence for a drill's verdict from the files that the processes have written. Not
+ * thread-safe.
  *
- * <p>Each component is checked against a reference run over its journal. Each link is checked against the journals of its source and target components. A clearing component is checked against the trades of the order book that feeds it.
+ * <p>Each component is checked against a reference run over its journal. Each link is checked
+ * against the journals of its source and target components. A clearing component is checked against
+ * the trades of the order book that feeds it.
  */
 final class Proof {
   private final DrillPlan plan;

@@ -38,14 +38,17 @@ import java.util.function.BooleanSupplier;
 /**
  * Tests backup and restore with real processes. Not thread-safe.
  *
- * <p>The drill backs up a cluster under load, both before and after a failover. It then deletes all of the cluster's directories, and restores the cluster to an earlier sequence. Finally, it checks the restored state, checks that the cluster serves, and resumes two subscribers.
+ * <p>The drill backs up a cluster under load, both before and after a failover. It then deletes all
+ * of the cluster's directories, and restores the cluster to an earlier sequence. Finally, it checks
+ * the restored state, checks that the cluster serves, and resumes two subscribers.
  */
 public final class RestoreDrill {
   private static final long TIMEOUT_S = 120;
   private static final long STEP_MS = 5;
 
   /**
-   * The number of parts into which the load is divided. The drill runs one part of the load before each of its steps, such as a backup or the failover.
+   * The number of parts into which the load is divided. The drill runs one part of the load before
+   * each of its steps, such as a backup or the failover.
    */
   private static final int PARTS = 5;
 
@@ -132,7 +135,9 @@ public final class RestoreDrill {
   }
 
   /**
-   * Takes several backups under load, both before and after a failover. Returns the sequence to restore to. That sequence was committed after the failover, and is earlier than the end of the backup.
+   * Takes several backups under load, both before and after a failover. Returns the sequence to
+   * restore to. That sequence was committed after the failover, and is earlier than the end of the
+   * backup.
    */
   private long backUpUnderLoad() throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
@@ -198,7 +203,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Deletes the directories of all nodes and watchdogs. Then restores each directory separately, as an operator would on separate hosts.
+   * Deletes the directories of all nodes and watchdogs. Then restores each directory separately, as
+   * an operator would on separate hosts.
    */
   private void deleteAndRestore(long sequence) throws IOException {
     for (String name : system.site().processes()) {
@@ -232,7 +238,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Runs a load until the restored cluster has published more outputs than the original cluster had.
+   * Runs a load until the restored cluster has published more outputs than the original cluster
+   * had.
    */
   private void serveUntilPast(Position beyond) throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
@@ -279,7 +286,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Checks each node's final state. The expected state is the original cluster's state at the restore point, plus the records that were added after the restore.
+   * Checks each node's final state. The expected state is the original cluster's state at the
+   * restore point, plus the records that were added after the restore.
    */
   private void checkFinalStates(RestoreReference reference) {
     observer.poll();

@@ -16,7 +16,9 @@ final class ResumingSubscriber implements OutputListener {
   private ResumingSubscriber() {}
 
   /**
-   * Subscribes to a stream at the given position, and returns a description of what happened. If an output arrives, the description is the text from {@link #continuesWith}. Otherwise, it states why no output arrived.
+   * Subscribes to a stream at the given position, and returns a description of what happened. If an
+   * output arrives, the description is the text from {@link #continuesWith}. Otherwise, it states
+   * why no output arrived.
    */
   static String outcome(Settings settings, String stream, RestoreReference.Position position)
       throws InterruptedException {

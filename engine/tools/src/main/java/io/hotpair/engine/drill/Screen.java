@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /**
- * Prints a drill's output. Event lines show the time since the load started. On a terminal, the status line is redrawn in place. Without a terminal, the status line is printed once a second. Thread-safe.
+ * Prints a drill's output. Event lines show the time since the load started. On a terminal, the
+ * status line is redrawn in place. Without a terminal, the status line is printed once a second.
+ * Thread-safe.
  */
 public final class Screen {
   private static final long PLAIN_INTERVAL_NS = 1_000_000_000;
@@ -22,9 +24,7 @@ public final class Screen {
     this.isTerminal = isTerminal;
   }
 
-  /**
-   * Sets the time that is printed as zero. Event times are shown relative to it.
-   */
+  /** Sets the time that is printed as zero. Event times are shown relative to it. */
   synchronized void zero(long atNs) {
     zeroNs = atNs;
   }

@@ -15,11 +15,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Selects the streams and owners to which a drill subscribes. A service may have hundreds of streams and owners, and subscribing to all would take CPU time from the nodes. The outputs that have no subscriber are verified in the nodes' output logs instead.
+ * Selects the streams and owners to which a drill subscribes. A service may have hundreds of
+ * streams and owners, and subscribing to all would take CPU time from the nodes. The outputs that
+ * have no subscriber are verified in the nodes' output logs instead.
  */
 public final class Subscriptions {
   /**
-   * The number of owners to subscribe to. Orders that have no owner are distributed among the owner ids from 1 to this number.
+   * The number of owners to subscribe to. Orders that have no owner are distributed among the owner
+   * ids from 1 to this number.
    */
   public static final int OWNERS = 2;
 
@@ -29,7 +32,8 @@ public final class Subscriptions {
   private Subscriptions() {}
 
   /**
-   * Selects a limited number of the service's streams and owners, and returns a recorder for each. The owners are discovered by running the service over the given operations.
+   * Selects a limited number of the service's streams and owners, and returns a recorder for each.
+   * The owners are discovered by running the service over the given operations.
    */
   static List<ReceivedOutputs> of(ServiceKind service, OperationSource operations) {
     List<ReceivedOutputs> all = new ArrayList<>();

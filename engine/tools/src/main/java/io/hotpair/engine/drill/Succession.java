@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one at a time. Not thread-safe.
+ * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one
+ * at a time. Not thread-safe.
  *
- * <p>The node that was primary last is restarted first, because only that node is certain to have all committed operations. If another node were restarted first, it would have to wait.
+ * <p>The node that was primary last is restarted first, because only that node is certain to have
+ * all committed operations. If another node were restarted first, it would have to wait.
  */
 final class Succession {
   private final int nodeCount;
@@ -31,9 +33,7 @@ final class Succession {
     return !dead.isEmpty() && !isReturning;
   }
 
-  /**
-   * Returns whether the node was killed and is still waiting for its turn to restart.
-   */
+  /** Returns whether the node was killed and is still waiting for its turn to restart. */
   boolean isHeldBack(String node) {
     return dead.contains(node);
   }

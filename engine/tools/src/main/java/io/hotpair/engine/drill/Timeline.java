@@ -17,13 +17,15 @@ record Timeline(Screen screen, PairSite site) {
   private static final double NS_PER_MS = 1e6;
 
   /**
-   * The names of the events that are printed for a system with several components. Only events that determine which nodes serve are included.
+   * The names of the events that are printed for a system with several components. Only events that
+   * determine which nodes serve are included.
    */
   private static final Set<String> OF_SYSTEM =
       Set.of("granted", "sequencing", "divergence", "registerFailed", "refused");
 
   /**
-   * Prints the time at which answers resumed after a kill. Prints nothing if a watchdog was killed, because that does not interrupt the answers.
+   * Prints the time at which answers resumed after a kill. Prints nothing if a watchdog was killed,
+   * because that does not interrupt the answers.
    */
   void onGap(FailoverGap each) {
     if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The drill's built-in system, which has three components: risk, matching and clearing. Clients send orders to the risk component, which forwards them to the matching component. The matching component sends its executions to the other two components.
+ * The drill's built-in system, which has three components: risk, matching and clearing. Clients
+ * send orders to the risk component, which forwards them to the matching component. The matching
+ * component sends its executions to the other two components.
  */
 public final class TradingSystem {
   /** The name that {@code --system} accepts. */
@@ -25,7 +27,9 @@ public final class TradingSystem {
   private TradingSystem() {}
 
   /**
-   * Returns the system's layout. The layout has one host for each node in the settings. The hosts are named a, b and so on. Each component has a replica on every host. The components' preferred primaries are assigned to the hosts in turn.
+   * Returns the system's layout. The layout has one host for each node in the settings. The hosts
+   * are named a, b and so on. Each component has a replica on every host. The components' preferred
+   * primaries are assigned to the hosts in turn.
    */
   public static SystemLayout layout(Settings settings) {
     List<String> hosts = new ArrayList<>();

@@ -21,10 +21,13 @@ import java.util.Optional;
  *
  * @param load the result of the load that the drill's first client sent to the first component
  * @param clients the evidence for each client, starting with the drill's first client
- * @param outputs the evidence for the first component's outputs, or empty if its service publishes none
- * @param misplaced a description of an operation whose position in the journal contradicts the order that clients observed, or empty if there is none
+ * @param outputs the evidence for the first component's outputs, or empty if its service publishes
+ *     none
+ * @param misplaced a description of an operation whose position in the journal contradicts the
+ *     order that clients observed, or empty if there is none
  * @param faults the longest gap between answers for each injected fault
- * @param falseSuspicions the number of times that the watchdog suspected a node that turned out to be alive
+ * @param falseSuspicions the number of times that the watchdog suspected a node that turned out to
+ *     be alive
  * @param troubles descriptions of any other problems that occurred during the drill
  */
 public record Verdict(
@@ -60,7 +63,8 @@ public record Verdict(
   }
 
   /**
-   * If the drill has failed and a thread waited long for a core, adds a hint about CPU starvation. Starved nodes and clients explain many failures.
+   * If the drill has failed and a thread waited long for a core, adds a hint about CPU starvation.
+   * Starved nodes and clients explain many failures.
    */
   private void judgeMachine(List<String> problems) {
     double longestS = runQueue.maxMicros() / MICROS_PER_S;

@@ -66,7 +66,8 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Throws if the process has exited. The exception's message includes the last line of the process's output, which usually gives the cause.
+   * Throws if the process has exited. The exception's message includes the last line of the
+   * process's output, which usually gives the cause.
    */
   public void requireAlive() {
     if (!isAlive()) {

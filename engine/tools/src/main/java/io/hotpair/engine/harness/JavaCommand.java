@@ -21,12 +21,18 @@ public final class JavaCommand {
           "-Xm", "-XX:+Use", "-XX:MaxDirectMemorySize", "-Dhotpair.", "-javaagent", "-agentlib");
 
   /**
-   * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and watchdogs with the same options.
+   * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and
+   * watchdogs with the same options.
    *
    * <ul>
-   * <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken. Without this option, the first failover would take those branches and deoptimize the failover code.
-   * <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would allocate an iterator for each loop over a list.
-   * <li>{@code CompileThresholdScaling} keeps rarely used methods from being compiled. Without this option, a switchover would trigger compilation, which would compete with the switchover for cores.
+   *   <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken.
+   *       Without this option, the first failover would take those branches and deoptimize the
+   *       failover code.
+   *   <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would
+   *       allocate an iterator for each loop over a list.
+   *   <li>{@code CompileThresholdScaling} keeps rarely used methods from being compiled. Without
+   *       this option, a switchover would trigger compilation, which would compete with the
+   *       switchover for cores.
    * </ul>
    */
   public static final List<String> OF_NODES =
@@ -43,7 +49,8 @@ public final class JavaCommand {
   private JavaCommand() {}
 
   /**
-   * Returns this JVM's options, plus the options that open JDK packages. The latter are added explicitly, because this JVM may have received them only through the jar's manifest.
+   * Returns this JVM's options, plus the options that open JDK packages. The latter are added
+   * explicitly, because this JVM may have received them only through the jar's manifest.
    */
   private static Set<String> options() {
     Set<String> options = new LinkedHashSet<>(JvmOptions.list());

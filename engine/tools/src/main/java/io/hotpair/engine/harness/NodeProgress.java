@@ -40,7 +40,8 @@ public record NodeProgress(PairSite site) {
   }
 
   /**
-   * Returns how many records the slowest running node lags behind: the highest append position minus the lowest applied position.
+   * Returns how many records the slowest running node lags behind: the highest append position
+   * minus the lowest applied position.
    */
   public long lag() {
     List<Reading> all = readings(site.nodeIds());

@@ -19,9 +19,7 @@ public final class PairObserver {
   private final List<Long> versions = new ArrayList<>();
   private LoggedEvent lastGrant;
 
-  /**
-   * Creates an observer that reads the event logs of the given component's nodes and watchdogs.
-   */
+  /** Creates an observer that reads the event logs of the given component's nodes and watchdogs. */
   public PairObserver(PairSite site) {
     nodeIds = site.nodeIds();
     logs = new EventLogs(site.names(), site::eventsOf);

@@ -36,7 +36,8 @@ public final class PairSite {
   }
 
   /**
-   * Describes a standalone cluster. Each node has its own process and directory. The nodes are displayed as A, B and so on.
+   * Describes a standalone cluster. Each node has its own process and directory. The nodes are
+   * displayed as A, B and so on.
    */
   public static PairSite alone(Settings settings, Path directory) {
     PairSite site = new PairSite("", settings);
@@ -52,7 +53,8 @@ public final class PairSite {
   }
 
   /**
-   * Describes one component of a system. Each host is one process, and each node is displayed under its host's name.
+   * Describes one component of a system. Each host is one process, and each node is displayed under
+   * its host's name.
    */
   static PairSite of(SystemSettings system, String component) {
     PairSite site = new PairSite(component, system.component(component));
@@ -126,7 +128,8 @@ public final class PairSite {
   }
 
   /**
-   * Returns the name of this component's node or watchdog that runs in the given process. The result is empty if the process runs neither.
+   * Returns the name of this component's node or watchdog that runs in the given process. The
+   * result is empty if the process runs neither.
    */
   public Optional<String> nameOn(String process) {
     return parts.keySet().stream()

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Starts, kills and restarts processes by name. Each process's output goes to a file that is named after the process. One thread controls the fleet, but any thread may call {@link #destroyAll}. Only processes started by this fleet are ever killed.
+ * Starts, kills and restarts processes by name. Each process's output goes to a file that is named
+ * after the process. One thread controls the fleet, but any thread may call {@link #destroyAll}.
+ * Only processes started by this fleet are ever killed.
  */
 public final class ProcessFleet {
   private static final long END_TIMEOUT_MS = 20_000;
@@ -74,7 +76,8 @@ public final class ProcessFleet {
   }
 
   /**
-   * Throws if any process has exited. The exception's message includes the last line of that process's output.
+   * Throws if any process has exited. The exception's message includes the last line of that
+   * process's output.
    */
   public void requireAlive() {
     all().forEach(ChildProcess::requireAlive);

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Manages a drill's working directory. If the user does not specify a directory, one is created under {@code ./hotpair-drill}.
+ * Manages a drill's working directory. If the user does not specify a directory, one is created
+ * under {@code ./hotpair-drill}.
  */
 public final class RunDirectory {
   private static final Path PARENT = Path.of("hotpair-drill");

@@ -10,7 +10,8 @@ import java.util.List;
 /** Sends child processes the signals for which Java has no API. */
 public final class Signals {
   /**
-   * The Linux state letters of a process that has not stopped: running, sleeping and waiting for disk.
+   * The Linux state letters of a process that has not stopped: running, sleeping and waiting for
+   * disk.
    */
   private static final String RUNNING = "RSD";
 
@@ -30,7 +31,8 @@ public final class Signals {
   }
 
   /**
-   * Returns true if a process has not stopped yet. SIGSTOP can take a while to act, because a process that is waiting for a core stops only after it is scheduled.
+   * Returns true if a process has not stopped yet. SIGSTOP can take a while to act, because a
+   * process that is waiting for a core stops only after it is scheduled.
    */
   private static boolean isRunning(ChildProcess process) {
     try {
@@ -51,7 +53,9 @@ public final class Signals {
   }
 
   /**
-   * Sends a signal with a single {@code kill} command, so that all processes receive the signal at almost the same time. Waits for the command, but ignores its exit code. The command fails if a process has just died, which the code that started the process detects and reports.
+   * Sends a signal with a single {@code kill} command, so that all processes receive the signal at
+   * almost the same time. Waits for the command, but ignores its exit code. The command fails if a
+   * process has just died, which the code that started the process detects and reports.
    */
   private static void send(String signal, List<ChildProcess> processes) {
     List<String> command = new ArrayList<>(List.of("kill", signal));

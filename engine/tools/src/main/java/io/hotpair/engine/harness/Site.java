@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A local deployment of a cluster or a system, for a test or a benchmark. The deployment has a directory for settings, journals and logs, and a command line for each process.
+ * A local deployment of a cluster or a system, for a test or a benchmark. The deployment has a
+ * directory for settings, journals and logs, and a command line for each process.
  */
 public final class Site {
   /** The name of the first watchdog's process. */
@@ -38,7 +39,8 @@ public final class Site {
   }
 
   /**
-   * Prepares a local deployment of a standalone cluster. Free ports are chosen unless the settings specify a port base.
+   * Prepares a local deployment of a standalone cluster. Free ports are chosen unless the settings
+   * specify a port base.
    */
   public static Site ofPair(Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
@@ -63,7 +65,8 @@ public final class Site {
   }
 
   /**
-   * Prepares a local deployment of a system. Each of the system's hosts is one process on this machine.
+   * Prepares a local deployment of a system. Each of the system's hosts is one process on this
+   * machine.
    */
   public static Site ofSystem(
       SystemLayout layout, Optional<Path> chosen, Settings settings, Testbed testbed)
@@ -193,14 +196,16 @@ public final class Site {
   }
 
   /**
-   * Creates a fleet for this deployment's processes, without starting them. Their output goes to the deployment's directory.
+   * Creates a fleet for this deployment's processes, without starting them. Their output goes to
+   * the deployment's directory.
    */
   public ProcessFleet newFleet() {
     return new ProcessFleet(directory, this::command);
   }
 
   /**
-   * Returns a process's command line. The command line creates the register only for the first start of the first watchdog.
+   * Returns a process's command line. The command line creates the register only for the first
+   * start of the first watchdog.
    */
   public List<String> command(String name, boolean isFirst) {
     List<String> all = new ArrayList<>(arguments.get(name));

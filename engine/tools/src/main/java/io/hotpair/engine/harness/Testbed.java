@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
- * The network on which the processes of a local deployment run. This is either the loopback interface or a {@link NetworkLab}. In a {@code NetworkLab}, each process runs on its own simulated host, which is named after the process. The client has its own host too. Override the default methods to start processes in another way.
+ * The network on which the processes of a local deployment run. This is either the loopback
+ * interface or a {@link NetworkLab}. In a {@code NetworkLab}, each process runs on its own
+ * simulated host, which is named after the process. The client has its own host too. Override the
+ * default methods to start processes in another way.
  */
 public interface Testbed extends AutoCloseable {
   /** The name of the client's host. */
@@ -20,7 +23,8 @@ public interface Testbed extends AutoCloseable {
   Testbed LOOPBACK = new Testbed() {};
 
   /**
-   * Returns a testbed that runs processes on the simulated hosts of the given network. Closing the testbed closes that network.
+   * Returns a testbed that runs processes on the simulated hosts of the given network. Closing the
+   * testbed closes that network.
    */
   static Testbed in(NetworkLab lab) {
     return new Testbed() {
@@ -32,7 +36,8 @@ public interface Testbed extends AutoCloseable {
   }
 
   /**
-   * Returns the names of the simulated hosts that a standalone cluster needs in a {@link NetworkLab}.
+   * Returns the names of the simulated hosts that a standalone cluster needs in a {@link
+   * NetworkLab}.
    */
   static List<String> hostsOf(Settings pair) {
     return hostsOf(
@@ -51,9 +56,7 @@ public interface Testbed extends AutoCloseable {
     return hosts;
   }
 
-  /**
-   * Returns the simulated network, or null if this testbed uses the loopback interface.
-   */
+  /** Returns the simulated network, or null if this testbed uses the loopback interface. */
   default NetworkLab lab() {
     return null;
   }
@@ -98,7 +101,8 @@ public interface Testbed extends AutoCloseable {
   }
 
   /**
-   * Permanently moves the calling thread to the client's host. Any thread that the calling thread starts afterwards runs on that host too.
+   * Permanently moves the calling thread to the client's host. Any thread that the calling thread
+   * starts afterwards runs on that host too.
    */
   default void enterClient() {
     if (lab() != null) {

@@ -59,7 +59,8 @@ record Availability(Map<Outage, Share> outages) {
   }
 
   /**
-   * Returns the fraction of time without service. Calculations use this value because the availability itself is so close to 1 that a double would lose precision.
+   * Returns the fraction of time without service. Calculations use this value because the
+   * availability itself is so close to 1 that a double would lose precision.
    */
   double unavailability() {
     return secondsAYear() / YEAR_S;
@@ -70,9 +71,7 @@ record Availability(Map<Outage, Share> outages) {
     return Words.nines(unavailability());
   }
 
-  /**
-   * Returns the cause that accounts for the largest share of the downtime.
-   */
+  /** Returns the cause that accounts for the largest share of the downtime. */
   Outage greatest() {
     return outages.entrySet().stream()
         .max(Map.Entry.comparingByValue((a, b) -> Double.compare(a.secondsAYear, b.secondsAYear)))

@@ -1,7 +1,9 @@
 package io.hotpair.engine.plan;
 
 /**
- * Reliability formulas that give the probability that a system survives one period without any repairs. The system has n components with r replicas each. Each replica fails during the period with probability p.
+ * Reliability formulas that give the probability that a system survives one period without any
+ * repairs. The system has n components with r replicas each. Each replica fails during the period
+ * with probability p.
  */
 record Formulas(int components, double probability, int replicas) {
 
@@ -11,15 +13,14 @@ record Formulas(int components, double probability, int replicas) {
   }
 
   /**
-   * Returns the mean time between failures, in periods, for the model of {@link #simpleReliability}.
+   * Returns the mean time between failures, in periods, for the model of {@link
+   * #simpleReliability}.
    */
   double simpleMtbf() {
     return 1 / probability;
   }
 
-  /**
-   * Returns the mean time to repair, in periods, for the model of {@link #simpleReliability}.
-   */
+  /** Returns the mean time to repair, in periods, for the model of {@link #simpleReliability}. */
   double simpleMttr() {
     return 1 / simpleReliability();
   }

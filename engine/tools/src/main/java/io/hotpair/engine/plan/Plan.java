@@ -3,14 +3,13 @@ package io.hotpair.engine.plan;
 import io.hotpair.engine.report.Json;
 
 /**
- * Estimates a system's reliability with three models. The system counts as available only while all of its components are available.
+ * Estimates a system's reliability with three models. The system counts as available only while all
+ * of its components are available.
  */
 public record Plan(int components, HotSystem system) {
   private static final double DAY_S = 86_400;
 
-  /**
-   * Returns the reliability formulas that ignore repairs, applied to a period of one day.
-   */
+  /** Returns the reliability formulas that ignore repairs, applied to a period of one day. */
   Formulas formulas() {
     return new Formulas(components, DAY_S / system.host().mtbfS(), system.replicas());
   }

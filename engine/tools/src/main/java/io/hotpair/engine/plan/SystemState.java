@@ -47,7 +47,8 @@ record SystemState(
   }
 
   /**
-   * Returns why the system is down in this state. Call this only for a state in which the system does not serve.
+   * Returns why the system is down in this state. Call this only for a state in which the system
+   * does not serve.
    */
   Outage outage() {
     if (isCommonFailure) {

@@ -41,7 +41,8 @@ final class Words {
   }
 
   /**
-   * Rounds a long duration to whole days, hours or minutes. A duration is rounded to one of these units if it is at least ten of that unit, because the next smaller unit is then insignificant.
+   * Rounds a long duration to whole days, hours or minutes. A duration is rounded to one of these
+   * units if it is at least ten of that unit, because the next smaller unit is then insignificant.
    */
   private static long rounded(double seconds) {
     for (long unit : new long[] {DAY_S, HOUR_S, MINUTE_S}) {
@@ -102,7 +103,8 @@ final class Words {
   }
 
   /**
-   * Formats a number. A number below 10 gets one decimal place, unless it is close to an integer. Any other number is rounded to an integer.
+   * Formats a number. A number below 10 gets one decimal place, unless it is close to an integer.
+   * Any other number is rounded to an integer.
    */
   private static String number(double value) {
     boolean isShort = value < TEN && Math.abs(value - Math.rint(value)) >= 0.05;

@@ -37,7 +37,8 @@ public final class Lifetime {
   }
 
   /**
-   * Returns a separate lifetime for one of several servers in this process. The new lifetime can fail without affecting the other servers. It also ends when the process is asked to stop.
+   * Returns a separate lifetime for one of several servers in this process. The new lifetime can
+   * fail without affecting the other servers. It also ends when the process is asked to stop.
    */
   public Lifetime part() {
     return new Lifetime(this);
@@ -77,9 +78,13 @@ public final class Lifetime {
   }
 
   /**
-   * Waits until this lifetime ends. Returns the failure, or null after a requested shutdown. A caller that recovers from a failure can call this method again to wait for the next outcome.
+   * Waits until this lifetime ends. Returns the failure, or null after a requested shutdown. A
+   * caller that recovers from a failure can call this method again to wait for the next outcome.
    *
-   * <p>Call this method after startup is complete, because it begins with a garbage collection that clears the startup garbage. Without that collection, eden would eventually fill up and be collected under load. In measurements, such a collection occurred 50 s after startup, and stopped each node's heartbeats for 49 to 63 ms.
+   * <p>Call this method after startup is complete, because it begins with a garbage collection that
+   * clears the startup garbage. Without that collection, eden would eventually fill up and be
+   * collected under load. In measurements, such a collection occurred 50 s after startup, and
+   * stopped each node's heartbeats for 49 to 63 ms.
    */
   public Throwable await() throws InterruptedException {
     System.gc();

@@ -153,7 +153,8 @@ final class ServiceClass {
   }
 
   /**
-   * Throws if jars were given although the selected service is built in. This combination means that the user forgot to specify the service class.
+   * Throws if jars were given although the selected service is built in. This combination means
+   * that the user forgot to specify the service class.
    */
   static void refuseClassPath(String name, String classPath) {
     if (!classPath.isEmpty()) {

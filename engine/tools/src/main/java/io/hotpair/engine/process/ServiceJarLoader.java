@@ -18,7 +18,10 @@ final class ServiceJarLoader extends URLClassLoader {
   private static final String PROVIDERS = "META-INF/services/";
 
   /**
-   * The packages that are loaded from Hotpair's class path in preference to the user's jars. The service API and Agrona are listed because their types are passed between Hotpair and the service. The other packages contain native or process-wide state, so they must be loaded only once.
+   * The packages that are loaded from Hotpair's class path in preference to the user's jars. The
+   * service API and Agrona are listed because their types are passed between Hotpair and the
+   * service. The other packages contain native or process-wide state, so they must be loaded only
+   * once.
    */
   private static final List<String> SHARED =
       List.of(

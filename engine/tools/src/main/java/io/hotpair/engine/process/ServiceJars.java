@@ -72,7 +72,9 @@ final class ServiceJars {
   }
 
   /**
-   * Returns an exception that explains why a lookup in the jars failed. If one of the jars is unusable, the exception names that jar, because a class loader would skip it silently. Otherwise the exception reports the given symptom.
+   * Returns an exception that explains why a lookup in the jars failed. If one of the jars is
+   * unusable, the exception names that jar, because a class loader would skip it silently.
+   * Otherwise the exception reports the given symptom.
    */
   SettingsException explain(String symptom) {
     for (Path file : files) {

@@ -91,7 +91,8 @@ public final class ServiceKind {
   /**
    * Returns a built-in service by name, or loads a service class.
    *
-   * @param name the name of a built-in service, a class name, or null. Null selects the service that the jars declare, or the order book if there are no jars.
+   * @param name the name of a built-in service, a class name, or null. Null selects the service
+   *     that the jars declare, or the order book if there are no jars.
    * @param classPath the jars to search in addition to this process's class path
    */
   public static ServiceKind of(String name, String classPath) {
@@ -122,7 +123,8 @@ public final class ServiceKind {
   }
 
   /**
-   * Like {@link #inJars}, but also accepts jars that contain only an operation generator. The service itself must then be on this process's class path.
+   * Like {@link #inJars}, but also accepts jars that contain only an operation generator. The
+   * service itself must then be on this process's class path.
    */
   public static ServiceKind inJarsOrGenerated(String name, String classPath) {
     ServiceKind kind = of(name, classPath);
@@ -169,7 +171,8 @@ public final class ServiceKind {
   }
 
   /**
-   * Returns the operations file to use. If {@code given} is null, creates a file with the service's operation generator. The result is empty if no file was given and the service has no generator.
+   * Returns the operations file to use. If {@code given} is null, creates a file with the service's
+   * operation generator. The result is empty if no file was given and the service has no generator.
    */
   public Optional<Path> recorded(Path given) {
     return given != null || type == null
@@ -199,7 +202,9 @@ public final class ServiceKind {
   }
 
   /**
-   * Opens a source of {@code count} operations for this service. The operations are read from the file if one is given, and are generated otherwise. For the risk service, every order is given an owner. For the clearing service, the orders are converted to executions.
+   * Opens a source of {@code count} operations for this service. The operations are read from the
+   * file if one is given, and are generated otherwise. For the risk service, every order is given
+   * an owner. For the clearing service, the orders are converted to executions.
    */
   public OperationSource open(Optional<Path> file, long seed, long count) {
     if (this == CLEARING) {

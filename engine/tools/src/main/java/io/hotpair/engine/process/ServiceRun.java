@@ -135,7 +135,8 @@ public final class ServiceRun {
   }
 
   /**
-   * Closes all client sessions, and then fires the remaining timers. To fire them, this method advances the simulated time by several minutes, in steps that double in length.
+   * Closes all client sessions, and then fires the remaining timers. To fire them, this method
+   * advances the simulated time by several minutes, in steps that double in length.
    */
   public void end() {
     if (link.isEmpty()) {

@@ -12,7 +12,9 @@ import org.agrona.CloseHelper;
 /**
  * Reads the commit position of the node that runs in a directory. Not thread-safe.
  *
- * <p>The position comes from one of the node's counters. Locating that counter takes milliseconds of CPU time that the node may need. This class therefore locates the counter again only when its value stops advancing, which may mean that the node has restarted.
+ * <p>The position comes from one of the node's counters. Locating that counter takes milliseconds
+ * of CPU time that the node may need. This class therefore locates the counter again only when its
+ * value stops advancing, which may mean that the node has restarted.
  */
 public final class CommittedPosition implements LongSupplier, AutoCloseable {
   private static final long STILL_NS = TimeUnit.SECONDS.toNanos(1);

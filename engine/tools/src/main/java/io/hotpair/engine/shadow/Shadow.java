@@ -250,7 +250,8 @@ public final class Shadow implements AutoCloseable {
   }
 
   /**
-   * Returns the number of records for which the two builds gave different results. If only the builds' states differ, that counts as one difference.
+   * Returns the number of records for which the two builds gave different results. If only the
+   * builds' states differ, that counts as one difference.
    */
   public long differences() {
     return differences;

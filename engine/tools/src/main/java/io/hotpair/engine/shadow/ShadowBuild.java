@@ -17,7 +17,8 @@ import java.lang.management.ManagementFactory;
  */
 final class ShadowBuild {
   /**
-   * A placeholder for a service version, which means "use the version that is recorded in the journal".
+   * A placeholder for a service version, which means "use the version that is recorded in the
+   * journal".
    */
   static final int RECORDED = -1;
 

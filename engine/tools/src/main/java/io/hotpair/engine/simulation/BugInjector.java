@@ -1,7 +1,8 @@
 package io.hotpair.engine.simulation;
 
 /**
- * Hooks that inject a bug from outside the production code, by altering that code's inputs or effects. Each simulation run has its own instance. The default methods inject nothing.
+ * Hooks that inject a bug from outside the production code, by altering that code's inputs or
+ * effects. Each simulation run has its own instance. The default methods inject nothing.
  */
 interface BugInjector {
   /** Injects no bug. */

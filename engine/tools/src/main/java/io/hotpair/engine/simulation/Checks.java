@@ -26,7 +26,8 @@ final class Checks {
   private static final int TAIL_SHOWN = 4;
 
   /**
-   * The maximum time to wait for the timers of a user's service to finish. The wait is limited because the service may schedule new timers forever.
+   * The maximum time to wait for the timers of a user's service to finish. The wait is limited
+   * because the service may schedule new timers forever.
    */
   private static final long LONGEST_TIMERS_NS = 100_000_000;
 
@@ -53,7 +54,8 @@ final class Checks {
   }
 
   /**
-   * Checks that a view being written to the register names only incarnations that have existed, and that no other view has the same version. Also checks each node that the view adds.
+   * Checks that a view being written to the register names only incarnations that have existed, and
+   * that no other view has the same version. Also checks each node that the view adds.
    */
   void onRegister(View view) {
     for (Member member : view.members()) {
@@ -89,7 +91,8 @@ final class Checks {
   }
 
   /**
-   * Forgets all views and epochs when a new register is created. The history of committed records is still checked, because those records must survive.
+   * Forgets all views and epochs when a new register is created. The history of committed records
+   * is still checked, because those records must survive.
    */
   void onNewCluster() {
     views.clear();
@@ -126,7 +129,8 @@ final class Checks {
   }
 
   /**
-   * Checks that a view that a node has installed has the same epoch as the granted view of that version.
+   * Checks that a view that a node has installed has the same epoch as the granted view of that
+   * version.
    */
   void onViewInstalled(SimNode node, View view) {
     View granted = views.get(view.version());
@@ -197,17 +201,21 @@ final class Checks {
   }
 
   /**
-   * Returns whether the simulator may cut the power of the node's host now. The simulator avoids a power failure that would lose committed records even in a correct cluster.
+   * Returns whether the simulator may cut the power of the node's host now. The simulator avoids a
+   * power failure that would lose committed records even in a correct cluster.
    *
    * <p>A power failure is safe in any of these cases:
    *
    * <ul>
-   * <li>The node fsyncs every record.
-   * <li>A member on another host has lost no records.
-   * <li>The durability mode is {@code FORCED_WHEN_ALONE}, and the node has installed a view in which it is the only member.
+   *   <li>The node fsyncs every record.
+   *   <li>A member on another host has lost no records.
+   *   <li>The durability mode is {@code FORCED_WHEN_ALONE}, and the node has installed a view in
+   *       which it is the only member.
    * </ul>
    *
-   * <p>"Member" refers to the newest view. Until a node has installed that view, the members of the last installed view count too. A node that was removed earlier does not count, even if the register still lists it, because records have since been committed without that node.
+   * <p>"Member" refers to the newest view. Until a node has installed that view, the members of the
+   * last installed view count too. A node that was removed earlier does not count, even if the
+   * register still lists it, because records have since been committed without that node.
    */
   boolean mayLosePower(SimNode node) {
     Durability durability = sim.parameters().durability();
@@ -266,7 +274,8 @@ final class Checks {
   }
 
   /**
-   * Returns whether all nodes are members and have caught up, and every client has received its answers.
+   * Returns whether all nodes are members and have caught up, and every client has received its
+   * answers.
    */
   boolean hasRecovered() {
     View view = sim.watchdog().view();
@@ -304,7 +313,8 @@ final class Checks {
   }
 
   /**
-   * Returns whether the node has applied all records up to {@code end}. If a user's service keeps scheduling timers, the node only has to reach the sequence at which the wait for timers ended.
+   * Returns whether the node has applied all records up to {@code end}. If a user's service keeps
+   * scheduling timers, the node only has to reach the sequence at which the wait for timers ended.
    */
   private boolean isCaughtUp(SimNode node, long end) {
     return node.pipeline().applied() >= Math.min(end, endOfWaiting);

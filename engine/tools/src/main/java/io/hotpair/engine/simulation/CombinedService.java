@@ -21,7 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class CombinedService implements ReplicatedService {
   /**
-   * A mask that distinguishes the timer ids of the user's service from the simulator's own timer ids, which do not use the upper 32 bits.
+   * A mask that distinguishes the timer ids of the user's service from the simulator's own timer
+   * ids, which do not use the upper 32 bits.
    */
   private static final long USER_TIMER = 0x5EED_0000_0000_0000L;
 
@@ -34,23 +35,20 @@ final class CombinedService implements ReplicatedService {
 
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
 
-  /**
-   * The last output number of each stream to which the user's service has published.
-   */
+  /** The last output number of each stream to which the user's service has published. */
   private final SortedMap<Long, Long> numbers = new TreeMap<>();
 
   private long hash;
 
-  /**
-   * Receives the hash of the user's service after each operation.
-   */
+  /** Receives the hash of the user's service after each operation. */
   @FunctionalInterface
   interface Observer {
     void onApplied(long sequence, long userHash);
   }
 
   /**
-   * The context that is passed to the user's service. The service's outputs are added to a hash instead of being sent.
+   * The context that is passed to the user's service. The service's outputs are added to a hash
+   * instead of being sent.
    */
   private final class UserContext implements ServiceContext, Outputs {
     private final ServiceContext context;

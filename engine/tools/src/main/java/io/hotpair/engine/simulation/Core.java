@@ -4,15 +4,18 @@ import io.hotpair.engine.protocol.Member;
 import java.util.List;
 
 /**
- * The minimal set of healthy processes that must keep committing while all other faults are permanent (L1). A core consists of a watchdog, a member of the current view and a client.
+ * The minimal set of healthy processes that must keep committing while all other faults are
+ * permanent (L1). A core consists of a watchdog, a member of the current view and a client.
  *
  * @param member the node's id and incarnation, as listed in the view.
- * @param isTakeover whether the watchdog is a standby. A standby must reach every member before it can take over (W3).
+ * @param isTakeover whether the watchdog is a standby. A standby must reach every member before it
+ *     can take over (W3).
  */
 record Core(
     SimWatchdog watchdog, SimNode node, Member member, SimClient client, boolean isTakeover) {
   /**
-   * Picks a random core: a healthy watchdog, member and client that together can make progress. Returns null if the cluster has no core now.
+   * Picks a random core: a healthy watchdog, member and client that together can make progress.
+   * Returns null if the cluster has no core now.
    */
   static Core pick(SimRun sim, boolean prefersTakeover, SimRandom random) {
     SimWatchdog active = sim.watchdog();

@@ -8,9 +8,7 @@ final class CrashPoints {
   private boolean isPowerLoss;
   private long spentNs;
 
-  /**
-   * Makes the process crash when it has passed {@code atPoint} more crash points.
-   */
+  /** Makes the process crash when it has passed {@code atPoint} more crash points. */
   void arm(int atPoint, boolean losesPower) {
     countdown = atPoint;
     isPowerLoss = losesPower;

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Injected bugs that affect when records reach the disk. {@link InjectedBug} names the protocol rule that each bug violates.
+ * Injected bugs that affect when records reach the disk. {@link InjectedBug} names the protocol
+ * rule that each bug violates.
  */
 final class DiskBugs {
   private DiskBugs() {}
@@ -67,7 +68,8 @@ final class DiskBugs {
   }
 
   /**
-   * When a node becomes the only member, it fsyncs new records but not the records that it already has.
+   * When a node becomes the only member, it fsyncs new records but not the records that it already
+   * has.
    */
   static final class HeldNotForced implements BugInjector {
     @Override
@@ -79,7 +81,8 @@ final class DiskBugs {
   }
 
   /**
-   * The only remaining member applies and answers a record at once. It fsyncs and sends the record only in the next step.
+   * The only remaining member applies and answers a record at once. It fsyncs and sends the record
+   * only in the next step.
    */
   static final class AppliedUnforced extends ForcedNextStep {
     @Override
@@ -97,7 +100,8 @@ final class DiskBugs {
   }
 
   /**
-   * The primary sends its records first, and writes them to its journal only at the start of the next step. If the process crashes in between, the journal lacks those records.
+   * The primary sends its records first, and writes them to its journal only at the start of the
+   * next step. If the process crashes in between, the journal lacks those records.
    */
   static final class SendBeforeJournaling implements BugInjector {
     /** The last sequence that has reached each primary's journal, by node id. */

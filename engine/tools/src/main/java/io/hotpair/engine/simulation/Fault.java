@@ -12,7 +12,8 @@ public enum Fault {
   /** The primary crashes and restarts immediately. */
   BLINK,
   /**
-   * A newly promoted primary crashes and restarts immediately. The watchdog often crashes at the same time.
+   * A newly promoted primary crashes and restarts immediately. The watchdog often crashes at the
+   * same time.
    */
   BLINK_AFTER_PROMOTION,
   /** All node processes crash at nearly the same time. */
@@ -77,19 +78,22 @@ public enum Fault {
   /** A directory is emptied, or restored from an old copy. */
   LOST_DIRECTORY,
   /**
-   * An operator has left a forced promotion in the watchdog's start script, so the promotion is requested again.
+   * An operator has left a forced promotion in the watchdog's start script, so the promotion is
+   * requested again.
    */
   FORCE_SCRIPT,
   /** The register is copied, and a second watchdog runs with the copy. */
   REGISTER_COPY,
   /**
-   * The watchdog of another cluster sends views to this cluster's nodes. Both clusters have the same settings and share a network.
+   * The watchdog of another cluster sends views to this cluster's nodes. Both clusters have the
+   * same settings and share a network.
    */
   OTHER_PAIR,
   /** An operator requests a switchover, or drains a host. */
   MOVE,
   /**
-   * The watchdog restarts with one node removed from its node list. Later, it restarts again with the full list.
+   * The watchdog restarts with one node removed from its node list. Later, it restarts again with
+   * the full list.
    */
   NODE_LIST,
   /** A watchdog's register is lost with its disk, or is replaced by an old copy. */

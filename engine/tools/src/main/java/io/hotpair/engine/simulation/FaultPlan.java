@@ -32,7 +32,8 @@ final class FaultPlan {
   private boolean isHealed;
 
   /**
-   * The random generator of the fault that is being injected. Each fault has its own generator, so that omitting one fault does not change the others.
+   * The random generator of the fault that is being injected. Each fault has its own generator, so
+   * that omitting one fault does not change the others.
    */
   private SimRandom random;
 
@@ -186,7 +187,8 @@ final class FaultPlan {
   }
 
   /**
-   * Skews a wall clock. A run always skews the clock of the same host, because the correct clocks can outvote one wrong clock but not two.
+   * Skews a wall clock. A run always skews the clock of the same host, because the correct clocks
+   * can outvote one wrong clock but not two.
    */
   private void setClock() {
     long byNs = random.scaled(MIN_CLOCK_SKEW_NS, MAX_CLOCK_SKEW_NS);
@@ -227,7 +229,8 @@ final class FaultPlan {
   }
 
   /**
-   * Handles a view change. If the change is a promotion and the run includes {@link Fault#BLINK_AFTER_PROMOTION}, schedules a crash of the new primary.
+   * Handles a view change. If the change is a promotion and the run includes {@link
+   * Fault#BLINK_AFTER_PROMOTION}, schedules a crash of the new primary.
    */
   void onRegister(View former, View next) {
     boolean isPromotion = former.primaryId() != next.primaryId();

@@ -21,7 +21,8 @@ record Focus(
     Durability durability,
     Consumer<Scenarios> scenario) {
   /**
-   * The invariants that diverging histories violate. Timing decides which of these violations is detected first.
+   * The invariants that diverging histories violate. Timing decides which of these violations is
+   * detected first.
    */
   private static final Set<String> DIVERGENCE =
       Set.of("one-operation-per-sequence", "one-history", "exactly-once");

@@ -15,7 +15,8 @@ record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
   private static final int NO_TEMPLATE = -1;
 
   /**
-   * Returns the SBE template id. Returns -1 for a frame of the record stream, because such a frame has no message header.
+   * Returns the SBE template id. Returns -1 for a frame of the record stream, because such a frame
+   * has no message header.
    */
   int templateId() {
     int offset = MessageHeaderDecoder.templateIdEncodingOffset();

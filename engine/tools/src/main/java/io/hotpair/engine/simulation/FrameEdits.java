@@ -35,7 +35,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Helpers with which injected bugs decode a frame, change it and encode it again. Each method edits one kind of message, and returns frames of any other kind unchanged.
+ * Helpers with which injected bugs decode a frame, change it and encode it again. Each method edits
+ * one kind of message, and returns frames of any other kind unchanged.
  */
 final class FrameEdits {
   private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -45,9 +46,7 @@ final class FrameEdits {
 
   private FrameEdits() {}
 
-  /**
-   * A node's append position, as reported in an ack or in a heartbeat that serves as an ack.
-   */
+  /** A node's append position, as reported in an ack or in a heartbeat that serves as an ack. */
   record Ack(int fromId, long incarnation, long epoch, long held) {}
 
   /** A view from a watchdog, and the process to which it is addressed. */
@@ -117,7 +116,8 @@ final class FrameEdits {
   }
 
   /**
-   * Edits an alignment reply or an admission request. If {@code edit} returns null, this method returns null, which drops the frame.
+   * Edits an alignment reply or an admission request. If {@code edit} returns null, this method
+   * returns null, which drops the frame.
    */
   static <M extends PeerMessage> Frame peer(Frame frame, Class<M> type, UnaryOperator<M> edit) {
     if (!PEER_TEMPLATES.contains(frame.templateId())) {
@@ -170,7 +170,8 @@ final class FrameEdits {
   }
 
   /**
-   * Returns a copy of the frame in which {@code edit} has changed the record. Applies to live records and to catch-up records for a joining replica.
+   * Returns a copy of the frame in which {@code edit} has changed the record. Applies to live
+   * records and to catch-up records for a joining replica.
    */
   static Frame record(Frame frame, Consumer<UnsafeBuffer> edit) {
     if (frame.stream() == StreamType.RECORDS) {
@@ -180,17 +181,13 @@ final class FrameEdits {
     return frame.is(CatchUpDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;
   }
 
-  /**
-   * Returns a copy of an output frame in which {@code edit} has changed the output's record.
-   */
+  /** Returns a copy of an output frame in which {@code edit} has changed the output's record. */
   static Frame output(Frame frame, Consumer<UnsafeBuffer> edit) {
     int offset = BODY + AnswerDecoder.BLOCK_LENGTH + AnswerDecoder.payloadHeaderLength();
     return isAnswer(frame, AnswerStatus.OUTPUT) ? payload(frame, offset, edit) : frame;
   }
 
-  /**
-   * Returns a copy of a SessionName frame in which {@code edit} has changed the request.
-   */
+  /** Returns a copy of a SessionName frame in which {@code edit} has changed the request. */
   static Frame nameRequest(Frame frame, Consumer<UnsafeBuffer> edit) {
     int offset = BODY + SessionNameDecoder.BLOCK_LENGTH + SessionNameDecoder.requestHeaderLength();
     return frame.is(SessionNameDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;

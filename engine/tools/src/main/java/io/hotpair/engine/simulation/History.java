@@ -54,7 +54,8 @@ final class History {
   }
 
   /**
-   * Adds a committed record to the history. Fails the run if a different record was committed at the same sequence.
+   * Adds a committed record to the history. Fails the run if a different record was committed at
+   * the same sequence.
    */
   void onCommitted(String node, long sequence, long digest) {
     if (sequence <= committed.size()) {
@@ -78,7 +79,8 @@ final class History {
   }
 
   /**
-   * Adds an applied operation to the history. Checks that the operation is applied exactly once and in its client's order, and that all nodes reach the same state.
+   * Adds an applied operation to the history. Checks that the operation is applied exactly once and
+   * in its client's order, and that all nodes reach the same state.
    */
   void onApplied(String node, Operation operation, long stateHash, long trueNs) {
     long sequence = operation.sequence();
@@ -110,7 +112,8 @@ final class History {
   }
 
   /**
-   * Adds a node's answer to the history. Checks that the operation was applied, and that all answers to the operation are equal.
+   * Adds a node's answer to the history. Checks that the operation was applied, and that all
+   * answers to the operation are equal.
    */
   void onAnswer(String node, long sessionId, long clientSequence, long sequence, byte[] bytes) {
     SessionHistory session = session(sessionId);
@@ -141,7 +144,8 @@ final class History {
   }
 
   /**
-   * Checks that an output received by a subscriber matches the history. Each output contains the state hash after the operation that produced the output.
+   * Checks that an output received by a subscriber matches the history. Each output contains the
+   * state hash after the operation that produced the output.
    */
   void onOutput(String name, long streamId, long number, long madeBy, long stateHash) {
     if (states.at(madeBy) != stateHash) {

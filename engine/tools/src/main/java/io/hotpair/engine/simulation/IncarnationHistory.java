@@ -39,7 +39,8 @@ final class IncarnationHistory {
   }
 
   /**
-   * Records a power failure. The journal ended at sequence {@code last} before the failure, and is now intact only up to sequence {@code kept}.
+   * Records a power failure. The journal ended at sequence {@code last} before the failure, and is
+   * now intact only up to sequence {@code kept}.
    */
   void onPowerLoss(long last, long kept) {
     if (kept < last && kept >= foundLast) {
@@ -75,7 +76,9 @@ final class IncarnationHistory {
   }
 
   /**
-   * Returns whether the given incarnation, or a later one, has lost records that it appended itself. Records that were already in the journal at startup never count as lost, because a node must fsync them when it starts.
+   * Returns whether the given incarnation, or a later one, has lost records that it appended
+   * itself. Records that were already in the journal at startup never count as lost, because a node
+   * must fsync them when it starts.
    */
   boolean hasLostRecordsSince(long ofIncarnation) {
     return lostRecordsAs >= ofIncarnation;

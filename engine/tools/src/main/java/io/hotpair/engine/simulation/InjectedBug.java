@@ -4,7 +4,9 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * The bugs that the simulator can inject. There is one bug for each protocol rule that is easy to get wrong. The simulator must detect every bug. The bugs are injected from outside the production code, and {@link Focuses} defines the runs that trigger each bug.
+ * The bugs that the simulator can inject. There is one bug for each protocol rule that is easy to
+ * get wrong. The simulator must detect every bug. The bugs are injected from outside the production
+ * code, and {@link Focuses} defines the runs that trigger each bug.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the suppliers have no state
 public enum InjectedBug {
@@ -21,7 +23,8 @@ public enum InjectedBug {
   /** A standby truncates its journal to the primary's length and ignores the epochs (P6). */
   CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH("P6", NodeBugs.CutByLength::new),
   /**
-   * While aligning its journal, a standby asks the primary for their common prefix only once. A correct standby repeats the request until the epochs match (P6).
+   * While aligning its journal, a standby asks the primary for their common prefix only once. A
+   * correct standby repeats the request until the epochs match (P6).
    */
   ASK_FOR_THE_PREFIX_ONCE("P6", NodeBugs.AskForThePrefixOnce::new),
   /** The watchdog promotes a node that is not in the view (P7). */
@@ -41,11 +44,13 @@ public enum InjectedBug {
   /** The watchdog performs a cold start although a member of the last view is missing (P9). */
   COLD_START_WITHOUT_ALL_MEMBERS("P9", WatchdogBugs.ColdStartWithoutAll::new),
   /**
-   * A cold start waits only for the members of the newest view, although no node has installed that view. A correct cold start also waits for the members of the previous view (P7).
+   * A cold start waits only for the members of the newest view, although no node has installed that
+   * view. A correct cold start also waits for the members of the previous view (P7).
    */
   FORGET_THE_FORMER_MEMBERS("P7"),
   /**
-   * In a cold start, the watchdog compares stale journal positions, which were reported before the last node failed (P9).
+   * In a cold start, the watchdog compares stale journal positions, which were reported before the
+   * last node failed (P9).
    */
   COLD_START_WITHOUT_A_ROLL_CALL("P9", WatchdogBugs.NoRollCall::new),
   /** The only remaining member does not fsync its journal (P9). */
@@ -57,11 +62,13 @@ public enum InjectedBug {
   /** The only remaining member sends a record before fsyncing the record (P4). */
   SEND_BEFORE_FORCING_WHEN_ALONE("P4", DiskBugs.ForcedLate::new),
   /**
-   * A journal truncation is not fsynced. A power failure can then undo the truncation, and lose records that were fsynced later (P6).
+   * A journal truncation is not fsynced. A power failure can then undo the truncation, and lose
+   * records that were fsynced later (P6).
    */
   FORGET_TO_FORCE_A_CUT("P6", DiskBugs.CutNotForced::new),
   /**
-   * A node moves its corrupt files aside although it has found no serving peer from which to restore them (B3).
+   * A node moves its corrupt files aside although it has found no serving peer from which to
+   * restore them (B3).
    */
   REPAIR_WITHOUT_A_SERVING_PEER("B3"),
   /** A restarted node reports its journal position without fsyncing the journal first (P9). */
@@ -71,7 +78,8 @@ public enum InjectedBug {
   /** The service version is raised to a version that a member does not support (I4). */
   RAISE_RULES_AHEAD_OF_A_MEMBER("I4", atNodes(NodeBugs::ofNewestBuild)),
   /**
-   * The service version is raised while a node is down, although that node may return with its old build (I4).
+   * The service version is raised while a node is down, although that node may return with its old
+   * build (I4).
    */
   RAISE_RULES_WHILE_A_NODE_IS_AWAY("I4"),
   /**
@@ -85,7 +93,8 @@ public enum InjectedBug {
   /** The watchdog sends a view before the view is durable in the register (P1). */
   TELL_A_VIEW_BEFORE_IT_IS_FORCED("P1"),
   /**
-   * The watchdog does not check that a member has restarted in the same directory that it used before (I1).
+   * The watchdog does not check that a member has restarted in the same directory that it used
+   * before (I1).
    */
   TAKE_ANY_DIRECTORY_FOR_THE_ONE_THAT_SERVED("I1"),
   /** The watchdog accepts an old copy of a member's directory as current (I2). */
@@ -101,7 +110,8 @@ public enum InjectedBug {
   /** A watchdog becomes active with a copy of the register (I8). */
   TAKE_A_COPY_FOR_THE_REGISTER("I8"),
   /**
-   * The watchdog accepts a node list without a node whose journal may contain committed operations (P7).
+   * The watchdog accepts a node list without a node whose journal may contain committed operations
+   * (P7).
    */
   LEAVE_OUT_A_NODE_THAT_IS_NEEDED("P7"),
   /** Two watchdogs that are unaware of each other use the same ballot (W1). */
@@ -111,7 +121,8 @@ public enum InjectedBug {
   /** A watchdog takes over although a member may still follow the previous watchdog (W3). */
   TAKE_OVER_WITHOUT_ALL_MEMBERS("W3", atWatchdogs(WatchdogBugs::asIfAlone)),
   /**
-   * A primary does not store which replica it is adding to the view, and so forgets that replica in a crash (W3).
+   * A primary does not store which replica it is adding to the view, and so forgets that replica in
+   * a crash (W3).
    */
   FORGET_WHO_IS_BEING_ADMITTED("W3", IsolatedPrimary.ForgettingTheNewcomer::new),
   /** A node serves alone under a view that it has not fsynced (W4). */
@@ -131,7 +142,8 @@ public enum InjectedBug {
   /** Records are timestamped with the primary's clock even if the other clocks disagree. */
   BELIEVE_ONE_CLOCK("true time", atNodes(NodeBugs::withOwnClock)),
   /**
-   * A request to open a session name succeeds even if the request carries an outdated generation of that name (C2).
+   * A request to open a session name succeeds even if the request carries an outdated generation of
+   * that name (C2).
    */
   SKIP_THE_GENERATION_CHECK("C2", atNodes(NodeBugs::ofCurrentGeneration)),
   /** The watchdog keeps a member that sends heartbeats but makes no progress (L1). */
@@ -139,7 +151,8 @@ public enum InjectedBug {
   /** The hot standby relays nothing for a client that cannot reach the primary (L4). */
   RELAY_NOTHING("L4", atNodes(NodeBugs::withoutRelay)),
   /**
-   * A standby watchdog keeps every promise that it has ever received. After a takeover, its first view is too large for a frame (L3).
+   * A standby watchdog keeps every promise that it has ever received. After a takeover, its first
+   * view is too large for a frame (L3).
    */
   KEEP_EVERY_PROMISE("L3", WatchdogBugs.KeepEveryPromise::new),
   /** The session of a client that has crashed never expires (L3). */

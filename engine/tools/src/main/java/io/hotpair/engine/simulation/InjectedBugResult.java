@@ -18,7 +18,8 @@ public record InjectedBugResult(
   public static final String HEADING = row("injected bug", "rule", "seeds", "detected by");
 
   /**
-   * Searches for the first seed that detects the bug. Such a seed violates the expected invariant when the bug is injected, and passes otherwise.
+   * Searches for the first seed that detects the bug. Such a seed violates the expected invariant
+   * when the bug is injected, and passes otherwise.
    *
    * @param from the first seed to try.
    * @param limit the maximum number of seeds to try.

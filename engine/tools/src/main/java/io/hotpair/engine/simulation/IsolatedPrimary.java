@@ -5,7 +5,10 @@ import io.hotpair.engine.protocol.View;
 /**
  * Sets up a situation in which a watchdog takeover would be unsafe (W3). This class injects no bug.
  *
- * <p>As soon as the active watchdog has added a second member to the view, the primary restarts without having received that view. From then on, the primary and the standby watchdog can reach only each other. The standby watchdog must not take over, because the active watchdog may promote the new member.
+ * <p>As soon as the active watchdog has added a second member to the view, the primary restarts
+ * without having received that view. From then on, the primary and the standby watchdog can reach
+ * only each other. The standby watchdog must not take over, because the active watchdog may promote
+ * the new member.
  */
 class IsolatedPrimary implements BugInjector {
   private static final long DOWN_NS = 1_000_000;
@@ -43,7 +46,8 @@ class IsolatedPrimary implements BugInjector {
   }
 
   /**
-   * Sets up the situation of {@link IsolatedPrimary}, and also injects a bug: the primary does not store which node it is adding to the view.
+   * Sets up the situation of {@link IsolatedPrimary}, and also injects a bug: the primary does not
+   * store which node it is adding to the view.
    */
   static final class ForgettingTheNewcomer extends IsolatedPrimary {
     @Override

@@ -3,7 +3,9 @@ package io.hotpair.engine.simulation;
 import java.util.stream.IntStream;
 
 /**
- * Simulates a long-running cluster, to check that nothing grows with the cluster's age (L3). The run consists of hundreds of episodes. Each episode replaces a client session, restarts a node or replaces the active watchdog, and waits for full redundancy. No operator intervenes.
+ * Simulates a long-running cluster, to check that nothing grows with the cluster's age (L3). The
+ * run consists of hundreds of episodes. Each episode replaces a client session, restarts a node or
+ * replaces the active watchdog, and waits for full redundancy. No operator intervenes.
  */
 final class LongLife {
   private static final int MIN_EPISODES = 200;
@@ -12,7 +14,8 @@ final class LongLife {
   private static final long MEAN_PAUSE_NS = 5_000_000;
 
   /**
-   * The time after which the sessions and subscriptions of dead clients have expired. A node removes a subscriber after five seconds of silence, and sessions expire sooner.
+   * The time after which the sessions and subscriptions of dead clients have expired. A node
+   * removes a subscriber after five seconds of silence, and sessions expire sooner.
    */
   private static final long EXPIRY_NS = 5_500_000_000L;
 
@@ -21,12 +24,14 @@ final class LongLife {
   private final SizeLimits limits;
 
   /**
-   * The fraction of episodes that replace the active watchdog. The fraction is low in some runs, so that a standby watchdog outlives many node processes.
+   * The fraction of episodes that replace the active watchdog. The fraction is low in some runs, so
+   * that a standby watchdog outlives many node processes.
    */
   private final double takeoverShare;
 
   /**
-   * The id of a node that is never restarted, so that any growth of its tables shows. The value is {@link SimRun#NOBODY} if all nodes may be restarted.
+   * The id of a node that is never restarted, so that any growth of its tables shows. The value is
+   * {@link SimRun#NOBODY} if all nodes may be restarted.
    */
   private final int sparedId;
 
@@ -77,7 +82,9 @@ final class LongLife {
   }
 
   /**
-   * Causes a watchdog takeover. If the cluster has several watchdogs, the active watchdog crashes and a standby takes over. If there is only one watchdog, it restarts with an empty register and rebuilds the register from the nodes.
+   * Causes a watchdog takeover. If the cluster has several watchdogs, the active watchdog crashes
+   * and a standby takes over. If there is only one watchdog, it restarts with an empty register and
+   * rebuilds the register from the nodes.
    */
   private void replaceWatchdog() {
     SimWatchdog active = sim.watchdog();

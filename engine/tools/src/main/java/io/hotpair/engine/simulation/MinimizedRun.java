@@ -9,14 +9,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * The smallest version of a failed simulation run that still violates the same invariant. Minimization removes kinds of fault, individual faults and operations, and shortens the run.
+ * The smallest version of a failed simulation run that still violates the same invariant.
+ * Minimization removes kinds of fault, individual faults and operations, and shortens the run.
  *
  * @param kinds the kinds of fault that are needed to reproduce the failure.
  * @param result the result of the minimized run, with its trace.
  */
 public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
   /**
-   * The number of minimization rounds. Each round starts from the result of the previous round. More rounds rarely make the run smaller.
+   * The number of minimization rounds. Each round starts from the result of the previous round.
+   * More rounds rarely make the run smaller.
    */
   private static final int ROUNDS = 3;
 
@@ -97,7 +99,9 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
   }
 
   /**
-   * Minimizes a failed run. If the service is deterministic, the result is reproducible. If the service is not deterministic, the minimized run may pass. In that case, this method returns the original run.
+   * Minimizes a failed run. If the service is deterministic, the result is reproducible. If the
+   * service is not deterministic, the minimized run may pass. In that case, this method returns the
+   * original run.
    *
    * @param options the options of the failed run.
    * @param events the number of most recent events to keep in the trace.

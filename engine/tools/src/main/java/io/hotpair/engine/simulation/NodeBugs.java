@@ -24,22 +24,22 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Injected bugs that alter what nodes send and receive. {@link InjectedBug} names the protocol rule that each bug violates.
+ * Injected bugs that alter what nodes send and receive. {@link InjectedBug} names the protocol rule
+ * that each bug violates.
  */
 final class NodeBugs {
   private static final long EVERYTHING = Long.MAX_VALUE / 2;
   private static final int ALL_RULES = 1_000;
 
   /**
-   * One in this many outputs gets a duplicate number. That is frequent enough to be detected, and rare enough for the run to make progress.
+   * One in this many outputs gets a duplicate number. That is frequent enough to be detected, and
+   * rare enough for the run to make progress.
    */
   private static final int ONE_NUMBER_IN = 64;
 
   private NodeBugs() {}
 
-  /**
-   * Edits acks so that every member except the primary appears to have appended all records.
-   */
+  /** Edits acks so that every member except the primary appears to have appended all records. */
   static Frame holdingAll(SimNode node, Frame frame) {
     return FrameEdits.ack(
         frame,
@@ -49,9 +49,7 @@ final class NodeBugs {
                 : new Ack(ack.fromId(), ack.incarnation(), ack.epoch(), EVERYTHING));
   }
 
-  /**
-   * Edits an ack from any epoch so that it counts in the current epoch.
-   */
+  /** Edits an ack from any epoch so that it counts in the current epoch. */
   static Frame inThisEpoch(SimNode node, Frame frame) {
     long epoch = node.protocol().view().epoch();
     return FrameEdits.ack(
@@ -59,7 +57,8 @@ final class NodeBugs {
   }
 
   /**
-   * Edits a view that lists an earlier incarnation of the node, so that the view lists the current incarnation instead.
+   * Edits a view that lists an earlier incarnation of the node, so that the view lists the current
+   * incarnation instead.
    */
   static Frame namingThisIncarnation(SimNode node, Frame frame) {
     return node.incarnation() == 0
@@ -79,7 +78,8 @@ final class NodeBugs {
   }
 
   /**
-   * Edits a view that was addressed to an earlier incarnation of the node, so that the current incarnation accepts the view.
+   * Edits a view that was addressed to an earlier incarnation of the node, so that the current
+   * incarnation accepts the view.
    */
   static Frame toThisIncarnation(SimNode node, Frame frame) {
     return FrameEdits.view(
@@ -90,17 +90,13 @@ final class NodeBugs {
                 : sent);
   }
 
-  /**
-   * Edits heartbeats so that every other node appears to run the newest build.
-   */
+  /** Edits heartbeats so that every other node appears to run the newest build. */
   static Frame ofNewestBuild(SimNode node, Frame frame) {
     return FrameEdits.heartbeat(
         frame, (sent, copy) -> copy.hotpairRules(ALL_RULES).serviceRules(ALL_RULES));
   }
 
-  /**
-   * Edits a frame so that the sender's wall clock appears to agree with this node's clock.
-   */
+  /** Edits a frame so that the sender's wall clock appears to agree with this node's clock. */
   static Frame withOwnClock(SimNode node, Frame frame) {
     return FrameEdits.hostTime(frame, node.clocks().hostTimeNs());
   }
@@ -140,9 +136,7 @@ final class NodeBugs {
         });
   }
 
-  /**
-   * Occasionally gives an output the same number as the previous output.
-   */
+  /** Occasionally gives an output the same number as the previous output. */
   static Frame numberedTwice(SimNode node, Frame frame) {
     return FrameEdits.output(
         frame,
@@ -168,7 +162,8 @@ final class NodeBugs {
   }
 
   /**
-   * Edits a request to open a session name, so that the request always carries the name's current generation.
+   * Edits a request to open a session name, so that the request always carries the name's current
+   * generation.
    */
   static Frame ofCurrentGeneration(SimNode node, Frame frame) {
     return FrameEdits.nameRequest(
@@ -180,22 +175,19 @@ final class NodeBugs {
         });
   }
 
-  /**
-   * Makes the primary discard every client message that the standby relays.
-   */
+  /** Makes the primary discard every client message that the standby relays. */
   static Frame withoutRelay(SimNode node, Frame frame) {
     return frame.is(RelayedDecoder.TEMPLATE_ID) ? frame.from(RunParameters.CLUSTER_ID + 1) : frame;
   }
 
-  /**
-   * Drops the answer to a retried operation.
-   */
+  /** Drops the answer to a retried operation. */
   static Frame withoutRepeats(SimNode node, Frame frame) {
     return FrameEdits.isAnswer(frame, AnswerStatus.REPEAT) ? null : frame;
   }
 
   /**
-   * Counts a node's highest ack for the incarnation that is in the view, even if an earlier incarnation sent that ack.
+   * Counts a node's highest ack for the incarnation that is in the view, even if an earlier
+   * incarnation sent that ack.
    */
   static final class HoldsOfEarlierIncarnation implements BugInjector {
     private static final class Holds {
@@ -256,7 +248,8 @@ final class NodeBugs {
   }
 
   /**
-   * When a standby aligns its journal, the primary ignores the epochs and replies that the two journals match up to the end of the shorter one.
+   * When a standby aligns its journal, the primary ignores the epochs and replies that the two
+   * journals match up to the end of the shorter one.
    */
   static final class CutByLength implements BugInjector {
     @Override
@@ -278,7 +271,8 @@ final class NodeBugs {
   }
 
   /**
-   * A standby treats the primary's first alignment reply as final. The standby keeps all of its records up to the epoch in that reply. Kafka's original KIP-101 had the same flaw.
+   * A standby treats the primary's first alignment reply as final. The standby keeps all of its
+   * records up to the epoch in that reply. Kafka's original KIP-101 had the same flaw.
    */
   static final class AskForThePrefixOnce implements BugInjector {
     @Override
@@ -300,7 +294,8 @@ final class NodeBugs {
   }
 
   /**
-   * If the watchdog does not grant an admission request at once, the primary cancels the Admit record and commits without the joining replica. The primary later sends the same request again.
+   * If the watchdog does not grant an admission request at once, the primary cancels the Admit
+   * record and commits without the joining replica. The primary later sends the same request again.
    */
   static final class GiveUpNewcomer implements BugInjector {
     private static final int PATIENCE = 2;

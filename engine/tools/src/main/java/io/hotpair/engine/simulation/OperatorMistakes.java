@@ -31,7 +31,8 @@ final class OperatorMistakes {
   }
 
   /**
-   * Starts a second process with the node's id. The process runs in a clone of the node's directory or in an empty directory. Returns null if the run has no room for another process.
+   * Starts a second process with the node's id. The process runs in a clone of the node's directory
+   * or in an empty directory. Returns null if the run has no room for another process.
    */
   SimNode startSecond(SimNode node) {
     if (!sim.hasRoomForAnother()) {
@@ -53,7 +54,9 @@ final class OperatorMistakes {
   }
 
   /**
-   * Restarts the process in an empty directory, as if its volume were not mounted. The data on the volume stays intact. Returns false if the process was stopped permanently or its volume is already unmounted.
+   * Restarts the process in an empty directory, as if its volume were not mounted. The data on the
+   * volume stays intact. Returns false if the process was stopped permanently or its volume is
+   * already unmounted.
    */
   boolean unmount(SimNode node) {
     if (node.isEnded() || !unmounted.add(node)) {
@@ -65,7 +68,8 @@ final class OperatorMistakes {
   }
 
   /**
-   * Undoes {@link #unmount} by restarting the process on its original volume. If the process has joined the view from its empty directory in the meantime, it keeps that directory.
+   * Undoes {@link #unmount} by restarting the process on its original volume. If the process has
+   * joined the view from its empty directory in the meantime, it keeps that directory.
    */
   void mount(SimNode node, SimDisk volume) {
     unmounted.remove(node);
@@ -76,7 +80,9 @@ final class OperatorMistakes {
   }
 
   /**
-   * Does one of three things at random: makes a copy of the node's directory, empties the directory, or restores it from an earlier copy. Data is destroyed only if another member has every acknowledged operation.
+   * Does one of three things at random: makes a copy of the node's directory, empties the
+   * directory, or restores it from an earlier copy. Data is destroyed only if another member has
+   * every acknowledged operation.
    */
   void destroy(SimNode node) {
     SimDisk disk = node.disk();
@@ -89,7 +95,8 @@ final class OperatorMistakes {
   }
 
   /**
-   * Replaces the content of a node's directory with a copy. If {@code copy} is null, empties the directory.
+   * Replaces the content of a node's directory with a copy. If {@code copy} is null, empties the
+   * directory.
    */
   void restore(SimNode node, SimDisk copy) {
     isDestroyed = true;
@@ -106,7 +113,9 @@ final class OperatorMistakes {
   }
 
   /**
-   * Returns whether the watchdogs would detect that a copy of the node's directory is out of date. They can detect this only if every register has recorded an fsynced position beyond the end of the copy.
+   * Returns whether the watchdogs would detect that a copy of the node's directory is out of date.
+   * They can detect this only if every register has recorded an fsynced position beyond the end of
+   * the copy.
    */
   private boolean isMissed(SimNode node, SimDisk copy) {
     return sim.watchdogs().stream().allMatch(watchdog -> watchdog.hasNotedMore(node, copy));
@@ -148,7 +157,8 @@ final class OperatorMistakes {
   }
 
   /**
-   * Stops duplicate processes, so that each node has one process. Keeps the process that is a member of the view, or the node's first process if none is a member.
+   * Stops duplicate processes, so that each node has one process. Keeps the process that is a
+   * member of the view, or the node's first process if none is a member.
    */
   void heal() {
     for (int id = 0; id < sim.parameters().nodes(); id++) {
@@ -162,7 +172,8 @@ final class OperatorMistakes {
   }
 
   /**
-   * Returns whether this process is a member of the current view, and still runs in the directory with which it became a member.
+   * Returns whether this process is a member of the current view, and still runs in the directory
+   * with which it became a member.
    */
   private boolean isMember(SimNode process) {
     long incarnation = sim.watchdog().view().incarnationOf(process.id());

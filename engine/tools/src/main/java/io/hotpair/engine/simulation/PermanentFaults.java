@@ -7,21 +7,24 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the cluster makes progress while faults remain (L1). The check repairs only a {@link Core}: one watchdog, one member and one client. It leaves every other fault in place and adds permanent faults. The core's client must then keep getting answers, without help from an operator.
+ * Checks that the cluster makes progress while faults remain (L1). The check repairs only a {@link
+ * Core}: one watchdog, one member and one client. It leaves every other fault in place and adds
+ * permanent faults. The core's client must then keep getting answers, without help from an
+ * operator.
  */
 final class PermanentFaults {
-  /**
-   * The maximum time for which the healthy client may go without an answer to a new operation.
-   */
+  /** The maximum time for which the healthy client may go without an answer to a new operation. */
   private static final long PROGRESS_BOUND_NS = 2_000_000_000L;
 
   /**
-   * How long the cluster must keep making progress. The time is long enough for a repeatedly crashing process to restart several times.
+   * How long the cluster must keep making progress. The time is long enough for a repeatedly
+   * crashing process to restart several times.
    */
   private static final long OBSERVATION_NS = 600_000_000L;
 
   /**
-   * The grace period after the healthy processes are repaired. During this period, the watchdog may still react to their earlier faults.
+   * The grace period after the healthy processes are repaired. During this period, the watchdog may
+   * still react to their earlier faults.
    */
   private static final long SETTLING_NS = 100_000_000L;
 
@@ -206,7 +209,8 @@ final class PermanentFaults {
   }
 
   /**
-   * Runs the simulation, and fails the run if the {@link Core}'s client stops getting answers. Returns false if the check ended early because {@link #hasCoreEnded} became true.
+   * Runs the simulation, and fails the run if the {@link Core}'s client stops getting answers.
+   * Returns false if the check ended early because {@link #hasCoreEnded} became true.
    */
   private boolean awaitProgress() {
     long answeredUpToNs = startNs;
@@ -239,7 +243,10 @@ final class PermanentFaults {
   }
 
   /**
-   * Returns whether the {@link Core} has lost its member or its active watchdog for a legitimate reason. Progress is then not required (L1). For example, the watchdog may remove the core's member after a late heartbeat, because failure detection depends on timing. The watchdog may also keep another member instead, provided that the other member then serves.
+   * Returns whether the {@link Core} has lost its member or its active watchdog for a legitimate
+   * reason. Progress is then not required (L1). For example, the watchdog may remove the core's
+   * member after a late heartbeat, because failure detection depends on timing. The watchdog may
+   * also keep another member instead, provided that the other member then serves.
    */
   private boolean hasCoreEnded() {
     long settledNs = startNs + SETTLING_NS;

@@ -8,12 +8,14 @@ public enum RunKind {
   TRANSIENT,
 
   /**
-   * After a phase of random faults, only one watchdog, one member and one client are repaired. These processes must keep committing (L1).
+   * After a phase of random faults, only one watchdog, one member and one client are repaired.
+   * These processes must keep committing (L1).
    */
   PERMANENT,
 
   /**
-   * The cluster goes through hundreds of restarts, failovers, takeovers and sessions. The run checks that no table or file outgrows its limit (L3).
+   * The cluster goes through hundreds of restarts, failovers, takeovers and sessions. The run
+   * checks that no table or file outgrows its limit (L3).
    */
   LONG_LIFE;
 

@@ -33,7 +33,8 @@ final class RunParameters {
   private static final long HEARTBEAT_NS = 2 * MS;
 
   /**
-   * The faults that occur at random in a {@link RunKind#LONG_LIFE} run. Restarts are not among them, because {@link LongLife} causes the restarts itself.
+   * The faults that occur at random in a {@link RunKind#LONG_LIFE} run. Restarts are not among
+   * them, because {@link LongLife} causes the restarts itself.
    */
   private static final Set<Fault> LONG_LIFE_FAULTS =
       Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
@@ -219,7 +220,8 @@ final class RunParameters {
   }
 
   /**
-   * Returns how long a node delays its copy of an answer when another node is expected to answer first.
+   * Returns how long a node delays its copy of an answer when another node is expected to answer
+   * first.
    */
   long secondAnswerNs() {
     return secondAnswerNs;

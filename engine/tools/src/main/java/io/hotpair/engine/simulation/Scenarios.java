@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Scripted sequences of faults. Each script creates a rare situation that one protocol rule exists to handle. A correct cluster survives every script. The seed still decides the latencies, the load, and which data a power failure loses.
+ * Scripted sequences of faults. Each script creates a rare situation that one protocol rule exists
+ * to handle. A correct cluster survives every script. The seed still decides the latencies, the
+ * load, and which data a power failure loses.
  */
 final class Scenarios {
   private static final long MS = 1_000_000;
@@ -17,15 +19,14 @@ final class Scenarios {
   private final SimRandom random;
   private final SimWatchdog watchdog;
 
-  /**
-   * The node that is primary when the script begins.
-   */
+  /** The node that is primary when the script begins. */
   private final SimNode primary;
 
   private final SimNode standby;
 
   /**
-   * Prepares a script by running the simulation until the cluster is fully redundant and has committed some operations.
+   * Prepares a script by running the simulation until the cluster is fully redundant and has
+   * committed some operations.
    */
   Scenarios(SimRun sim, SimRandom random) {
     this.sim = sim;
@@ -39,7 +40,8 @@ final class Scenarios {
   }
 
   /**
-   * Changes the primary repeatedly while links fail, so that both journals end in uncommitted records.
+   * Changes the primary repeatedly while links fail, so that both journals end in uncommitted
+   * records.
    */
   void divergeJournals() {
     for (int round = 0; round < 40; round++) {
@@ -51,7 +53,8 @@ final class Scenarios {
   }
 
   /**
-   * Delays the old primary's acks for its uncommitted records until they reach the new primary. Then makes the old primary the primary again.
+   * Delays the old primary's acks for its uncommitted records until they reach the new primary.
+   * Then makes the old primary the primary again.
    */
   void delayOldAcks() {
     sim.network().cut(primary.endpoint(), standby.endpoint(), false);
@@ -66,7 +69,8 @@ final class Scenarios {
   }
 
   /**
-   * Restarts the standby while the watchdog cannot reach the primary, so that the view does not change.
+   * Restarts the standby while the watchdog cannot reach the primary, so that the view does not
+   * change.
    */
   void restartStandbyWithoutFailover() {
     partition(primary.endpoint(), watchdog.endpoint());
@@ -75,7 +79,8 @@ final class Scenarios {
   }
 
   /**
-   * Cuts a joining replica off from the primary's records, and stalls the watchdog before it adds that replica to the view.
+   * Cuts a joining replica off from the primary's records, and stalls the watchdog before it adds
+   * that replica to the view.
    */
   void interruptAdmission() {
     standby.crash(false, MS);
@@ -87,7 +92,8 @@ final class Scenarios {
   }
 
   /**
-   * Removes a node from the view, and then redelivers the admission request that had originally added the node.
+   * Removes a node from the view, and then redelivers the admission request that had originally
+   * added the node.
    */
   void repeatAdmitRequest() {
     Frame request = watchdog.lastAdmitRequest();
@@ -100,7 +106,8 @@ final class Scenarios {
   }
 
   /**
-   * Restarts the only member, and redelivers to it an old view in which a deposed node is still primary.
+   * Restarts the only member, and redelivers to it an old view in which a deposed node is still
+   * primary.
    */
   void repeatOldView() {
     Frame oldView = watchdog.wire().lastViewTo(standby.id());
@@ -131,7 +138,8 @@ final class Scenarios {
   }
 
   /**
-   * Makes the primary the only member, and then cuts its power. The primary may be idle or under load. The standby may not know that it was removed from the view.
+   * Makes the primary the only member, and then cuts its power. The primary may be idle or under
+   * load. The standby may not know that it was removed from the view.
    */
   void losePowerAlone() {
     if (random.happens(0.4)) {
@@ -148,7 +156,8 @@ final class Scenarios {
   }
 
   /**
-   * Makes a former primary truncate its uncommitted records, become the only member, and then lose power.
+   * Makes a former primary truncate its uncommitted records, become the only member, and then lose
+   * power.
    */
   void losePowerAfterTruncation() {
     partition(primary.endpoint(), standby.endpoint());
@@ -181,7 +190,8 @@ final class Scenarios {
   }
 
   /**
-   * Makes the primary take a snapshot and then lose power. Meanwhile, a joining replica keeps the primary from pruning its journal.
+   * Makes the primary take a snapshot and then lose power. Meanwhile, a joining replica keeps the
+   * primary from pruning its journal.
    */
   void losePowerAfterSnapshot() {
     standby.crash(false, 30 * MS);
@@ -194,9 +204,7 @@ final class Scenarios {
     run(20);
   }
 
-  /**
-   * Restarts the primary with an old copy of its directory while the standby is down.
-   */
+  /** Restarts the primary with an old copy of its directory while the standby is down. */
   void restoreOldDirectory() {
     SimDisk copy = primary.disk().copy(primary.disk().host());
     run(100);
@@ -208,7 +216,8 @@ final class Scenarios {
   }
 
   /**
-   * Makes two standby watchdogs choose their ballots without knowing of each other. Then partitions the network so that each watchdog reaches a different node.
+   * Makes two standby watchdogs choose their ballots without knowing of each other. Then partitions
+   * the network so that each watchdog reaches a different node.
    */
   void takeOverTwice() {
     SimWatchdog first = sim.watchdogs().get(1);
@@ -223,7 +232,8 @@ final class Scenarios {
   }
 
   /**
-   * Causes a watchdog takeover, and then restarts the primary so that it reaches only the deposed watchdog.
+   * Causes a watchdog takeover, and then restarts the primary so that it reaches only the deposed
+   * watchdog.
    */
   void returnToDeposedWatchdog() {
     isolate(watchdog.endpoint());
@@ -236,7 +246,8 @@ final class Scenarios {
   }
 
   /**
-   * Partitions the network so that the nodes cannot reach each other, and each node reaches a different watchdog.
+   * Partitions the network so that the nodes cannot reach each other, and each node reaches a
+   * different watchdog.
    */
   void splitCluster() {
     split(watchdog, sim.watchdogs().get(1));
@@ -269,7 +280,8 @@ final class Scenarios {
   }
 
   /**
-   * Partitions the standby so that it is removed from the view without knowing it. Clients can still reach the standby.
+   * Partitions the standby so that it is removed from the view without knowing it. Clients can
+   * still reach the standby.
    */
   void isolateStandby() {
     isolate(standby.endpoint());
@@ -325,7 +337,8 @@ final class Scenarios {
   }
 
   /**
-   * Runs the simulation until the condition is true or the timeout passes. A timeout is not a failure: it means only that this seed does not reach the scripted situation.
+   * Runs the simulation until the condition is true or the timeout passes. A timeout is not a
+   * failure: it means only that this seed does not reach the scripted situation.
    */
   private void await(BooleanSupplier condition, long timeoutNs) {
     long deadlineNs = sim.nowNs() + timeoutNs;

@@ -47,7 +47,8 @@ final class SecondWatchdog implements ViewSender {
   }
 
   /**
-   * Delivers a frame to this watchdog. Promises are dropped, because they are meant for the original watchdog: no node receives this watchdog's requests.
+   * Delivers a frame to this watchdog. Promises are dropped, because they are meant for the
+   * original watchdog: no node receives this watchdog's requests.
    */
   void receive(Frame frame) {
     if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {

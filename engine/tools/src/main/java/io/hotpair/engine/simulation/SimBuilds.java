@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tracks the build of each process and checks the invariants on the cluster's wire version. A build is identified by the newest wire version that it supports. The simulated operator installs builds without regard to the cluster's wire version, so some builds are too new or too old. A watchdog and a node cannot communicate if their builds differ by more than one version.
+ * Tracks the build of each process and checks the invariants on the cluster's wire version. A build
+ * is identified by the newest wire version that it supports. The simulated operator installs builds
+ * without regard to the cluster's wire version, so some builds are too new or too old. A watchdog
+ * and a node cannot communicate if their builds differ by more than one version.
  */
 final class SimBuilds {
   static final int FIRST = 4;
@@ -60,7 +63,9 @@ final class SimBuilds {
   }
 
   /**
-   * Performs a random upgrade action. Usually, this method installs a different build for one process, most often the next newer build. Otherwise, it asks the watchdog to raise the wire version without waiting for a random set of processes.
+   * Performs a random upgrade action. Usually, this method installs a different build for one
+   * process, most often the next newer build. Otherwise, it asks the watchdog to raise the wire
+   * version without waiting for a random set of processes.
    */
   void change(SimRandom random) {
     if (random.happens(0.2)) {
@@ -107,7 +112,8 @@ final class SimBuilds {
   }
 
   /**
-   * Installs the second of the three simulated builds on every process. That build is compatible with every wire version that the cluster can have.
+   * Installs the second of the three simulated builds on every process. That build is compatible
+   * with every wire version that the cluster can have.
    */
   void heal() {
     if (sim.parameters().has(Fault.MIXED_WIRE)) {
@@ -118,7 +124,8 @@ final class SimBuilds {
   }
 
   /**
-   * Returns whether the upgrade has finished, which means that the cluster's wire version has been raised. Always returns true in a run that does not mix builds.
+   * Returns whether the upgrade has finished, which means that the cluster's wire version has been
+   * raised. Always returns true in a run that does not mix builds.
    */
   boolean hasRecovered() {
     return !sim.parameters().has(Fault.MIXED_WIRE) || version() > FIRST;
@@ -129,7 +136,8 @@ final class SimBuilds {
   }
 
   /**
-   * Checks a wire version that the active watchdog writes to its register. The version must not decrease, and every process that the watchdog had to wait for must support it.
+   * Checks a wire version that the active watchdog writes to its register. The version must not
+   * decrease, and every process that the watchdog had to wait for must support it.
    */
   void onWire(Set<Integer> listedIds, int before, int next) {
     if (before == 0) {
@@ -158,7 +166,8 @@ final class SimBuilds {
   }
 
   /**
-   * Checks that a process supports the new wire version. The check uses the newest build that the process has ever run, because the watchdog may have acted on a delayed message from that build.
+   * Checks that a process supports the new wire version. The check uses the newest build that the
+   * process has ever run, because the watchdog may have acted on a delayed message from that build.
    */
   private void checkWaitedFor(int speaker, int newest, int next) {
     if (newest < next && (givenUp >>> speaker & 1) == 0) {

@@ -21,9 +21,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A simulated client that follows the rules of the production client. It opens a session, offers operations within the session's window, and accepts the first answer to each operation. {@link RetransmitPolicy} selects the operations to retransmit, and the client sends them in batches of random size. {@link AnswerAckPolicy} decides when to acknowledge answers.
+ * A simulated client that follows the rules of the production client. It opens a session, offers
+ * operations within the session's window, and accepts the first answer to each operation. {@link
+ * RetransmitPolicy} selects the operations to retransmit, and the client sends them in batches of
+ * random size. {@link AnswerAckPolicy} decides when to acknowledge answers.
  *
- * <p>A client with a session name also simulates the applications that call it. These callers survive the client's crashes, and repeat every request that the reopened session reports as not applied. The n-th request therefore always has client sequence n, and {@link History} checks all sessions of the name as one session.
+ * <p>A client with a session name also simulates the applications that call it. These callers
+ * survive the client's crashes, and repeat every request that the reopened session reports as not
+ * applied. The n-th request therefore always has client sequence n, and {@link History} checks all
+ * sessions of the name as one session.
  */
 final class SimClient {
   private static final long MS = 1_000_000;
@@ -43,9 +49,7 @@ final class SimClient {
   private final SimSubscriber subscriber;
   private final SimQueries queries;
 
-  /**
-   * The client's session name, or null if the client is anonymous.
-   */
+  /** The client's session name, or null if the client is anonymous. */
   private final SimName sessionName;
 
   private final long[] atLeast = new long[RunParameters.SESSION_WINDOW];
@@ -163,7 +167,8 @@ final class SimClient {
   }
 
   /**
-   * Runs {@code sending}, and delays the frames that it sends. The frames usually arrive after the client's next session has opened the session name.
+   * Runs {@code sending}, and delays the frames that it sends. The frames usually arrive after the
+   * client's next session has opened the session name.
    */
   private void sendLate(Runnable sending) {
     isDelayingFrames = true;
@@ -188,7 +193,8 @@ final class SimClient {
   }
 
   /**
-   * Returns whether a request still has to be offered again because an earlier session did not apply it.
+   * Returns whether a request still has to be offered again because an earlier session did not
+   * apply it.
    */
   private boolean hasRetry() {
     return sessionName != null && next <= number;
@@ -401,7 +407,8 @@ final class SimClient {
   }
 
   /**
-   * Begins a new session after the current session was lost. The outcome of the lost session's unanswered operations is unknown.
+   * Begins a new session after the current session was lost. The outcome of the lost session's
+   * unanswered operations is unknown.
    */
   private void lose() {
     abandonUnanswered();

@@ -26,7 +26,8 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
   }
 
   /**
-   * Increments the count of how often the directory was opened, and returns the registration request that identifies the process.
+   * Increments the count of how often the directory was opened, and returns the registration
+   * request that identifies the process.
    */
   RegistrationRequest open(long processId) {
     EpochTable epochs = node.journal().epochs();

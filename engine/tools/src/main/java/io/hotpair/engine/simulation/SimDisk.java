@@ -65,7 +65,8 @@ final class SimDisk {
   }
 
   /**
-   * Deletes everything in the directory, including the lock file. The next lock file may get the same inode number. The directory must not be in use.
+   * Deletes everything in the directory, including the lock file. The next lock file may get the
+   * same inode number. The directory must not be in use.
    */
   void empty() {
     restoreFrom(new SimDisk(host, random.split()));
@@ -75,7 +76,8 @@ final class SimDisk {
   }
 
   /**
-   * Removes the journal and the snapshots, as if they had been moved aside. The directory keeps its identity and membership.
+   * Removes the journal and the snapshots, as if they had been moved aside. The directory keeps its
+   * identity and membership.
    */
   void setAside() {
     SimDisk nothing = new SimDisk(host, random.split());
@@ -135,7 +137,8 @@ final class SimDisk {
   }
 
   /**
-   * Returns whether the storage identity refers to this directory. Returns false if the directory was emptied after the identity was taken.
+   * Returns whether the storage identity refers to this directory. Returns false if the directory
+   * was emptied after the identity was taken.
    */
   boolean isAt(StorageIdentity storage) {
     return storage.fileSystem() == host.number()
@@ -216,7 +219,8 @@ final class SimDisk {
   }
 
   /**
-   * Returns a record's digest. For an admission record, the digest excludes the payload, because the service never sees that payload.
+   * Returns a record's digest. For an admission record, the digest excludes the payload, because
+   * the service never sees that payload.
    */
   long digest(long sequence) {
     return stored(sequence).digest();
@@ -274,7 +278,8 @@ final class SimDisk {
     }
 
     /**
-     * Saves the records after sequence {@code last} before a truncation removes them. May be called again for further truncations.
+     * Saves the records after sequence {@code last} before a truncation removes them. May be called
+     * again for further truncations.
      */
     void keep(long last) {
       for (long sequence = at; sequence > last; sequence--) {
@@ -302,7 +307,8 @@ final class SimDisk {
   }
 
   /**
-   * Empties the journal so that its next record follows the last sequence of {@code history}. The change is atomic and durable.
+   * Empties the journal so that its next record follows the last sequence of {@code history}. The
+   * change is atomic and durable.
    */
   void resetTo(EpochTable history) {
     records.clear();
@@ -386,7 +392,8 @@ final class SimDisk {
   /**
    * Makes a record unreadable.
    *
-   * @param isVerifiedAtOpening whether the corruption is detected as soon as the journal is opened. Opening a journal verifies only some of its records.
+   * @param isVerifiedAtOpening whether the corruption is detected as soon as the journal is opened.
+   *     Opening a journal verifies only some of its records.
    */
   void corrupt(long sequence, boolean isVerifiedAtOpening) {
     corruptAt = sequence;
@@ -407,7 +414,8 @@ final class SimDisk {
   }
 
   /**
-   * Returns the sequence of the corrupt record. Returns 0 if no record is corrupt, or if the corrupt record was pruned.
+   * Returns the sequence of the corrupt record. Returns 0 if no record is corrupt, or if the
+   * corrupt record was pruned.
    */
   long corruptAt() {
     return corruptAt >= first ? corruptAt : 0;

@@ -24,7 +24,8 @@ final class SimJournal implements Journal {
   /**
    * Recovers the journal from the disk.
    *
-   * @param isForcedAtOpening whether to fsync the recovered records, as a correct node must (P9). Only an injected bug passes false.
+   * @param isForcedAtOpening whether to fsync the recovered records, as a correct node must (P9).
+   *     Only an injected bug passes false.
    * @param forcing the action that performs every later fsync.
    */
   SimJournal(SimDisk disk, CrashPoints points, boolean isForcedAtOpening, Runnable forcing) {

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Simulates the liveness connections between the nodes and the watchdog. Half of the runs use these connections. A connection reports a node's crash to the watchdog after a delay. The report is lost if the watchdog is down. Occasionally, a connection wrongly reports a running process as dead.
+ * Simulates the liveness connections between the nodes and the watchdog. Half of the runs use these
+ * connections. A connection reports a node's crash to the watchdog after a delay. The report is
+ * lost if the watchdog is down. Occasionally, a connection wrongly reports a running process as
+ * dead.
  */
 final class SimLiveness {
   private static final long MEAN_DELAY_NS = 1_000_000;

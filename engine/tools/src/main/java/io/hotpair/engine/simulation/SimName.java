@@ -10,7 +10,9 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The session name of one simulated client. The name is opened with the production {@link NameClaim}. The client runs only one process at a time, so the cluster must never fence the running process (C2).
+ * The session name of one simulated client. The name is opened with the production {@link
+ * NameClaim}. The client runs only one process at a time, so the cluster must never fence the
+ * running process (C2).
  */
 final class SimName implements NamedSessionListener {
   private final String name;
@@ -25,15 +27,14 @@ final class SimName implements NamedSessionListener {
     this.onOpened = onOpened;
   }
 
-  /**
-   * Discards the pending claim on the session name when the client begins a new session.
-   */
+  /** Discards the pending claim on the session name when the client begins a new session. */
   void onBegin() {
     claim = null;
   }
 
   /**
-   * Handles a crash of the client by forgetting its previous session. The restarted client knows only the session name.
+   * Handles a crash of the client by forgetting its previous session. The restarted client knows
+   * only the session name.
    */
   void onCrash() {
     previous = null;
@@ -54,14 +55,16 @@ final class SimName implements NamedSessionListener {
   }
 
   /**
-   * Returns the next request of the claim on the session name, or null if the session is not open yet.
+   * Returns the next request of the claim on the session name, or null if the session is not open
+   * yet.
    */
   NameRequest request() {
     return claim == null ? null : claim.request();
   }
 
   /**
-   * Handles the cluster's reply to a name request. Returns true if the client must send the next request immediately.
+   * Handles the cluster's reply to a name request. Returns true if the client must send the next
+   * request immediately.
    */
   boolean onReply(byte[] bytes) {
     return claim.onReply(NameReply.decode(new UnsafeBuffer(bytes), 0, bytes.length));

@@ -14,7 +14,8 @@ final class SimNetwork {
   private static final long MAX_LATENCY_NS = 300_000_000;
 
   /**
-   * The number of recent views that the network remembers for each endpoint. One of these views may be delivered again after the endpoint's process restarts.
+   * The number of recent views that the network remembers for each endpoint. One of these views may
+   * be delivered again after the endpoint's process restarts.
    */
   private static final int OLD_VIEWS = 48;
 
@@ -142,7 +143,8 @@ final class SimNetwork {
   }
 
   /**
-   * Handles the start of a process at an endpoint. Frames that arrived before the start are lost. Frames that are still in flight may reach the new process.
+   * Handles the start of a process at an endpoint. Frames that arrived before the start are lost.
+   * Frames that are still in flight may reach the new process.
    */
   void restart(int endpoint, long nowNs) {
     strayViews(endpoint, nowNs);
@@ -181,7 +183,8 @@ final class SimNetwork {
   }
 
   /**
-   * Returns the partitioned links. Each entry contains the endpoint numbers of the sender and the receiver.
+   * Returns the partitioned links. Each entry contains the endpoint numbers of the sender and the
+   * receiver.
    */
   List<String> brokenLinks() {
     List<String> broken = new ArrayList<>();

@@ -77,7 +77,8 @@ final class SimNode {
   private Hang hang = Hang.NOTHING;
 
   /**
-   * Identifies which of a node's threads is blocked permanently while the duty cycle keeps running. The thread stays blocked after a restart.
+   * Identifies which of a node's threads is blocked permanently while the duty cycle keeps running.
+   * The thread stays blocked after a restart.
    */
   enum Hang {
     NOTHING,
@@ -331,7 +332,8 @@ final class SimNode {
   }
 
   /**
-   * Updates the {@link IncarnationHistory} if the watchdog has given this process a new incarnation.
+   * Updates the {@link IncarnationHistory} if the watchdog has given this process a new
+   * incarnation.
    */
   private void noteIncarnation() {
     long given = protocol().incarnation();
@@ -423,15 +425,16 @@ final class SimNode {
     }
   }
 
-  /**
-   * Makes the process crash when it has passed {@code atPoint} more crash points.
-   */
+  /** Makes the process crash when it has passed {@code atPoint} more crash points. */
   void armCrash(int atPoint, boolean losesPower) {
     points.arm(atPoint, losesPower);
   }
 
   /**
-   * Returns whether the exception means that this node's build is legitimately too old for the cluster's service version. This can happen in two cases. A new cluster may start with a newer service version than this node supports. Also, an upgrade does not wait for an observer or for a second process with a node's id.
+   * Returns whether the exception means that this node's build is legitimately too old for the
+   * cluster's service version. This can happen in two cases. A new cluster may start with a newer
+   * service version than this node supports. Also, an upgrade does not wait for an observer or for
+   * a second process with a node's id.
    */
   private boolean isTooOld(RuntimeException e) {
     boolean isAwaited = !isObserver() && endpoint == id;
@@ -478,7 +481,8 @@ final class SimNode {
   }
 
   /**
-   * Repairs the faults of this process. If the run includes upgrades, also installs the newer build, so that the rolling upgrade can complete.
+   * Repairs the faults of this process. If the run includes upgrades, also installs the newer
+   * build, so that the rolling upgrade can complete.
    */
   void heal() {
     if (sim.parameters().has(Fault.UPGRADE)) {
@@ -512,9 +516,7 @@ final class SimNode {
     return clock.wallNs(localNs());
   }
 
-  /**
-   * Returns this node's estimates of the wall clocks of all hosts.
-   */
+  /** Returns this node's estimates of the wall clocks of all hosts. */
   HostClocks clocks() {
     return clocks;
   }

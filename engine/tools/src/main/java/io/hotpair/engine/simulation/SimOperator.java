@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A simulated operator who unblocks the watchdog (L2). The operator carries out the first feasible remedy that the watchdog suggests, and does nothing else. The operator knows only what the watchdog reports and which directories exist, so a wrong or incomplete remedy fails the run.
+ * A simulated operator who unblocks the watchdog (L2). The operator carries out the first feasible
+ * remedy that the watchdog suggests, and does nothing else. The operator knows only what the
+ * watchdog reports and which directories exist, so a wrong or incomplete remedy fails the run.
  */
 final class SimOperator {
   private static final String NAME = "operator";
@@ -21,7 +23,8 @@ final class SimOperator {
   private final SimRun sim;
 
   /**
-   * The reason why the watchdog was blocked at the previous check, or null. The operator acts only if two consecutive checks find the same reason.
+   * The reason why the watchdog was blocked at the previous check, or null. The operator acts only
+   * if two consecutive checks find the same reason.
    */
   private Blocker previous;
 
@@ -66,9 +69,7 @@ final class SimOperator {
         .orElse(null);
   }
 
-  /**
-   * Carries out a remedy that the watchdog suggests. Returns false if the remedy is impossible.
-   */
+  /** Carries out a remedy that the watchdog suggests. Returns false if the remedy is impossible. */
   private boolean carryOut(Remedy remedy, SimWatchdog watchdog) {
     if (remedy instanceof Remedy.StartNodes start) {
       return startNodes(start.nodes());
@@ -98,7 +99,8 @@ final class SimOperator {
   }
 
   /**
-   * Starts each awaited node whose directory still exists. Returns false if a directory is missing and there was nothing else to start.
+   * Starts each awaited node whose directory still exists. Returns false if a directory is missing
+   * and there was nothing else to start.
    */
   private boolean startNodes(List<AwaitedNode> nodes) {
     boolean isComplete = true;
@@ -116,7 +118,8 @@ final class SimOperator {
   }
 
   /**
-   * Makes a node run in the given directory, and stops the node's other processes. Returns false if nothing had to change.
+   * Makes a node run in the given directory, and stops the node's other processes. Returns false if
+   * nothing had to change.
    */
   private boolean runOnly(int nodeId, SimDisk directory) {
     boolean hasActed = false;
@@ -144,7 +147,8 @@ final class SimOperator {
   }
 
   /**
-   * Repeats an operator's decision, such as a forced promotion, until the watchdog has completed it. {@code hotpair promote} does the same.
+   * Repeats an operator's decision, such as a forced promotion, until the watchdog has completed
+   * it. {@code hotpair promote} does the same.
    */
   private void confirm(SimWatchdog watchdog, Supplier<OperatorDecision> plan) {
     try {

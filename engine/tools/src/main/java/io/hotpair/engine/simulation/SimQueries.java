@@ -60,7 +60,8 @@ final class SimQueries {
   }
 
   /**
-   * Records the sequence and the operation count in an answer that the client has received. Later queries must not return an older state.
+   * Records the sequence and the operation count in an answer that the client has received. Later
+   * queries must not return an older state.
    */
   void onSeen(long sequence, byte[] answer) {
     buffer.wrap(answer);

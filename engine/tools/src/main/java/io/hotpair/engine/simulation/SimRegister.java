@@ -49,7 +49,8 @@ final class SimRegister implements Register {
   private boolean isMoved;
 
   /**
-   * Is notified before each write of the cluster metadata. The {@code takenOver} view is null unless the write is part of a takeover.
+   * Is notified before each write of the cluster metadata. The {@code takenOver} view is null
+   * unless the write is part of a takeover.
    */
   interface MetadataListener {
     void on(ClusterMetadata before, ClusterMetadata next, View takenOver);
@@ -228,7 +229,8 @@ final class SimRegister implements Register {
   }
 
   /**
-   * Returns what the register has durably recorded about a node. Newer entries, which a power failure of the watchdog's host would lose, are ignored.
+   * Returns what the register has durably recorded about a node. Newer entries, which a power
+   * failure of the watchdog's host would lose, are ignored.
    */
   LastSeen lastSeenOnDisk(int nodeId) {
     return seenOnDisk.getOrDefault(nodeId, LastSeen.NOTHING);

@@ -8,7 +8,9 @@ import io.hotpair.transport.ControlAdapter;
 import io.hotpair.transport.FrameReceiver;
 
 /**
- * Simulates corruption of one node's fsynced data, and the repair of that data (B3). This class replaces {@code StorageRepair} when the node starts. The production {@link RepairProbe} decides whether a repair is possible.
+ * Simulates corruption of one node's fsynced data, and the repair of that data (B3). This class
+ * replaces {@code StorageRepair} when the node starts. The production {@link RepairProbe} decides
+ * whether a repair is possible.
  */
 final class SimRepair {
   private static final long SEARCH_NS = 200_000_000;
@@ -17,9 +19,7 @@ final class SimRepair {
   private final SimRun sim;
   private final SimNode node;
 
-  /**
-   * The directory that the node's previous process asked to have repaired, or null.
-   */
+  /** The directory that the node's previous process asked to have repaired, or null. */
   private SimDisk requested;
 
   private boolean isFatal;
@@ -56,7 +56,8 @@ final class SimRepair {
   }
 
   /**
-   * Performs one step of the repair check that precedes a node's start. Returns whether the node may open its files now.
+   * Performs one step of the repair check that precedes a node's start. Returns whether the node
+   * may open its files now.
    */
   boolean mayStart() {
     SimDisk disk = node.disk();
@@ -121,7 +122,9 @@ final class SimRepair {
   }
 
   /**
-   * Simulates an operator who restores a corrupt file from a backup. The operator does so only if no other member is serving, because the progress guarantee (L1) does not cover corruption of the only copy. If another member is serving, the node must repair itself.
+   * Simulates an operator who restores a corrupt file from a backup. The operator does so only if
+   * no other member is serving, because the progress guarantee (L1) does not cover corruption of
+   * the only copy. If another member is serving, the node must repair itself.
    */
   void restoreIfOnlyCopy() {
     if (sim.faults().isHealed() && !isAnotherMemberServing()) {

@@ -15,9 +15,7 @@ final class SimRun {
   /** A node id that matches no node. */
   static final int NOBODY = -1;
 
-  /**
-   * A duration that is longer than any run.
-   */
+  /** A duration that is longer than any run. */
   static final long FOREVER_NS = 3_600_000_000_000L;
 
   /** In one of this many runs, an upstream component also feeds the nodes. */
@@ -41,7 +39,8 @@ final class SimRun {
   private static final long LIVENESS_NS = 5_000_000_000L;
 
   /**
-   * The maximum number of extra processes in a run. The first process of each node does not count as extra.
+   * The maximum number of extra processes in a run. The first process of each node does not count
+   * as extra.
    */
   private static final int MAX_EXTRA_PROCESSES = 6;
 
@@ -263,9 +262,7 @@ final class SimRun {
     return next;
   }
 
-  /**
-   * Counts one occurrence of the named event, for the run's summary.
-   */
+  /** Counts one occurrence of the named event, for the run's summary. */
   void count(String what) {
     counts.merge(what, 1L, Long::sum);
   }
@@ -275,7 +272,8 @@ final class SimRun {
   }
 
   /**
-   * Checks that every node has the correct time. Call this after the network is repaired, when the correct clocks have outvoted any wrong clock.
+   * Checks that every node has the correct time. Call this after the network is repaired, when the
+   * correct clocks have outvoted any wrong clock.
    */
   private void checkTime() {
     for (SimNode node : processes) {
@@ -362,9 +360,7 @@ final class SimRun {
     trace.event(nowNs, who, what, numbers);
   }
 
-  /**
-   * Adds a line of text to the trace. The line does not affect the trace's digest.
-   */
+  /** Adds a line of text to the trace. The line does not affect the trace's digest. */
   void line(String who, String text) {
     trace.line(nowNs, who, text);
   }
@@ -393,9 +389,7 @@ final class SimRun {
     return checks;
   }
 
-  /**
-   * Returns the first process that was started with the given node id.
-   */
+  /** Returns the first process that was started with the given node id. */
   SimNode node(int id) {
     return processes.get(id);
   }

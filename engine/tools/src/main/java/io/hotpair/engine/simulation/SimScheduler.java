@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Runs the production {@link PrimaryScheduler}, which moves the primary back to the preferred node and away from drained hosts. The node with the highest id is preferred. The scheduler's state is lost when the watchdog crashes.
+ * Runs the production {@link PrimaryScheduler}, which moves the primary back to the preferred node
+ * and away from drained hosts. The node with the highest id is preferred. The scheduler's state is
+ * lost when the watchdog crashes.
  */
 final class SimScheduler {
   private static final String COMPONENT = "the service";

@@ -17,17 +17,20 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SimService implements ReplicatedService {
   /**
-   * The length of an operation in bytes. An operation consists of four longs: client, number, key and value.
+   * The length of an operation in bytes. An operation consists of four longs: client, number, key
+   * and value.
    */
   static final int OPERATION_LENGTH = 4 * Long.BYTES;
 
   /**
-   * The number of values that the service stores. Each value also has a timer that can be rescheduled and reused.
+   * The number of values that the service stores. Each value also has a timer that can be
+   * rescheduled and reused.
    */
   static final int KEYS = 8;
 
   /**
-   * The number of kinds of timer request. An operation encodes the kind in its key, as {@code index + kind * KEYS}.
+   * The number of kinds of timer request. An operation encodes the kind in its key, as {@code index
+   * + kind * KEYS}.
    */
   static final int TIMER_REQUESTS = 4;
 
@@ -35,12 +38,15 @@ final class SimService implements ReplicatedService {
   static final int LONG_ANSWER = KEYS * (1 + TIMER_REQUESTS);
 
   /**
-   * The service version of the oldest build that any node runs. In this version and later ones, timers must not fire early. Each service version produces different digests, so replaying a record under the wrong version is detected.
+   * The service version of the oldest build that any node runs. In this version and later ones,
+   * timers must not fire early. Each service version produces different digests, so replaying a
+   * record under the wrong version is detected.
    */
   static final int FIRST_BUILD = 2;
 
   /**
-   * The name of the output stream that receives the state hash after each operation. The hash is also published to the stream of the client that sent the operation.
+   * The name of the output stream that receives the state hash after each operation. The hash is
+   * also published to the stream of the client that sent the operation.
    */
   static final String STREAM = "states";
 

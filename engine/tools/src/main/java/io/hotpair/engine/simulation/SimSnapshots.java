@@ -43,9 +43,11 @@ final class SimSnapshots {
   }
 
   /**
-   * Deletes old snapshots. Keeps every snapshot after {@code lastSequence}, and the {@code newest} most recent snapshots at or before that sequence.
+   * Deletes old snapshots. Keeps every snapshot after {@code lastSequence}, and the {@code newest}
+   * most recent snapshots at or before that sequence.
    *
-   * @return the oldest remaining snapshot, or null if fewer than {@code newest} snapshots are at or before {@code lastSequence}.
+   * @return the oldest remaining snapshot, or null if fewer than {@code newest} snapshots are at or
+   *     before {@code lastSequence}.
    */
   SimSnapshot keep(int newest, long lastSequence) {
     int ahead = 0;
@@ -76,7 +78,8 @@ final class SimSnapshots {
   }
 
   /**
-   * Simulates a power failure. A partly received snapshot may be truncated, or its end may be replaced with zeros.
+   * Simulates a power failure. A partly received snapshot may be truncated, or its end may be
+   * replaced with zeros.
    */
   void losePower(SimRandom random) {
     if (partial != null && random.happens(0.5)) {

@@ -4,7 +4,8 @@ import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.protocol.Member;
 
 /**
- * A node's stored copy of the register. The copy always survives a process crash. It survives a power failure only if it was fsynced.
+ * A node's stored copy of the register. The copy always survives a process crash. It survives a
+ * power failure only if it was fsynced.
  */
 final class SimStoredRegister {
   private static final Entry NOTHING = new Entry(StoredView.NONE, null);

@@ -22,7 +22,9 @@ import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
- * The simulated streams of one node process, which replace the production {@code NodeTransport}. As in production, every other node receives every frame, and discards the frames that are not addressed to it. The process may crash at each send.
+ * The simulated streams of one node process, which replace the production {@code NodeTransport}. As
+ * in production, every other node receives every frame, and discards the frames that are not
+ * addressed to it. The process may crash at each send.
  */
 final class SimStreams implements NodeStreams {
   private static final long CONNECT_NS = 2_000_000;

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A simulated subscriber that follows the rules of the production subscriber and checks each output against the {@link History}. The subscriber stores its position atomically with each output's effect, so it resumes at the same position after a crash.
+ * A simulated subscriber that follows the rules of the production subscriber and checks each output
+ * against the {@link History}. The subscriber stores its position atomically with each output's
+ * effect, so it resumes at the same position after a crash.
  */
 final class SimSubscriber implements OutputMerge.Taker {
   private final SimRun sim;
@@ -28,7 +30,8 @@ final class SimSubscriber implements OutputMerge.Taker {
   /**
    * Creates a subscriber.
    *
-   * @param streamId the id of the owner whose stream to receive, or a negative value for the service's public stream.
+   * @param streamId the id of the owner whose stream to receive, or a negative value for the
+   *     service's public stream.
    */
   SimSubscriber(SimRun sim, String name, long streamId) {
     this.sim = sim;
@@ -45,9 +48,7 @@ final class SimSubscriber implements OutputMerge.Taker {
     asked = 0;
   }
 
-  /**
-   * Sends the subscriber's position to the nodes if a report is due.
-   */
+  /** Sends the subscriber's position to the nodes if a report is due. */
   void onTime(IngressPublisher ingress, String channel) {
     long nowNs = sim.nowNs();
     merge.onTime(nowNs);

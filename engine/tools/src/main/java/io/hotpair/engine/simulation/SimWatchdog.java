@@ -108,7 +108,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Checks that the watchdog does not stay in a waiting state beyond that state's deadline (L2). The check allows some slack, because a tick may be one poll interval late.
+   * Checks that the watchdog does not stay in a waiting state beyond that state's deadline (L2).
+   * The check allows some slack, because a tick may be one poll interval late.
    */
   private void checkDeadline() {
     if (protocol.state().hasDeadline()
@@ -181,7 +182,9 @@ final class SimWatchdog {
   }
 
   /**
-   * Simulates an operator who copies the register. The first call starts a second watchdog with the copy. The next call stops the second watchdog. If the copy is still current at that point, it may replace this watchdog's register.
+   * Simulates an operator who copies the register. The first call starts a second watchdog with the
+   * copy. The next call stops the second watchdog. If the copy is still current at that point, it
+   * may replace this watchdog's register.
    */
   void copyRegister() {
     if (!isUp) {
@@ -211,7 +214,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Discards all copies of the register. A copy lacks the nodes' latest journal positions. The watchdog needs those positions to detect a node directory that was restored from an old backup.
+   * Discards all copies of the register. A copy lacks the nodes' latest journal positions. The
+   * watchdog needs those positions to detect a node directory that was restored from an old backup.
    */
   void dropCopy() {
     second = null;
@@ -219,7 +223,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Simulates the loss of the register. The first call only saves a copy of the register. Each later call restarts the watchdog with that old copy or in an empty directory.
+   * Simulates the loss of the register. The first call only saves a copy of the register. Each
+   * later call restarts the watchdog with that old copy or in an empty directory.
    */
   void loseRegister() {
     if (!isViewStoredByMembers()) {
@@ -233,7 +238,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns whether every member has fsynced a view, so that a lost register could be rebuilt from the members.
+   * Returns whether every member has fsynced a view, so that a lost register could be rebuilt from
+   * the members.
    */
   boolean isViewStoredByMembers() {
     return view().version() > 0
@@ -271,7 +277,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns whether the register has recorded an fsynced position for the node that is beyond the end of the journal in {@code copy}.
+   * Returns whether the register has recorded an fsynced position for the node that is beyond the
+   * end of the journal in {@code copy}.
    */
   boolean hasNotedMore(SimNode node, SimDisk copy) {
     return register.lastSeenOnDisk(node.id()).forced().sequence() > copy.last();
@@ -283,7 +290,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Sends the node a view that comes from another cluster's watchdog. The primary in that view has the same id and incarnation as the node.
+   * Sends the node a view that comes from another cluster's watchdog. The primary in that view has
+   * the same id and incarnation as the node.
    */
   void sendForeignView(SimNode node) {
     Frame lastView = wire == null ? null : wire.lastViewTo(node.id());
@@ -299,9 +307,7 @@ final class SimWatchdog {
     }
   }
 
-  /**
-   * Simulates the operator's confirmation that the watchdog may use a register that was moved.
-   */
+  /** Simulates the operator's confirmation that the watchdog may use a register that was moved. */
   private void accept() {
     if (!isAccepted && register.isMoved()) {
       isAccepted = true;
@@ -383,7 +389,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns whether this watchdog's node list contains every node, and its build supports the cluster's wire version.
+   * Returns whether this watchdog's node list contains every node, and its build supports the
+   * cluster's wire version.
    */
   boolean isFullyConfigured() {
     return register.nodeIds().size() == sim.parameters().nodes() && !hasWrongBuild();
@@ -398,7 +405,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Makes the given member the primary, regardless of what its journal contains. The protocol makes this safe for any member (P5, P6).
+   * Makes the given member the primary, regardless of what its journal contains. The protocol makes
+   * this safe for any member (P5, P6).
    */
   void reassignPrimary(SimNode node) {
     View view = register.read();
@@ -435,9 +443,7 @@ final class SimWatchdog {
     return true;
   }
 
-  /**
-   * Returns true if this watchdog's build does not support the cluster's wire version.
-   */
+  /** Returns true if this watchdog's build does not support the cluster's wire version. */
   boolean hasWrongBuild() {
     return roster.objection(register.metadata().wireVersion()) != null
         || roster.objection(protocol.wireVersion()) != null;
@@ -453,7 +459,8 @@ final class SimWatchdog {
   }
 
   /**
-   * Returns the register that has this watchdog's newest view. If the register was lost, returns the lost register until its replacement has reached the same view version.
+   * Returns the register that has this watchdog's newest view. If the register was lost, returns
+   * the lost register until its replacement has reached the same view version.
    */
   SimRegister register() {
     newest = register.read().version() >= newest.read().version() ? register : newest;

@@ -16,7 +16,8 @@ public final class Simulator {
   /**
    * Runs a range of seeds and returns the results.
    *
-   * @param onResult a callback that receives the result of each run. The callback must be thread-safe if the options specify several threads.
+   * @param onResult a callback that receives the result of each run. The callback must be
+   *     thread-safe if the options specify several threads.
    */
   public static SimulationReport run(SimulationOptions options, Consumer<SimRunResult> onResult) {
     SimulationReport report = new SimulationReport();
@@ -108,7 +109,8 @@ public final class Simulator {
   }
 
   /**
-   * Runs one seed with the faults and the cluster size that {@code focus} chooses to trigger an injected bug.
+   * Runs one seed with the faults and the cluster size that {@code focus} chooses to trigger an
+   * injected bug.
    */
   static SimRunResult run(long seed, Focus focus, BugInjector injector) {
     return run(seed, focus.options(seed), RunLimits.ALL, focus, injector, 0);

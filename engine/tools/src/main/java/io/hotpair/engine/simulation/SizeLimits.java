@@ -24,19 +24,20 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.MutableLong;
 
 /**
- * Checks that no in-memory table or file grows with the age of a cluster (L3). The check finds the tables by walking the object graph of each process, so a new table is checked automatically. {@link SimSink} checks the sizes of frames.
+ * Checks that no in-memory table or file grows with the age of a cluster (L3). The check finds the
+ * tables by walking the object graph of each process, so a new table is checked automatically.
+ * {@link SimSink} checks the sizes of frames.
  */
 final class SizeLimits {
   static final String INVARIANT = "everything-is-bounded";
 
   /**
-   * The maximum size of a table that has no entry in {@link #LIMITS}. The value is sufficient for three nodes and three clients.
+   * The maximum size of a table that has no entry in {@link #LIMITS}. The value is sufficient for
+   * three nodes and three clients.
    */
   private static final int DEFAULT_LIMIT = 64;
 
-  /**
-   * The maximum number of epochs that the header of a snapshot can contain.
-   */
+  /** The maximum number of epochs that the header of a snapshot can contain. */
   private static final int MAX_EPOCHS = 65_534;
 
   private static final Map<String, Integer> LIMITS =
@@ -51,7 +52,8 @@ final class SizeLimits {
           MAX_EPOCHS);
 
   /**
-   * The number of bytes that a snapshot may use for each session. Sessions are a snapshot's largest entries, because they contain cached answers.
+   * The number of bytes that a snapshot may use for each session. Sessions are a snapshot's largest
+   * entries, because they contain cached answers.
    */
   private static final int BYTES_PER_SESSION = 2048;
 
@@ -62,7 +64,8 @@ final class SizeLimits {
   private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
   /**
-   * The length that each array had when it was first checked, by field name. Most arrays are allocated only once, so this length serves as the array's size limit.
+   * The length that each array had when it was first checked, by field name. Most arrays are
+   * allocated only once, so this length serves as the array's size limit.
    */
   private final Map<String, Integer> firstArrayLengths = new HashMap<>();
 
@@ -71,7 +74,8 @@ final class SizeLimits {
   }
 
   /**
-   * Checks the sizes of the tables and files of every running node. Call this after the sessions and subscriptions of dead clients have expired.
+   * Checks the sizes of the tables and files of every running node. Call this after the sessions
+   * and subscriptions of dead clients have expired.
    */
   void checkNodes() {
     for (SimNode node : sim.processes()) {

@@ -41,7 +41,8 @@ final class SnapshotTask implements SnapshotTransfers {
   }
 
   /**
-   * Returns the newest snapshot from which the journal can be replayed. Returns null if there is no such snapshot and the journal starts at sequence 1.
+   * Returns the newest snapshot from which the journal can be replayed. Returns null if there is no
+   * such snapshot and the journal starts at sequence 1.
    */
   SimSnapshot found(Journal journal) {
     for (SimSnapshot snapshot : snapshots.newestFirst()) {
@@ -238,7 +239,8 @@ final class SnapshotTask implements SnapshotTransfers {
   }
 
   /**
-   * Selects the snapshot to send to a joining replica. This is the snapshot at sequence {@code preferred} if it exists, and otherwise the newest snapshot.
+   * Selects the snapshot to send to a joining replica. This is the snapshot at sequence {@code
+   * preferred} if it exists, and otherwise the newest snapshot.
    */
   private void serve(long preferred) {
     List<SimSnapshot> all = snapshots.newestFirst();

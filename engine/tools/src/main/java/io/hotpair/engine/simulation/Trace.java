@@ -16,7 +16,8 @@ final class Trace {
   private long digest;
 
   /**
-   * Creates a trace that keeps the last {@code kept} lines as text. If {@code kept} is 0, the trace computes only its digest.
+   * Creates a trace that keeps the last {@code kept} lines as text. If {@code kept} is 0, the trace
+   * computes only its digest.
    */
   Trace(int kept) {
     this.kept = kept;

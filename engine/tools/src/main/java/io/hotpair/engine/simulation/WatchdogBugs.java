@@ -18,13 +18,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Injected bugs that alter what a watchdog receives and decides. {@link InjectedBug} names the protocol rule that each bug violates.
+ * Injected bugs that alter what a watchdog receives and decides. {@link InjectedBug} names the
+ * protocol rule that each bug violates.
  */
 final class WatchdogBugs {
   private WatchdogBugs() {}
 
   /**
-   * Edits an admission request from an earlier view so that it appears to belong to the current view.
+   * Edits an admission request from an earlier view so that it appears to belong to the current
+   * view.
    */
   static Frame ofThisView(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.peer(
@@ -36,15 +38,14 @@ final class WatchdogBugs {
   }
 
   /**
-   * Edits a registration request so that the process appears to support every older wire version too.
+   * Edits a registration request so that the process appears to support every older wire version
+   * too.
    */
   static Frame ofAnyBuild(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.join(frame, join -> join.oldestWire(SimBuilds.FIRST));
   }
 
-  /**
-   * Edits a promise so that the node appears to have stored the oldest simulated wire version.
-   */
+  /** Edits a promise so that the node appears to have stored the oldest simulated wire version. */
   static Frame keepingFirstWire(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.promise(
         frame,
@@ -61,7 +62,8 @@ final class WatchdogBugs {
   }
 
   /**
-   * Edits a promise so that its sender appears to be the only member. The watchdog then does not wait for the other members' promises.
+   * Edits a promise so that its sender appears to be the only member. The watchdog then does not
+   * wait for the other members' promises.
    */
   static Frame asIfAlone(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.promise(
@@ -133,7 +135,8 @@ final class WatchdogBugs {
   }
 
   /**
-   * In a cold start, the watchdog uses the journal position from a restarted node's first heartbeat, instead of waiting for the node's current position.
+   * In a cold start, the watchdog uses the journal position from a restarted node's first
+   * heartbeat, instead of waiting for the node's current position.
    */
   static final class NoRollCall implements BugInjector {
     private final Map<Member, Position> first = new HashMap<>();
@@ -159,7 +162,8 @@ final class WatchdogBugs {
   }
 
   /**
-   * A standby watchdog keeps the promise of every process that it has ever heard from. After a takeover, its first view lists all of those processes.
+   * A standby watchdog keeps the promise of every process that it has ever heard from. After a
+   * takeover, its first view lists all of those processes.
    */
   static final class KeepEveryPromise implements BugInjector {
     private final Map<Integer, Set<ProcessRegistration>> promised = new HashMap<>();

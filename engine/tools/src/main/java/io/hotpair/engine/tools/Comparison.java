@@ -3,7 +3,8 @@ package io.hotpair.engine.tools;
 /**
  * The result of comparing two journals or two replays.
  *
- * @param isPrefix whether one history is a prefix of the other. This is also true if they are equal.
+ * @param isPrefix whether one history is a prefix of the other. This is also true if they are
+ *     equal.
  * @param last the sequence number up to which both histories match
  */
 public record Comparison(boolean isEqual, boolean isPrefix, long last, String text) {

@@ -15,9 +15,13 @@ import java.util.Locale;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Checks that the snapshots, the journal and the outputs in a directory belong to the same history. Each part can be intact even though the parts are inconsistent, for example in a copy of a running node.
+ * Checks that the snapshots, the journal and the outputs in a directory belong to the same history.
+ * Each part can be intact even though the parts are inconsistent, for example in a copy of a
+ * running node.
  *
- * <p>Pass the snapshots to this class first, then the journal, then the outputs. A running node writes these parts in the opposite order. Data that the node adds during the check is therefore not mistaken for a loss.
+ * <p>Pass the snapshots to this class first, then the journal, then the outputs. A running node
+ * writes these parts in the opposite order. Data that the node adds during the check is therefore
+ * not mistaken for a loss.
  */
 final class DirectoryConsistency {
   private final Path directory;
@@ -26,7 +30,8 @@ final class DirectoryConsistency {
   private final boolean isBackup;
 
   /**
-   * Whether the files may change during the check because the node is running. The node may have written more than the check has read, or may be installing a peer's snapshot.
+   * Whether the files may change during the check because the node is running. The node may have
+   * written more than the check has read, or may be installing a peer's snapshot.
    */
   private final boolean isChanging;
 
@@ -122,7 +127,9 @@ final class DirectoryConsistency {
   }
 
   /**
-   * Checks that the last output has the same timestamp as the journal record that produced it. This detects files from different clusters, which can have the same epochs and sequence numbers but not the same timestamps.
+   * Checks that the last output has the same timestamp as the journal record that produced it. This
+   * detects files from different clusters, which can have the same epochs and sequence numbers but
+   * not the same timestamps.
    */
   private void requireSameTime() {
     try (JournalScan scan = JournalScan.open(directory, lastMadeBy)) {

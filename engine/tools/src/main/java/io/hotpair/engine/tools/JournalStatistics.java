@@ -172,7 +172,8 @@ final class JournalStatistics {
   }
 
   /**
-   * Returns the display label for the value of a record's session id field. In an output log, that field identifies a stream or an owner instead of a session.
+   * Returns the display label for the value of a record's session id field. In an output log, that
+   * field identifies a stream or an owner instead of a session.
    */
   private String sessionOrStream(long id) {
     if (!kinds.containsKey(RecordKind.OUTPUT)) {

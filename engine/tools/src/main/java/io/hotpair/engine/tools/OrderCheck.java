@@ -10,9 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Checks the order of the records in a journal or an output log. In a journal, each epoch must begin with an EpochStart record that names the previous epoch. No other record may be an EpochStart.
+ * Checks the order of the records in a journal or an output log. In a journal, each epoch must
+ * begin with an EpochStart record that names the previous epoch. No other record may be an
+ * EpochStart.
  *
- * <p>An output log has no EpochStart records, and skips epochs that had no outputs. For an output log, this class instead checks that each stream's outputs are numbered consecutively, and that each output names the epoch of its predecessor.
+ * <p>An output log has no EpochStart records, and skips epochs that had no outputs. For an output
+ * log, this class instead checks that each stream's outputs are numbered consecutively, and that
+ * each output names the epoch of its predecessor.
  */
 final class OrderCheck {
   private final Map<Long, Last> streams = new HashMap<>();

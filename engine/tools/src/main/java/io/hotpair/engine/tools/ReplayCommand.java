@@ -114,7 +114,9 @@ final class ReplayCommand extends Tool.OfNode {
   }
 
   /**
-   * Parses the optional snapshot file after an option. The next argument is taken as that file unless it is another option or a directory. A directory is taken to be the node's directory, and the replay then starts from the newest snapshot.
+   * Parses the optional snapshot file after an option. The next argument is taken as that file
+   * unless it is another option or a directory. A directory is taken to be the node's directory,
+   * and the replay then starts from the newest snapshot.
    */
   static final class SnapshotConsumer implements IParameterConsumer {
     @Override

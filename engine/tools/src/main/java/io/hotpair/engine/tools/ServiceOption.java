@@ -48,7 +48,10 @@ final class ServiceOption {
   }
 
   /**
-   * Returns the service with which to decode a journal. If no service was specified, returns the order book only if the journal's first operation or output is an order book message. Assuming the order book for any other journal would show its records as malformed orders, and would give its streams the wrong names.
+   * Returns the service with which to decode a journal. If no service was specified, returns the
+   * order book only if the journal's first operation or output is an order book message. Assuming
+   * the order book for any other journal would show its records as malformed orders, and would give
+   * its streams the wrong names.
    */
   ServiceKind choiceIn(Path directory) {
     boolean isNamed = name != null || !classPath.isEmpty();
@@ -71,7 +74,8 @@ final class ServiceOption {
   }
 
   /**
-   * Checks whether the first operation or output in a directory is an order book message. Returns 0 if so, and otherwise that record's sequence number.
+   * Checks whether the first operation or output in a directory is an order book message. Returns 0
+   * if so, and otherwise that record's sequence number.
    */
   private static long firstOfOthers(Path directory) {
     try (JournalScan scan = JournalScan.open(directory)) {

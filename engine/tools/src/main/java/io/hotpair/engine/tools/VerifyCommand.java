@@ -30,7 +30,8 @@ import picocli.CommandLine.Command;
     })
 final class VerifyCommand extends Tool.OfNode {
   /**
-   * The first snapshot corruption found, or null. It is reported only after the journal and the output log are verified, because their condition determines how serious the corruption is.
+   * The first snapshot corruption found, or null. It is reported only after the journal and the
+   * output log are verified, because their condition determines how serious the corruption is.
    */
   private RuntimeException snapshotDamage;
 

@@ -5,7 +5,8 @@ import io.hotpair.engine.events.Notices;
 import java.util.function.BiConsumer;
 
 /**
- * The destination of the adapters' events and notices. It is backed by an {@link EventLog} in production, and by the trace in the simulator.
+ * The destination of the adapters' events and notices. It is backed by an {@link EventLog} in
+ * production, and by the trace in the simulator.
  */
 public record AdapterLog(BiConsumer<String, Object[]> events, Notices notices) {
   public static AdapterLog of(EventLog log) {

@@ -8,7 +8,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Passes client messages to the node. While the node is waiting for a role, a request for a session or subscription is answered with the reason for the wait. Other messages are dropped during the wait, and the clients retransmit them. Used on the sequencing thread.
+ * Passes client messages to the node. While the node is waiting for a role, a request for a session
+ * or subscription is answered with the reason for the wait. Other messages are dropped during the
+ * wait, and the clients retransmit them. Used on the sequencing thread.
  */
 final class ClientAdapter implements IngressHandler {
   private final Node node;
@@ -22,7 +24,9 @@ final class ClientAdapter implements IngressHandler {
   }
 
   /**
-   * Returns whether to drop a session's message. All messages are dropped while the node is waiting for a role. Session ids of 0 or less are never accepted from the network, because they belong to links and in-process clients.
+   * Returns whether to drop a session's message. All messages are dropped while the node is waiting
+   * for a role. Session ids of 0 or less are never accepted from the network, because they belong
+   * to links and in-process clients.
    */
   private boolean isIgnored(long sessionId) {
     return unserved.isWaiting() || sessionId <= 0;

@@ -14,11 +14,14 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Sends this node's heartbeats (P10). Heartbeats are sent on the sequencing thread, so they stop if that thread is stuck. Each heartbeat also carries the node's progress, so the watchdog can detect a node that runs but does not advance.
+ * Sends this node's heartbeats (P10). Heartbeats are sent on the sequencing thread, so they stop if
+ * that thread is stuck. Each heartbeat also carries the node's progress, so the watchdog can detect
+ * a node that runs but does not advance.
  */
 public final class HeartbeatSender {
   /**
-   * Maps each role to its wire encoding. A switch would be worse: the JIT compiler omits cases that it has never seen, so a promotion would deoptimize the entire duty cycle.
+   * Maps each role to its wire encoding. A switch would be worse: the JIT compiler omits cases that
+   * it has never seen, so a promotion would deoptimize the entire duty cycle.
    */
   private static final Map<NodeRole, WireRole> WIRE_ROLES =
       new EnumMap<>(

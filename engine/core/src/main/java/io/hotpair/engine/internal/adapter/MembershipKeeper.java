@@ -6,7 +6,10 @@ import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.transport.ClusterId;
 
 /**
- * Stores the id of the watchdog register that the node follows, and the version of the last view that the node installed. These values distinguish the node's directory from a copy (I2). A promise to a watchdog takes effect only once it is stored here (W2). A background thread writes the values, so the duty cycle never waits for the disk.
+ * Stores the id of the watchdog register that the node follows, and the version of the last view
+ * that the node installed. These values distinguish the node's directory from a copy (I2). A
+ * promise to a watchdog takes effect only once it is stored here (W2). A background thread writes
+ * the values, so the duty cycle never waits for the disk.
  */
 public final class MembershipKeeper {
   private final Store store;
@@ -14,11 +17,13 @@ public final class MembershipKeeper {
   private final Node node;
 
   /**
-   * The cluster id, register id and view version that are stored in a node's directory. Any thread may read them.
+   * The cluster id, register id and view version that are stored in a node's directory. Any thread
+   * may read them.
    */
   public interface Store {
     /**
-     * Returns the stored cluster id, or {@link ClusterId#UNKNOWN} if the directory has never joined a cluster.
+     * Returns the stored cluster id, or {@link ClusterId#UNKNOWN} if the directory has never joined
+     * a cluster.
      */
     long clusterId();
 
@@ -28,12 +33,14 @@ public final class MembershipKeeper {
     long version();
 
     /**
-     * Replaces the stored cluster id, register id and view version. The values are on disk when this method returns.
+     * Replaces the stored cluster id, register id and view version. The values are on disk when
+     * this method returns.
      */
     void keep(long clusterId, long registerId, long version);
 
     /**
-     * Returns the sequence of the last journal record that is known to be fsynced. That record may have been truncated since.
+     * Returns the sequence of the last journal record that is known to be fsynced. That record may
+     * have been truncated since.
      */
     long forced();
   }
@@ -44,9 +51,7 @@ public final class MembershipKeeper {
     register = new FollowedRegister(store.registerId());
   }
 
-  /**
-   * Writes any change in the register id or the view version to disk. This method may block.
-   */
+  /** Writes any change in the register id or the view version to disk. This method may block. */
   public void flush() {
     long version = node.sharedRole().version();
     StoredRegister kept = node.keptRegister();
@@ -59,14 +64,16 @@ public final class MembershipKeeper {
   }
 
   /**
-   * Stores the id of the cluster that has registered this process, and that cluster's register id. Both ids are on disk when this method returns. Thread-safe.
+   * Stores the id of the cluster that has registered this process, and that cluster's register id.
+   * Both ids are on disk when this method returns. Thread-safe.
    */
   void join(long clusterId, long registerId) {
     store(clusterId, registerId, 0);
   }
 
   /**
-   * Stores the given values, but never lowers the stored register id or view version. Two threads call this method, so the arguments may be out of date.
+   * Stores the given values, but never lowers the stored register id or view version. Two threads
+   * call this method, so the arguments may be out of date.
    */
   private synchronized void store(long clusterId, long registerId, long version) {
     store.keep(

@@ -17,12 +17,14 @@ public final class NodeAdapters implements AutoCloseable {
   private final NodeHandlers handlers;
 
   /**
-   * Tells clients why this node does not serve them. Null on an observer, which sends no such notifications.
+   * Tells clients why this node does not serve them. Null on an observer, which sends no such
+   * notifications.
    */
   private final UnservedClients unserved;
 
   /**
-   * Creates and connects the adapters of a node. The node must already have its copy of the register ({@link Node#keptRegister}).
+   * Creates and connects the adapters of a node. The node must already have its copy of the
+   * register ({@link Node#keptRegister}).
    *
    * @param request the identity with which this process registers.
    */
@@ -70,7 +72,8 @@ public final class NodeAdapters implements AutoCloseable {
   /**
    * Returns whether the node should receive client messages now. Call this in every duty cycle.
    *
-   * <p>A node that is replaying or far behind receives no client messages. Such a node could not keep up with them, and would have to read seconds of old operations after becoming a member.
+   * <p>A node that is replaying or far behind receives no client messages. Such a node could not
+   * keep up with them, and would have to read seconds of old operations after becoming a member.
    */
   public boolean isReceivingClients(long nowNs) {
     // An observer is never connected, and answers every client that queries it.

@@ -5,7 +5,9 @@ import io.hotpair.transport.IngressHandler;
 import org.agrona.DirectBuffer;
 
 /**
- * Handles client queries on an observer, and ignores all other client messages. Each query states the last sequence that its client has seen. The query stays unread until this node knows that sequence to be committed. Used on the sequencing thread.
+ * Handles client queries on an observer, and ignores all other client messages. Each query states
+ * the last sequence that its client has seen. The query stays unread until this node knows that
+ * sequence to be committed. Used on the sequencing thread.
  */
 final class ObserverIngress implements IngressHandler {
   private final Node node;

@@ -40,9 +40,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   private final NanoClock clock;
   private RelayedIngress relayed;
 
-  /**
-   * A callback that stops this node when its state differs from the primary's.
-   */
+  /** A callback that stops this node when its state differs from the primary's. */
   @FunctionalInterface
   public interface DivergenceHandler {
     void onDivergence(int primaryId, long sequence);
@@ -66,7 +64,8 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   }
 
   /**
-   * Sets the handler for the client messages that standbys relay. Call this before polling the catch-up stream, which carries those messages.
+   * Sets the handler for the client messages that standbys relay. Call this before polling the
+   * catch-up stream, which carries those messages.
    */
   void passRelayedTo(IngressHandler clients) {
     relayed = new RelayedIngress(node.relayInbox(), clients);

@@ -20,11 +20,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Registers this process with the watchdog. The request is repeated until the watchdog assigns an incarnation. Until then, the process takes no part in the cluster. Used on the sequencing thread.
+ * Registers this process with the watchdog. The request is repeated until the watchdog assigns an
+ * incarnation. Until then, the process takes no part in the cluster. Used on the sequencing thread.
  *
- * <p>A registered process keeps announcing itself while it is outside the view or receives nothing from the watchdog. The announcements are needed because a new register may not know the process, or a newer process may have replaced this one.
+ * <p>A registered process keeps announcing itself while it is outside the view or receives nothing
+ * from the watchdog. The announcements are needed because a new register may not know the process,
+ * or a newer process may have replaced this one.
  *
- * <p>A process with a new directory belongs to no cluster yet. To avoid joining the wrong cluster, the process waits briefly after the first response. If two clusters with the configured name both accept the process, it joins neither.
+ * <p>A process with a new directory belongs to no cluster yet. To avoid joining the wrong cluster,
+ * the process waits briefly after the first response. If two clusters with the configured name both
+ * accept the process, it joins neither.
  */
 public final class Registration {
   private static final String NOTICE = "letIn";
@@ -101,7 +106,8 @@ public final class Registration {
   }
 
   /**
-   * Responds to the pending prepare request of a watchdog that may take over. The response carries this node's copy of the register, and the id of the register that the node follows.
+   * Responds to the pending prepare request of a watchdog that may take over. The response carries
+   * this node's copy of the register, and the id of the register that the node follows.
    */
   private void answer(ControlPublisher publisher, long nowNs) {
     StoredRegister.PrepareRequest prepare = kept.takePrepareRequest();
@@ -131,7 +137,8 @@ public final class Registration {
   }
 
   /**
-   * Returns whether this process must register again. That is the case if the process is outside the view and another watchdog has taken over since the last registration.
+   * Returns whether this process must register again. That is the case if the process is outside
+   * the view and another watchdog has taken over since the last registration.
    */
   private boolean mustRegisterAgain() {
     long incarnation = node.protocol().incarnation();
@@ -142,7 +149,8 @@ public final class Registration {
   }
 
   /**
-   * Handles a watchdog's response to a registration request. A response that is addressed to another process is ignored.
+   * Handles a watchdog's response to a registration request. A response that is addressed to
+   * another process is ignored.
    */
   void onWelcome(WelcomeDecoder frame) {
     boolean isOwn = frame.targetId() == own().nodeId() && frame.processId() == own().processId();

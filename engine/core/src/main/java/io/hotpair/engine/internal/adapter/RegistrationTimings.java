@@ -7,8 +7,10 @@ import java.util.concurrent.TimeUnit;
  *
  * @param retryNs the interval between registration requests.
  * @param reminderNs the interval at which an already registered process announces itself again.
- * @param versionsNs the interval between reports of the wire versions. The watchdog regards a process as absent after one second without a report.
- * @param discoveryNs how long a process with a new directory waits for a response from a second cluster before it joins the first.
+ * @param versionsNs the interval between reports of the wire versions. The watchdog regards a
+ *     process as absent after one second without a report.
+ * @param discoveryNs how long a process with a new directory waits for a response from a second
+ *     cluster before it joins the first.
  */
 public record RegistrationTimings(
     long retryNs, long reminderNs, long versionsNs, long discoveryNs) {
@@ -20,7 +22,8 @@ public record RegistrationTimings(
           TimeUnit.MILLISECONDS.toNanos(100));
 
   /**
-   * Returns a copy in which a new node joins the first cluster that accepts it, without waiting for others. Use this on a network with only one cluster, for example in a test.
+   * Returns a copy in which a new node joins the first cluster that accepts it, without waiting for
+   * others. Use this on a network with only one cluster, for example in a test.
    */
   public RegistrationTimings withoutDiscovery() {
     return new RegistrationTimings(retryNs, reminderNs, versionsNs, 0);

@@ -38,7 +38,8 @@ public final class TransportPeerOutput implements PeerOutput {
   /**
    * Creates the output.
    *
-   * @param driver an action that runs one duty cycle of the media driver, provided that this thread is responsible for the driver.
+   * @param driver an action that runs one duty cycle of the media driver, provided that this thread
+   *     is responsible for the driver.
    */
   public TransportPeerOutput(int nodeId, Runnable driver) {
     this.nodeId = nodeId;

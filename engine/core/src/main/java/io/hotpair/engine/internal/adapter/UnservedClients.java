@@ -21,7 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class UnservedClients implements AutoCloseable {
   /**
-   * The maximum number of clients that are being told at the same time why they get no service. Further clients are not told until one of these clients stops asking.
+   * The maximum number of clients that are being told at the same time why they get no service.
+   * Further clients are not told until one of these clients stops asking.
    */
   private static final int MAX_CLIENTS = 16;
 
@@ -29,12 +30,14 @@ final class UnservedClients implements AutoCloseable {
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(3);
 
   /**
-   * How long a node must be without a role and without progress before it tells clients that it is waiting. A node that starts in a running cluster gets its role sooner.
+   * How long a node must be without a role and without progress before it tells clients that it is
+   * waiting. A node that starts in a running cluster gets its role sooner.
    */
   private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The maximum number of distinct wrong cluster names from clients that are logged. Ordinary misconfiguration produces fewer.
+   * The maximum number of distinct wrong cluster names from clients that are logged. Ordinary
+   * misconfiguration produces fewer.
    */
   private static final int MAX_NAMES = 16;
 
@@ -65,14 +68,16 @@ final class UnservedClients implements AutoCloseable {
   }
 
   /**
-   * Returns whether the node has no role and nothing to replay. In that state, the node reads client messages only to tell the clients why it is not serving.
+   * Returns whether the node has no role and nothing to replay. In that state, the node reads
+   * client messages only to tell the clients why it is not serving.
    */
   boolean isWaiting() {
     return isWaiting;
   }
 
   /**
-   * Returns true if this node cannot serve a client or subscriber. In that case, the requester is also sent the reason once it has kept asking for a while.
+   * Returns true if this node cannot serve a client or subscriber. In that case, the requester is
+   * also sent the reason once it has kept asking for a while.
    *
    * @param wantedName the name of the cluster that the requester wants, or empty for any cluster.
    */
@@ -123,7 +128,8 @@ final class UnservedClients implements AutoCloseable {
   }
 
   /**
-   * Handles a request from a client or subscriber that cannot be served. Sends {@code why} to the requester once it has kept asking for a second.
+   * Handles a request from a client or subscriber that cannot be served. Sends {@code why} to the
+   * requester once it has kept asking for a second.
    */
   void onRequest(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
     Requester client = requesters.get(id);

@@ -33,9 +33,7 @@ public final class CatchUp {
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
 
-  /**
-   * The node's output log, or null if it has none. In that case, {@link #outputs} is null too.
-   */
+  /** The node's output log, or null if it has none. In that case, {@link #outputs} is null too. */
   private OutputLog outputLog;
 
   private CatchUpServer outputs;
@@ -47,8 +45,10 @@ public final class CatchUp {
   /**
    * Creates the catch-up handler of one node.
    *
-   * @param isTurnOver a check that returns true when {@link #poll} must stop sending for this duty cycle.
-   * @param onUnreadable a callback that receives the reason if a record cannot be read for a joining replica.
+   * @param isTurnOver a check that returns true when {@link #poll} must stop sending for this duty
+   *     cycle.
+   * @param onUnreadable a callback that receives the reason if a record cannot be read for a
+   *     joining replica.
    */
   public CatchUp(
       Journal journal,
@@ -100,14 +100,16 @@ public final class CatchUp {
   }
 
   /**
-   * Returns the sequence of the first record that a joining replica still needs, or {@link Long#MAX_VALUE} if no replica needs any. Thread-safe.
+   * Returns the sequence of the first record that a joining replica still needs, or {@link
+   * Long#MAX_VALUE} if no replica needs any. Thread-safe.
    */
   public long heldFrom() {
     return heldFrom;
   }
 
   /**
-   * Returns the sequence of the first record that the primary will send to a standby. If the standby lacks earlier records, it must fetch a snapshot instead of them.
+   * Returns the sequence of the first record that the primary will send to a standby. If the
+   * standby lacks earlier records, it must fetch a snapshot instead of them.
    */
   public long firstRecordFor(PeerMessage.AlignRequest request) {
     records.retryUnreadable();
@@ -154,7 +156,8 @@ public final class CatchUp {
   }
 
   /**
-   * Requests a snapshot from the primary, whose journal no longer has the records that this node needs. Has no effect if this node is a member.
+   * Requests a snapshot from the primary, whose journal no longer has the records that this node
+   * needs. Has no effect if this node is a member.
    */
   public void askForSnapshot(long nowNs) {
     if (protocol.isOutside()) {
@@ -175,7 +178,8 @@ public final class CatchUp {
   }
 
   /**
-   * Returns whether this node's output log has all outputs that were published before a snapshot. If outputs are missing, this method also requests them from the primary.
+   * Returns whether this node's output log has all outputs that were published before a snapshot.
+   * If outputs are missing, this method also requests them from the primary.
    */
   public boolean hasOutputsOf(StateSnapshot snapshot) {
     long position = snapshot.outputs();
@@ -201,7 +205,8 @@ public final class CatchUp {
   }
 
   /**
-   * Fsyncs the outputs that were copied from the primary's output log. Call this before installing a snapshot from the primary.
+   * Fsyncs the outputs that were copied from the primary's output log. Call this before installing
+   * a snapshot from the primary.
    */
   public void forceOutputs() {
     if (outputs != null) {

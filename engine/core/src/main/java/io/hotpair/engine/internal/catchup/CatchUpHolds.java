@@ -4,13 +4,17 @@ import io.hotpair.engine.internal.protocol.NodeIds;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the records that the primary must not prune because joining replicas still need them. Each such replica has a <em>hold</em> on the records from a given sequence on.
+ * Tracks the records that the primary must not prune because joining replicas still need them. Each
+ * such replica has a <em>hold</em> on the records from a given sequence on.
  *
- * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A hold therefore lasts from the replica's first request until the replica has caught up or its heartbeats stop. Used on the sequencing thread.
+ * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A
+ * hold therefore lasts from the replica's first request until the replica has caught up or its
+ * heartbeats stop. Used on the sequencing thread.
  */
 final class CatchUpHolds {
   /**
-   * How long the primary keeps records for a silent replica. The time is long enough for the replica to restart and resume its transfer.
+   * How long the primary keeps records for a silent replica. The time is long enough for the
+   * replica to restart and resume its transfer.
    */
   static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -26,7 +30,8 @@ final class CatchUpHolds {
   }
 
   /**
-   * Protects the records after a snapshot from pruning, because a replica is fetching that snapshot.
+   * Protects the records after a snapshot from pruning, because a replica is fetching that
+   * snapshot.
    */
   void onSnapshotRequest(int nodeId, long sequence) {
     Hold hold = holdOf(nodeId);
@@ -36,7 +41,8 @@ final class CatchUpHolds {
   }
 
   /**
-   * Updates which records are kept for a replica, after the replica has requested a range of records.
+   * Updates which records are kept for a replica, after the replica has requested a range of
+   * records.
    */
   void onRecordsRequest(int nodeId, long from, long to) {
     boolean isFirst = holds[nodeId] == null;
@@ -56,9 +62,7 @@ final class CatchUpHolds {
     return holds[nodeId];
   }
 
-  /**
-   * Notes that a replica is alive, so that the records it needs stay protected from pruning.
-   */
+  /** Notes that a replica is alive, so that the records it needs stay protected from pruning. */
   void onHeartbeat(int nodeId) {
     if (holds[nodeId] != null) {
       holds[nodeId].isHeard = true;
@@ -66,7 +70,8 @@ final class CatchUpHolds {
   }
 
   /**
-   * Handles a replica's append position. If the replica has caught up, its records are no longer protected from pruning.
+   * Handles a replica's append position. If the replica has caught up, its records are no longer
+   * protected from pruning.
    */
   void onAppended(int nodeId, long sequence, long primaryLastSequence) {
     Hold hold = holds[nodeId];
@@ -82,7 +87,8 @@ final class CatchUpHolds {
   }
 
   /**
-   * Stops protecting records for replicas that have been silent for too long. If this node is no longer the primary, stops protecting all records.
+   * Stops protecting records for replicas that have been silent for too long. If this node is no
+   * longer the primary, stops protecting all records.
    *
    * @return the sequence of the first protected record, or {@link Long#MAX_VALUE} if there is none.
    */

@@ -18,12 +18,16 @@ import java.util.function.Consumer;
  */
 final class CatchUpServer {
   /**
-   * The maximum number of records sent to a replica per duty cycle, which is a few hundred microseconds of work. On shared cores, a node runs only a few hundred cycles per second, so this value then limits the speed of catch-up.
+   * The maximum number of records sent to a replica per duty cycle, which is a few hundred
+   * microseconds of work. On shared cores, a node runs only a few hundred cycles per second, so
+   * this value then limits the speed of catch-up.
    */
   private static final int LIMIT = 512;
 
   /**
-   * How long an idle journal cursor stays open for a standby's next request. Reopening the cursor each time would be costly: opening stalls the primary for milliseconds, and a standby that is short of CPU sends several requests per second.
+   * How long an idle journal cursor stays open for a standby's next request. Reopening the cursor
+   * each time would be costly: opening stalls the primary for milliseconds, and a standby that is
+   * short of CPU sends several requests per second.
    */
   private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -36,7 +40,8 @@ final class CatchUpServer {
   private int active;
 
   /**
-   * The sequence of the last record that could not be read for a joining replica, or 0 if there is none.
+   * The sequence of the last record that could not be read for a joining replica, or 0 if there is
+   * none.
    */
   private long unreadable;
 
@@ -57,7 +62,8 @@ final class CatchUpServer {
   /**
    * Creates a server.
    *
-   * @param isTurnOver a check that returns true when {@link #poll} must stop. A time limit is needed because long or uncached records are slow to read.
+   * @param isTurnOver a check that returns true when {@link #poll} must stop. A time limit is
+   *     needed because long or uncached records are slow to read.
    */
   CatchUpServer(
       Journal journal,
@@ -134,7 +140,8 @@ final class CatchUpServer {
   }
 
   /**
-   * Forgets an earlier journal read error, so that the record is tried again. The error may have been temporary.
+   * Forgets an earlier journal read error, so that the record is tried again. The error may have
+   * been temporary.
    */
   void retryUnreadable() {
     unreadable = 0;
@@ -201,7 +208,9 @@ final class CatchUpServer {
   }
 
   /**
-   * Handles a failure to read a record that a replica has requested. If the replica is a member, the error is rethrown to stop this primary, because the member can take over. For a joining replica, the error is only reported, because stopping the primary would stop the cluster.
+   * Handles a failure to read a record that a replica has requested. If the replica is a member,
+   * the error is rethrown to stop this primary, because the member can take over. For a joining
+   * replica, the error is only reported, because stopping the primary would stop the cluster.
    */
   private void onReadError(Follower follower, JournalException error) {
     if (isMember(follower.nodeId, follower.incarnation)) {

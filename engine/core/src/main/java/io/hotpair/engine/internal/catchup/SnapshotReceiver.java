@@ -7,7 +7,8 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Fetches the primary's snapshot in chunks, on a replica that is too far behind to catch up from the primary's journal (P8 a). Lost chunks are requested again. Used on the sequencing thread.
+ * Fetches the primary's snapshot in chunks, on a replica that is too far behind to catch up from
+ * the primary's journal (P8 a). Lost chunks are requested again. Used on the sequencing thread.
  */
 final class SnapshotReceiver {
   private static final long WINDOW = 256 << 10;
@@ -26,7 +27,8 @@ final class SnapshotReceiver {
   }
 
   /**
-   * Requests the next range of the snapshot, if the previously requested range has arrived or timed out.
+   * Requests the next range of the snapshot, if the previously requested range has arrived or timed
+   * out.
    */
   void ask(Member self, View view, long nowNs) {
     if (!transfers.isAcceptingChunks()) {

@@ -9,7 +9,10 @@ import io.hotpair.engine.protocol.Member;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends a snapshot in chunks from the primary to a joining replica (P8 a). A replica gets a snapshot if the primary's journal no longer has the next record that the replica needs, or if sending the records would take longer. Only a few chunks are sent per duty cycle, so that the live stream is not delayed. Used on the sequencing thread.
+ * Sends a snapshot in chunks from the primary to a joining replica (P8 a). A replica gets a
+ * snapshot if the primary's journal no longer has the next record that the replica needs, or if
+ * sending the records would take longer. Only a few chunks are sent per duty cycle, so that the
+ * live stream is not delayed. Used on the sequencing thread.
  */
 final class SnapshotServer {
   /** The maximum length of a chunk, in bytes. */
@@ -19,7 +22,9 @@ final class SnapshotServer {
   private static final long IDLE_NS = 5_000_000_000L;
 
   /**
-   * The number of failed snapshot requests after which a replica is sent journal records instead. The limit applies only if the snapshot was chosen merely to speed up catch-up. Reaching the limit takes a few seconds, and suggests that the snapshot is corrupt.
+   * The number of failed snapshot requests after which a replica is sent journal records instead.
+   * The limit applies only if the snapshot was chosen merely to speed up catch-up. Reaching the
+   * limit takes a few seconds, and suggests that the snapshot is corrupt.
    */
   private static final int MAX_FAILED_REQUESTS = 200;
 
@@ -56,7 +61,9 @@ final class SnapshotServer {
   }
 
   /**
-   * Returns the sequence of the first record to send to a standby that is aligning its journal. If the standby lacks earlier records, it must fetch a snapshot instead of them. A member never gets a snapshot, because commits depend on the member's journal.
+   * Returns the sequence of the first record to send to a standby that is aligning its journal. If
+   * the standby lacks earlier records, it must fetch a snapshot instead of them. A member never
+   * gets a snapshot, because commits depend on the member's journal.
    */
   long firstRecordFor(PeerMessage.AlignRequest request) {
     int followerId = request.from().nodeId();

@@ -1,9 +1,12 @@
 package io.hotpair.engine.internal.client;
 
 /**
- * Decides when a client acknowledges its answers, so that only one node has to send each answer. The other nodes delay their copies, and skip a copy that is acknowledged in time.
+ * Decides when a client acknowledges its answers, so that only one node has to send each answer.
+ * The other nodes delay their copies, and skip a copy that is acknowledged in time.
  *
- * <p>An acknowledgement normally travels with an operation, and is sent often enough to arrive before the delay expires. A standalone acknowledgement costs the nodes as much as an answer, so the client sends one only after many answers.
+ * <p>An acknowledgement normally travels with an operation, and is sent often enough to arrive
+ * before the delay expires. A standalone acknowledgement costs the nodes as much as an answer, so
+ * the client sends one only after many answers.
  *
  * <p>Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
@@ -18,7 +21,8 @@ public final class AnswerAckPolicy {
   /**
    * Creates a policy.
    *
-   * @param secondAnswerNs how long a node delays an answer that another node sends first. With 0, the client sends no acknowledgements.
+   * @param secondAnswerNs how long a node delays an answer that another node sends first. With 0,
+   *     the client sends no acknowledgements.
    */
   public AnswerAckPolicy(long secondAnswerNs) {
     intervalNs = secondAnswerNs / SHARE;

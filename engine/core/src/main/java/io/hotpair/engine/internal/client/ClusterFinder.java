@@ -7,7 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Identifies the cluster that responds to a client, before the client sends any operation. If two clusters with the same name respond, the client must not guess, because its operations could reach the wrong cluster. This class has no network and no clock. Not thread-safe.
+ * Identifies the cluster that responds to a client, before the client sends any operation. If two
+ * clusters with the same name respond, the client must not guess, because its operations could
+ * reach the wrong cluster. This class has no network and no clock. Not thread-safe.
  */
 public final class ClusterFinder {
   /**

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * Subscribes to one stream over a client's transport. This class reports the subscriber's position to the nodes and delivers the outputs.
+ * Subscribes to one stream over a client's transport. This class reports the subscriber's position
+ * to the nodes and delivers the outputs.
  */
 public final class Following {
   private final long followerId;
@@ -108,7 +109,8 @@ public final class Following {
   }
 
   /**
-   * Returns the {@link OutputMerge} that combines the outputs from all nodes and holds the subscriber's position.
+   * Returns the {@link OutputMerge} that combines the outputs from all nodes and holds the
+   * subscriber's position.
    */
   public OutputMerge merge() {
     return merge;

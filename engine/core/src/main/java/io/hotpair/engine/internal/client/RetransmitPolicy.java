@@ -1,11 +1,17 @@
 package io.hotpair.engine.internal.client;
 
 /**
- * Decides when a client retransmits operations. If no new answer arrives within a timeout, the client retransmits all unanswered operations once.
+ * Decides when a client retransmits operations. If no new answer arrives within a timeout, the
+ * client retransmits all unanswered operations once.
  *
- * <p>The primary accepts a session's operations only in order. As long as answers keep arriving, the later operations are presumed to be in flight, and retransmitting them would only add load. Once an operation is lost, the primary drops all later operations. The client must then retransmit all unanswered operations before it sends a new one.
+ * <p>The primary accepts a session's operations only in order. As long as answers keep arriving,
+ * the later operations are presumed to be in flight, and retransmitting them would only add load.
+ * Once an operation is lost, the primary drops all later operations. The client must then
+ * retransmit all unanswered operations before it sends a new one.
  *
- * <p>In all methods, {@code oldest} is the client sequence of the oldest unanswered operation. If all operations are answered, {@code oldest} is the next client sequence. Times are nanoseconds of a monotonic clock. Not thread-safe.
+ * <p>In all methods, {@code oldest} is the client sequence of the oldest unanswered operation. If
+ * all operations are answered, {@code oldest} is the next client sequence. Times are nanoseconds of
+ * a monotonic clock. Not thread-safe.
  */
 public final class RetransmitPolicy {
   private final long afterNs;
@@ -48,7 +54,8 @@ public final class RetransmitPolicy {
   }
 
   /**
-   * Returns the client sequence of the next operation to retransmit. If there is none, the result is greater than or equal to {@link #end}.
+   * Returns the client sequence of the next operation to retransmit. If there is none, the result
+   * is greater than or equal to {@link #end}.
    */
   public long from(long oldest) {
     return Math.max(from, oldest);

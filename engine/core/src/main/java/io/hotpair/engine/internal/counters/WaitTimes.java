@@ -11,7 +11,10 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A fixed-bucket histogram of the operation latencies that a node measures while it is primary. The histogram is stored in a small file in the media driver's directory, because Aeron has too few counters for all buckets. One thread writes the file without allocating, and other processes read it.
+ * A fixed-bucket histogram of the operation latencies that a node measures while it is primary. The
+ * histogram is stored in a small file in the media driver's directory, because Aeron has too few
+ * counters for all buckets. One thread writes the file without allocating, and other processes read
+ * it.
  */
 public final class WaitTimes implements AutoCloseable {
   private static final long[] BOUNDS_US = {

@@ -22,7 +22,8 @@ public final class ClockNotices {
   private final int[] ids;
 
   /**
-   * The clock skew that was last reported for each host. A notice keeps this value until the skew changes significantly, so that its text stays stable.
+   * The clock skew that was last reported for each host. A notice keeps this value until the skew
+   * changes significantly, so that its text stays stable.
    */
   private final long[] reportedNs = new long[Topology.WATCHDOG_ID + 1];
 

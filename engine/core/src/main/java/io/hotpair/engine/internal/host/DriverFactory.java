@@ -24,7 +24,8 @@ import org.agrona.ErrorHandler;
  */
 public record DriverFactory(Settings settings, ThreadSettings threads, Topology topology) {
   /**
-   * The number of clients that a node's driver must support: the maximum number of sessions in a cluster, plus the same number of subscribers.
+   * The number of clients that a node's driver must support: the maximum number of sessions in a
+   * cluster, plus the same number of subscribers.
    */
   private static final int CLIENTS = 2 * 1024;
 

@@ -124,7 +124,9 @@ final class DutyThread implements Agent, AutoCloseable {
   }
 
   /**
-   * Runs a task on the calling thread, after the duty thread has stopped. This method is synchronized because several components may close at once, and the list of agents is not thread-safe.
+   * Runs a task on the calling thread, after the duty thread has stopped. This method is
+   * synchronized because several components may close at once, and the list of agents is not
+   * thread-safe.
    */
   private synchronized void runInPlace(FutureTask<?> task) {
     task.run();

@@ -4,7 +4,9 @@ import io.hotpair.engine.internal.threads.CallbackThreads;
 import java.util.function.Consumer;
 
 /**
- * Calls the application's failure handler on a new thread. Nothing waits for that thread, so the handler may block, close the component or call {@code System.exit}. A slow handler does not delay other components that share the failed component's threads.
+ * Calls the application's failure handler on a new thread. Nothing waits for that thread, so the
+ * handler may block, close the component or call {@code System.exit}. A slow handler does not delay
+ * other components that share the failed component's threads.
  */
 public record FailureHandlerThread(Consumer<Throwable> handler, IsolatedFaults faults)
     implements Consumer<Throwable> {

@@ -7,15 +7,24 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * A wall clock that is checked against the clocks of all hosts in the cluster, including the watchdog's host. It returns this host's time if that agrees with the median of all clocks, and otherwise returns the median. With an even number of clocks, the median is the earlier of the two middle values. An early timestamp is the safer error, because a timestamp in the future stays in the journal forever.
+ * A wall clock that is checked against the clocks of all hosts in the cluster, including the
+ * watchdog's host. It returns this host's time if that agrees with the median of all clocks, and
+ * otherwise returns the median. With an even number of clocks, the median is the earlier of the two
+ * middle values. An early timestamp is the safer error, because a timestamp in the future stays in
+ * the journal forever.
  *
- * <p>Each clock is stored as an offset from this process's monotonic clock. A remote clock therefore keeps advancing after its host fails. If the local clock is stepped, the new time is checked against the other clocks before any record uses it. Network delay makes remote clocks appear slightly behind, never ahead.
+ * <p>Each clock is stored as an offset from this process's monotonic clock. A remote clock
+ * therefore keeps advancing after its host fails. If the local clock is stepped, the new time is
+ * checked against the other clocks before any record uses it. Network delay makes remote clocks
+ * appear slightly behind, never ahead.
  *
- * <p>{@link #nanoTime} is thread-safe, does not allocate, and reads only the monotonic clock. Call all other methods on the thread that receives heartbeats.
+ * <p>{@link #nanoTime} is thread-safe, does not allocate, and reads only the monotonic clock. Call
+ * all other methods on the thread that receives heartbeats.
  */
 public final class HostClocks implements EpochNanoClock {
   /**
-   * The maximum difference at which two clocks count as agreeing. Clocks that NTP synchronizes never differ by this much, even if only some time servers smear a leap second.
+   * The maximum difference at which two clocks count as agreeing. Clocks that NTP synchronizes
+   * never differ by this much, even if only some time servers smear a leap second.
    */
   public static final long AGREEING_NS = 2_000_000_000;
 
@@ -23,7 +32,8 @@ public final class HostClocks implements EpochNanoClock {
   private static final int TRIES = 5;
 
   /**
-   * The maximum time that reading the wall clock may take for the result to count as accurate. The hosts' clocks differ by more than this anyway.
+   * The maximum time that reading the wall clock may take for the result to count as accurate. The
+   * hosts' clocks differ by more than this anyway.
    */
   private static final long READING_NS = 100_000;
 

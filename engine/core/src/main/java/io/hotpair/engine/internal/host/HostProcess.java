@@ -19,9 +19,7 @@ import org.agrona.concurrent.AgentTerminationException;
  * threading, one duty thread. Thread-safe.
  */
 public final class HostProcess implements AutoCloseable {
-  /**
-   * The error handler of the component whose agent the current thread is running, or null.
-   */
+  /** The error handler of the component whose agent the current thread is running, or null. */
   private static final ThreadLocal<ErrorHandler> RUNNING = new ThreadLocal<>();
 
   private final List<ErrorHandler> listeners = new CopyOnWriteArrayList<>();
@@ -75,7 +73,9 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Routes an error from the media driver to the affected components. Aeron also passes exceptions from message handlers, such as a divergence, to this method. Such an exception goes only to the component that was polling. Any other error goes to all components.
+   * Routes an error from the media driver to the affected components. Aeron also passes exceptions
+   * from message handlers, such as a divergence, to this method. Such an exception goes only to the
+   * component that was polling. Any other error goes to all components.
    */
   private void onError(Throwable error) {
     ErrorHandler polling = RUNNING.get();
@@ -102,7 +102,8 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Registers a component's error handler, which receives the media driver's errors on any thread. The driver stays open until every registration is closed.
+   * Registers a component's error handler, which receives the media driver's errors on any thread.
+   * The driver stays open until every registration is closed.
    *
    * @throws IllegalStateException if this {@code HostProcess} is closed.
    */

@@ -29,17 +29,20 @@ public enum IdleMode {
   SPIN;
 
   /**
-   * The number of processors from which the "auto" setting selects {@link #YIELD} instead of {@link #WAIT}. Such a machine can spare a core for a thread that never sleeps.
+   * The number of processors from which the "auto" setting selects {@link #YIELD} instead of {@link
+   * #WAIT}. Such a machine can spare a core for a thread that never sleeps.
    */
   private static final int ROOMY_PROCESSORS = 8;
 
   /**
-   * The number of spins before a thread parks. A few spins are enough, because each duty cycle polls every socket and takes about 10 microseconds.
+   * The number of spins before a thread parks. A few spins are enough, because each duty cycle
+   * polls every socket and takes about 10 microseconds.
    */
   private static final long SPINS = 2;
 
   /**
-   * The longest time that a thread blocks in {@link #WAIT} mode. It cannot be shorter, because a selector's timeout has a resolution of one millisecond.
+   * The longest time that a thread blocks in {@link #WAIT} mode. It cannot be shorter, because a
+   * selector's timeout has a resolution of one millisecond.
    */
   static final long LONGEST_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -72,7 +75,9 @@ public enum IdleMode {
   }
 
   /**
-   * Creates an idle strategy for the thread that runs the media driver. In {@link #WAIT} mode, the strategy blocks on the driver's sockets, provided that the driver is in invoker mode. In all other cases, the result is the same as from {@link #newStrategy()}.
+   * Creates an idle strategy for the thread that runs the media driver. In {@link #WAIT} mode, the
+   * strategy blocks on the driver's sockets, provided that the driver is in invoker mode. In all
+   * other cases, the result is the same as from {@link #newStrategy()}.
    */
   public IdleStrategy newStrategy(MediaDriverLauncher driver) {
     IdleStrategy waiting = this == WAIT ? driver.idleStrategy() : null;

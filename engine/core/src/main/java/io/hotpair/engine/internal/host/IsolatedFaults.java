@@ -6,7 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reports exceptions that do not affect the serving state. If a callback or task fails repeatedly, only its first failure produces a notice and a stack trace. It is reported again after a minute without failures. Thread-safe.
+ * Reports exceptions that do not affect the serving state. If a callback or task fails repeatedly,
+ * only its first failure produces a notice and a stack trace. It is reported again after a minute
+ * without failures. Thread-safe.
  */
 public final class IsolatedFaults {
   private static final int LOGGED_FRAMES = 20;

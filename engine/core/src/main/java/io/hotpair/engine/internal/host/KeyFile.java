@@ -41,7 +41,8 @@ import java.util.stream.Collectors;
  */
 public final class KeyFile {
   /**
-   * The maximum number of keys in a file: the signing key, plus a second key that is accepted during key rotation.
+   * The maximum number of keys in a file: the signing key, plus a second key that is accepted
+   * during key rotation.
    */
   private static final int MOST = 2;
 
@@ -170,7 +171,9 @@ public final class KeyFile {
   }
 
   /**
-   * Replaces the key file atomically, or creates it with mode 600. An existing file keeps its owner, group and mode, so that Hotpair's processes can still read a file that root has replaced. If the path is a symbolic link, the link's target is replaced.
+   * Replaces the key file atomically, or creates it with mode 600. An existing file keeps its
+   * owner, group and mode, so that Hotpair's processes can still read a file that root has
+   * replaced. If the path is a symbolic link, the link's target is replaced.
    *
    * @throws IOException if the file cannot be written; it is never left half written.
    */

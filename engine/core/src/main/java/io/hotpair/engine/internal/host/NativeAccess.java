@@ -3,7 +3,8 @@ package io.hotpair.engine.internal.host;
 import com.sun.jna.Native;
 
 /**
- * Loads JNA's native library early, so that a failure is reported clearly. JNA unpacks the library into a directory and maps it from there, which fails on a file system that is mounted noexec.
+ * Loads JNA's native library early, so that a failure is reported clearly. JNA unpacks the library
+ * into a directory and maps it from there, which fails on a file system that is mounted noexec.
  */
 public final class NativeAccess {
   private NativeAccess() {}

@@ -5,7 +5,9 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 /**
- * The host's wall clock. Reading the exact time allocates, so this class reads it only once a second, and whenever the clock has been stepped. Between readings, the time is extrapolated with the monotonic clock. Not thread-safe.
+ * The host's wall clock. Reading the exact time allocates, so this class reads it only once a
+ * second, and whenever the clock has been stepped. Between readings, the time is extrapolated with
+ * the monotonic clock. Not thread-safe.
  */
 final class SystemClock implements EpochNanoClock {
   private static final long EXACT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 /** Reads the cluster's hosts and channels from the settings. */
 public final class TopologySettings {
   /**
-   * The default MTU if all hosts are loopback addresses. It is half of the loopback interface's MTU.
+   * The default MTU if all hosts are loopback addresses. It is half of the loopback interface's
+   * MTU.
    */
   private static final int LOOPBACK_MTU = 32 << 10;
 

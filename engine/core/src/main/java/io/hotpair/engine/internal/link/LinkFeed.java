@@ -33,7 +33,8 @@ final class LinkFeed implements OutputMerge.Taker {
   private long taken;
 
   /**
-   * The number of the last output that was skipped because the source had deleted it before this link started, or 0 if none was skipped.
+   * The number of the last output that was skipped because the source had deleted it before this
+   * link started, or 0 if none was skipped.
    */
   private long goneTo;
 
@@ -124,7 +125,9 @@ final class LinkFeed implements OutputMerge.Taker {
   }
 
   /**
-   * Handles outputs that the source has deleted. A new link skips them, and starts at the first output that the source still has. A link that has already delivered outputs must not skip any, so it stops.
+   * Handles outputs that the source has deleted. A new link skips them, and starts at the first
+   * output that the source still has. A link that has already delivered outputs must not skip any,
+   * so it stops.
    */
   @Override
   public boolean onGone(long from, long to) {

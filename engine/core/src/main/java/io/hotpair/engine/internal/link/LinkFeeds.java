@@ -47,7 +47,8 @@ public final class LinkFeeds {
   }
 
   /**
-   * Passes each link its position in the replicated state, if the link has requested the position. Call this on the apply thread.
+   * Passes each link its position in the replicated state, if the link has requested the position.
+   * Call this on the apply thread.
    */
   public void reportPositions(ReplicatedState state) {
     for (LinkFeed feed : feeds) {

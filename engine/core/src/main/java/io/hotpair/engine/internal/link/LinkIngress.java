@@ -5,14 +5,16 @@ import org.agrona.DirectBuffer;
 /** Accepts a link's outputs as operations. Used on the sequencing thread. */
 public interface LinkIngress {
   /**
-   * Returns whether a link's session is open. If the session is not open and this node is the primary, this call starts to open it.
+   * Returns whether a link's session is open. If the session is not open and this node is the
+   * primary, this call starts to open it.
    *
    * @param source the link's component and stream.
    */
   boolean openLink(long sessionId, String source);
 
   /**
-   * Handles an output from a link. Unlike clients, links continue while intake is paused, because components that form a cycle would otherwise deadlock.
+   * Handles an output from a link. Unlike clients, links continue while intake is paused, because
+   * components that form a cycle would otherwise deadlock.
    *
    * @param before the number of the preceding output, or 0 if there is none.
    * @param buffer a buffer with the output at index 0, followed by the output's epoch.
@@ -21,7 +23,8 @@ public interface LinkIngress {
   boolean onLinked(long sessionId, long before, long number, DirectBuffer buffer, int length);
 
   /**
-   * Returns whether this primary has discarded some of a link's outputs up to {@code number} without sequencing them. If so, the link must fetch those outputs again.
+   * Returns whether this primary has discarded some of a link's outputs up to {@code number}
+   * without sequencing them. If so, the link must fetch those outputs again.
    */
   boolean hasDiscarded(long sessionId, long number);
 }

@@ -20,7 +20,8 @@ final class LinkPosition {
   }
 
   /**
-   * Returns whether the apply thread has reported the link's position, and requests the position if necessary. Call this on the sequencing thread.
+   * Returns whether the apply thread has reported the link's position, and requests the position if
+   * necessary. Call this on the sequencing thread.
    */
   boolean isKnown() {
     if (!isAwaited) {
@@ -36,7 +37,8 @@ final class LinkPosition {
   }
 
   /**
-   * Reads the link's position from the replicated state, if the sequencing thread has requested the position. Call this on the apply thread.
+   * Reads the link's position from the replicated state, if the sequencing thread has requested the
+   * position. Call this on the apply thread.
    */
   void report(ReplicatedState state) {
     if (isAsked) {

@@ -8,9 +8,14 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 
 /**
- * The only message that a node sends on a liveness connection. The message identifies the node, and has four big-endian fields of 8 bytes each: magic number with version, cluster id, node id and incarnation.
+ * The only message that a node sends on a liveness connection. The message identifies the node, and
+ * has four big-endian fields of 8 bytes each: magic number with version, cluster id, node id and
+ * incarnation.
  *
- * <p>If signing keys are configured, the watchdog first sends an 8-byte nonce. The node then appends an 8-byte key id and a signature to its message. The signature is an HMAC-SHA-256 of the message, nonce and key id, truncated to 128 bits. A recorded message therefore cannot be replayed on another connection.
+ * <p>If signing keys are configured, the watchdog first sends an 8-byte nonce. The node then
+ * appends an 8-byte key id and a signature to its message. The signature is an HMAC-SHA-256 of the
+ * message, nonce and key id, truncated to 128 bits. A recorded message therefore cannot be replayed
+ * on another connection.
  */
 final class Hello {
   static final int LENGTH = 4 * Long.BYTES;
@@ -19,9 +24,7 @@ final class Hello {
   private static final int TAG_LENGTH = 16;
   static final int SIGNED_LENGTH = LENGTH + Long.BYTES + TAG_LENGTH;
 
-  /**
-   * The magic number, which is the ASCII text "HOTPLIF" followed by the version, 2.
-   */
+  /** The magic number, which is the ASCII text "HOTPLIF" followed by the version, 2. */
   private static final long MAGIC = 0x484F54504C494602L;
 
   private Hello() {}

@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.liveness;
 
 /**
- * The TCP keepalive settings for liveness connections. They let both ends detect that the other host has lost power or is partitioned. With the system defaults, detection would take two hours, and the node would have no working liveness connection until then.
+ * The TCP keepalive settings for liveness connections. They let both ends detect that the other
+ * host has lost power or is partitioned. With the system defaults, detection would take two hours,
+ * and the node would have no working liveness connection until then.
  */
 final class KeepAlive {
   /** The idle time before the first probe, in seconds. */

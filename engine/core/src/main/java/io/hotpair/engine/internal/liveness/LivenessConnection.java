@@ -9,9 +9,13 @@ import java.nio.ByteOrder;
 import javax.crypto.Mac;
 
 /**
- * One liveness connection to the watchdog, and the thread that holds it open. The thread sends the node's identity, and then waits for the connection to close.
+ * One liveness connection to the watchdog, and the thread that holds it open. The thread sends the
+ * node's identity, and then waits for the connection to close.
  *
- * <p>The thread has a private file descriptor table. When the process is killed, the socket therefore closes as soon as this thread ends, without waiting for the rest of the process. A thread with a private table cannot load classes, so this thread runs only code that was loaded beforehand.
+ * <p>The thread has a private file descriptor table. When the process is killed, the socket
+ * therefore closes as soon as this thread ends, without waiting for the rest of the process. A
+ * thread with a private table cannot load classes, so this thread runs only code that was loaded
+ * beforehand.
  */
 final class LivenessConnection implements Runnable {
   /** The state of the connection. */
@@ -31,7 +35,8 @@ final class LivenessConnection implements Runnable {
   private static final int NO_SOCKET = -1;
 
   /**
-   * The socket's receive timeout, which limits how long the thread takes to notice a call of {@link #release}.
+   * The socket's receive timeout, which limits how long the thread takes to notice a call of {@link
+   * #release}.
    */
   private static final long LOOK_US = 100_000;
 
@@ -143,7 +148,8 @@ final class LivenessConnection implements Runnable {
   }
 
   /**
-   * Sends the {@link Hello}. If signing keys are configured, first waits for the watchdog's nonce, and signs the message together with that nonce.
+   * Sends the {@link Hello}. If signing keys are configured, first waits for the watchdog's nonce,
+   * and signs the message together with that nonce.
    */
   private boolean sendHello(int socket) {
     int length = Hello.LENGTH;

@@ -15,7 +15,9 @@ public interface LivenessHandler {
   void onLifeline(int nodeId, long incarnation, boolean isHeld);
 
   /**
-   * Called for each accepted connection. An idle thread can wait on this channel in addition to its UDP sockets, so that it wakes at once when the node's process exits. The channel is closed when the connection ends.
+   * Called for each accepted connection. An idle thread can wait on this channel in addition to its
+   * UDP sockets, so that it wakes at once when the node's process exits. The channel is closed when
+   * the connection ends.
    */
   default void onConnection(SocketChannel channel) {}
 }

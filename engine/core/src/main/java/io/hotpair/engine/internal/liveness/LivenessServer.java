@@ -26,7 +26,8 @@ public final class LivenessServer implements AutoCloseable {
   static final long ACCEPT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The maximum number of open connections. It is far above the number of nodes, so that idle connections from other programs cannot lock nodes out.
+   * The maximum number of open connections. It is far above the number of nodes, so that idle
+   * connections from other programs cannot lock nodes out.
    */
   private static final int MAX_CONNECTIONS = 128;
 
@@ -145,7 +146,8 @@ public final class LivenessServer implements AutoCloseable {
   }
 
   /**
-   * Returns whether the connection is its node's newest connection. The watchdog may accept a node's new connection before it notices that the previous connection has closed.
+   * Returns whether the connection is its node's newest connection. The watchdog may accept a
+   * node's new connection before it notices that the previous connection has closed.
    */
   private boolean isNewest(Connection connection, int index) {
     for (int i = index; i < connections.size(); i++) {
@@ -176,7 +178,8 @@ public final class LivenessServer implements AutoCloseable {
     private boolean isLost;
 
     /**
-     * Wraps an accepted connection. If signing keys are configured, also sends the nonce that the node must sign.
+     * Wraps an accepted connection. If signing keys are configured, also sends the nonce that the
+     * node must sign.
      */
     Connection(SocketChannel channel) throws IOException {
       this.channel = channel;

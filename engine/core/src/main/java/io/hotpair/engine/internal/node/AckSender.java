@@ -43,7 +43,8 @@ final class AckSender {
   }
 
   /**
-   * Sends an ack if one is due. Call this only while the journal contains the EpochStart record of the current epoch, because the append position is not valid before that (P6).
+   * Sends an ack if one is due. Call this only while the journal contains the EpochStart record of
+   * the current epoch, because the append position is not valid before that (P6).
    */
   void onDuty(long nowNs) {
     long held = journal.lastSequence();

@@ -5,11 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks, on every node, the Admit records that are in effect (P8 b). The primary writes an Admit record before it asks the watchdog to add a joining replica to the view.
+ * Tracks, on every node, the Admit records that are in effect (P8 b). The primary writes an Admit
+ * record before it asks the watchdog to add a joining replica to the view.
  *
- * <p>While an Admit record is in effect, that record and all later records commit only after the joining replica has appended them. An Admit record stays in effect until it is cancelled or truncated, or until the node installs a newer view. The newer view need not include the joining replica.
+ * <p>While an Admit record is in effect, that record and all later records commit only after the
+ * joining replica has appended them. An Admit record stays in effect until it is cancelled or
+ * truncated, or until the node installs a newer view. The newer view need not include the joining
+ * replica.
  *
- * <p>A node that misses some views may have several Admit records in effect. A later Admit record does not replace an earlier one, because the earlier record's replica may have become a member in the meantime.
+ * <p>A node that misses some views may have several Admit records in effect. A later Admit record
+ * does not replace an earlier one, because the earlier record's replica may have become a member in
+ * the meantime.
  */
 final class Admission {
   private final List<Admit> admits = new ArrayList<>();
@@ -48,9 +54,11 @@ final class Admission {
   }
 
   /**
-   * Returns the highest sequence that may commit under the Admit records in effect. Each Admit record holds commits back until its joining replica has appended the records.
+   * Returns the highest sequence that may commit under the Admit records in effect. Each Admit
+   * record holds commits back until its joining replica has appended the records.
    *
-   * <p>An Admit record for this process sets no limit. An Admit record for a later incarnation of this node does set a limit, because that process has its own append position.
+   * <p>An Admit record for this process sets no limit. An Admit record for a later incarnation of
+   * this node does set a limit, because that process has its own append position.
    *
    * @param held the highest sequence that could commit without any Admit record.
    */

@@ -3,13 +3,18 @@ package io.hotpair.engine.internal.node;
 /**
  * Decides when a standby requests records from the primary's journal, and which records (P8 a).
  *
- * <p>Each request covers a range of records. The standby requests the next range when half of the current range has arrived.
+ * <p>Each request covers a range of records. The standby requests the next range when half of the
+ * current range has arrived.
  *
- * <p>A request is repeated only if no catch-up records arrive at all, not even duplicates. If the standby repeated requests to a slow primary, the primary would send everything twice, become even slower, and never recover.
+ * <p>A request is repeated only if no catch-up records arrive at all, not even duplicates. If the
+ * standby repeated requests to a slow primary, the primary would send everything twice, become even
+ * slower, and never recover.
  */
 final class CatchUpRequests {
   /**
-   * A catch-up request is repeated after no record has arrived for this many request intervals. The value is high because the catch-up stream retransmits lost packets itself, and because the primary's thread has been seen to stall for more than 20 ms.
+   * A catch-up request is repeated after no record has arrived for this many request intervals. The
+   * value is high because the catch-up stream retransmits lost packets itself, and because the
+   * primary's thread has been seen to stall for more than 20 ms.
    */
   private static final int SILENT_INTERVALS = 50;
 
@@ -34,7 +39,8 @@ final class CatchUpRequests {
   }
 
   /**
-   * Discards the outstanding catch-up requests. Call this when the next record has arrived on the live stream, which means that no records are missing.
+   * Discards the outstanding catch-up requests. Call this when the next record has arrived on the
+   * live stream, which means that no records are missing.
    */
   void onLive() {
     requestedTo = 0;

@@ -24,19 +24,19 @@ import org.agrona.collections.Long2LongHashMap;
  */
 public final class ClientRelay {
   /**
-   * How long a client message may wait on the standby before it is relayed to the primary. This is much longer than normal replication takes, and much shorter than a client's timeout.
+   * How long a client message may wait on the standby before it is relayed to the primary. This is
+   * much longer than normal replication takes, and much shorter than a client's timeout.
    */
   static final long DELAY_NS = 10_000_000;
 
-  /**
-   * The maximum number of clients that the relay tracks while they wait for a session to open.
-   */
+  /** The maximum number of clients that the relay tracks while they wait for a session to open. */
   static final int MAX_OPENING = 1024;
 
   private static final long SWEEP_INTERVAL_NS = 1_000_000_000;
 
   /**
-   * The maximum number of pending messages to scan per tick. The limit prevents a long backlog from delaying acks and heartbeats.
+   * The maximum number of pending messages to scan per tick. The limit prevents a long backlog from
+   * delaying acks and heartbeats.
    */
   private static final int SCAN_LIMIT = 512;
 
@@ -57,9 +57,7 @@ public final class ClientRelay {
    */
   private final Long2LongHashMap openingSinceNs = new Long2LongHashMap(ABSENT);
 
-  /**
-   * The current epoch if this node is a hot standby, and 0 otherwise.
-   */
+  /** The current epoch if this node is a hot standby, and 0 otherwise. */
   private long epoch;
 
   private long nowNs;
@@ -71,13 +69,12 @@ public final class ClientRelay {
    */
   private long cursor;
 
-  /**
-   * The time at which {@link #cursor} last moved.
-   */
+  /** The time at which {@link #cursor} last moved. */
   private long cursorSinceNs;
 
   /**
-   * The end position of the pending queue at {@link #cursorSinceNs}, or 0 if no message was waiting then.
+   * The end position of the pending queue at {@link #cursorSinceNs}, or 0 if no message was waiting
+   * then.
    */
   private long waitingEnd;
 
@@ -98,7 +95,8 @@ public final class ClientRelay {
   }
 
   /**
-   * Forwards the overdue pending messages to the primary if this node is a hot standby. Call this on every tick regardless of the node's role, so that the relay notices role changes.
+   * Forwards the overdue pending messages to the primary if this node is a hot standby. Call this
+   * on every tick regardless of the node's role, so that the relay notices role changes.
    */
   void onTick(long timeNs) {
     nowNs = timeNs;
@@ -245,7 +243,8 @@ public final class ClientRelay {
   }
 
   /**
-   * Forwards a request about a session name to the primary, if the session is being relayed. The client repeats the request until it receives a reply.
+   * Forwards a request about a session name to the primary, if the session is being relayed. The
+   * client repeats the request until it receives a reply.
    */
   void onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     if (isRelayed(sessionId)) {
@@ -260,7 +259,8 @@ public final class ClientRelay {
   }
 
   /**
-   * Queues a request to close a session behind the pending operations, so that the request cannot overtake them.
+   * Queues a request to close a session behind the pending operations, so that the request cannot
+   * overtake them.
    */
   void onSessionClose(long sessionId) {
     if (isStandby()) {
@@ -300,14 +300,16 @@ public final class ClientRelay {
   }
 
   /**
-   * Returns whether the relay has forwarded a message recently. While it has, each client message should wake this node.
+   * Returns whether the relay has forwarded a message recently. While it has, each client message
+   * should wake this node.
    */
   public boolean isActive() {
     return hasForwarded;
   }
 
   /**
-   * Returns the number of relayed sessions plus the number of tracked clients that are waiting for a session.
+   * Returns the number of relayed sessions plus the number of tracked clients that are waiting for
+   * a session.
    */
   public int size() {
     return forwardedUpTo.size() + openingSinceNs.size();

@@ -6,7 +6,10 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Tracks each session's last client sequence, counting the operations that are journaled or about to be journaled. The primary checks incoming operations against this number, so that each operation is sequenced once and in the client's order. The number is rolled back when a record is dropped or truncated. Used on the sequencing thread.
+ * Tracks each session's last client sequence, counting the operations that are journaled or about
+ * to be journaled. The primary checks incoming operations against this number, so that each
+ * operation is sequenced once and in the client's order. The number is rolled back when a record is
+ * dropped or truncated. Used on the sequencing thread.
  */
 public final class ClientSequences {
   /** The client sequence that is returned for a session that does not exist. */
@@ -18,7 +21,8 @@ public final class ClientSequences {
   private final ClosedSessions closed = new ClosedSessions();
 
   /**
-   * Returns the last client sequence of a session. The result is 0 if the session has no operations yet, and {@link #UNKNOWN} if the session does not exist.
+   * Returns the last client sequence of a session. The result is 0 if the session has no operations
+   * yet, and {@link #UNKNOWN} if the session does not exist.
    */
   public long last(long sessionId) {
     return lastOf.get(sessionId);
@@ -114,7 +118,10 @@ public final class ClientSequences {
   }
 
   /**
-   * Advances a named session's client sequence past the operations that earlier sessions with the same name have applied. Those operations are committed, so no rollback is needed if the SESSION_NAME record is truncated. A client that offers one of those operations again gets the cached answer.
+   * Advances a named session's client sequence past the operations that earlier sessions with the
+   * same name have applied. Those operations are committed, so no rollback is needed if the
+   * SESSION_NAME record is truncated. A client that offers one of those operations again gets the
+   * cached answer.
    */
   private void skipTo(long sessionId, long lastApplied) {
     long last = lastOf.get(sessionId);
@@ -125,7 +132,8 @@ public final class ClientSequences {
   }
 
   /**
-   * Reverts a slot's effect on its session, after the slot was dropped or truncated. Dropped slots may be passed in any order. Truncated slots must be passed from last to first.
+   * Reverts a slot's effect on its session, after the slot was dropped or truncated. Dropped slots
+   * may be passed in any order. Truncated slots must be passed from last to first.
    */
   void onUndone(RingSlot slot) {
     RecordKind kind = slot.kind();

@@ -5,7 +5,10 @@ import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
- * Computes the commit position. A record is committed when every member of the view has appended it (P5). While a replica is being admitted, that replica must also have appended the Admit record and any later record before they commit (P8 b). The primary's position need not be checked, because the primary appends each record before sending it (P4).
+ * Computes the commit position. A record is committed when every member of the view has appended it
+ * (P5). While a replica is being admitted, that replica must also have appended the Admit record
+ * and any later record before they commit (P8 b). The primary's position need not be checked,
+ * because the primary appends each record before sending it (P4).
  */
 final class CommitRule {
   private final int nodeId;

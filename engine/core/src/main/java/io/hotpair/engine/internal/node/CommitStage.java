@@ -54,12 +54,16 @@ final class CommitStage {
   }
 
   /**
-   * Truncates the journal after {@code lastSequence}, and discards all uncommitted records from the ring (P6). Discarding makes room for the new primary's records, without which the earlier records may never commit. The caller must replay the uncommitted records that remain in the journal.
+   * Truncates the journal after {@code lastSequence}, and discards all uncommitted records from the
+   * ring (P6). Discarding makes room for the new primary's records, without which the earlier
+   * records may never commit. The caller must replay the uncommitted records that remain in the
+   * journal.
    *
    * <p>Every slot that this thread has published must be journaled before the call.
    *
    * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
-   * @throws DivergentHistoryException if this node is outside the view and would lose a committed record. Application state is never rolled back, so the node must re-initialize.
+   * @throws DivergentHistoryException if this node is outside the view and would lose a committed
+   *     record. Application state is never rolled back, so the node must re-initialize.
    * @throws IllegalStateException if this node is a member and would lose a committed record.
    */
   long cut(long lastSequence) {
@@ -80,14 +84,16 @@ final class CommitStage {
   }
 
   /**
-   * Discards the uncommitted records in the ring before a snapshot is installed. Their operations are not reported as dropped, because the snapshot may contain them.
+   * Discards the uncommitted records in the ring before a snapshot is installed. Their operations
+   * are not reported as dropped, because the snapshot may contain them.
    */
   void drop() {
     discardAfter(protocol.committed(), journal.lastSequence());
   }
 
   /**
-   * Discards the ring's records after {@code committed}. Records up to {@code lastKept} stay in the journal and are marked as MOVED. Later records are marked as DROPPED.
+   * Discards the ring's records after {@code committed}. Records up to {@code lastKept} stay in the
+   * journal and are marked as MOVED. Later records are marked as DROPPED.
    *
    * @return the sequence of the first MOVED record, or {@code lastKept + 1} if there is none.
    */

@@ -16,7 +16,8 @@ final class CycleBudget {
   private static final int BACKLOG_SHARES = 20;
 
   /**
-   * The maximum number of work items between two clock reads. The limit is low because any item may be slow.
+   * The maximum number of work items between two clock reads. The limit is low because any item may
+   * be slow.
    */
   private static final int MAX_CHECK_INTERVAL = 16;
 
@@ -41,9 +42,11 @@ final class CycleBudget {
   }
 
   /**
-   * Starts the time budget of a stage that replays, journals or applies records. Such a stage gets more time than an ordinary stage.
+   * Starts the time budget of a stage that replays, journals or applies records. Such a stage gets
+   * more time than an ordinary stage.
    *
-   * @param isAnswering whether the node is answering clients. If not, the budget is much larger, because the node has a backlog and may get little CPU time on a shared core.
+   * @param isAnswering whether the node is answering clients. If not, the budget is much larger,
+   *     because the node has a backlog and may get little CPU time on a shared core.
    */
   void beginWork(boolean isAnswering) {
     begin(isAnswering ? WORK_SHARES : BACKLOG_SHARES);

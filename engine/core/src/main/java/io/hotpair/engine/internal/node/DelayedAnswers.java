@@ -75,14 +75,16 @@ final class DelayedAnswers {
   }
 
   /**
-   * Returns whether this node should delay its answers to a client, because another node's answers reach that client first.
+   * Returns whether this node should delay its answers to a client, because another node's answers
+   * reach that client first.
    */
   boolean shouldDelay(SessionEgress egress) {
     return afterNs > 0 && egress.prefersOtherNode() && !sharedRole.isFirstToAnswer();
   }
 
   /**
-   * Delays an answer, so that it can be skipped if the client acknowledges another node's copy in time.
+   * Delays an answer, so that it can be skipped if the client acknowledges another node's copy in
+   * time.
    */
   void delay(SessionEgress egress, long clientSequence) {
     if (egress.delay(clientSequence)) {
@@ -91,9 +93,7 @@ final class DelayedAnswers {
     }
   }
 
-  /**
-   * Sends the answers whose delay has expired. Returns true if any answer was back-pressured.
-   */
+  /** Sends the answers whose delay has expired. Returns true if any answer was back-pressured. */
   boolean poll() {
     acks.read(handler);
     boolean hasBacklog = false;

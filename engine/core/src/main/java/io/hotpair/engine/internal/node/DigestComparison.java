@@ -3,9 +3,13 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.protocol.NodeRole;
 
 /**
- * Compares this node's digests with those of its peers at the same sequence. Used on the sequencing thread.
+ * Compares this node's digests with those of its peers at the same sequence. Used on the sequencing
+ * thread.
  *
- * <p>A heartbeat carries only the sender's latest digest. A lagging node receives each digest before it has applied the corresponding record, so it cannot compare the digest on arrival. This class therefore saves one such digest until this node has applied the record. The saved digest is discarded if the view changes, because the record at that sequence may then be different.
+ * <p>A heartbeat carries only the sender's latest digest. A lagging node receives each digest
+ * before it has applied the corresponding record, so it cannot compare the digest on arrival. This
+ * class therefore saves one such digest until this node has applied the record. The saved digest is
+ * discarded if the view changes, because the record at that sequence may then be different.
  */
 final class DigestComparison {
   private final DigestLog digests;
@@ -25,7 +29,9 @@ final class DigestComparison {
   }
 
   /**
-   * Compares the digest in a peer's heartbeat with this node's digest. Returns the sequence at which this node's state differs from the primary's, or 0 if there is no known difference. If the result is not 0, this node must leave the view.
+   * Compares the digest in a peer's heartbeat with this node's digest. Returns the sequence at
+   * which this node's state differs from the primary's, or 0 if there is no known difference. If
+   * the result is not 0, this node must leave the view.
    */
   long onDigest(int fromId, long sequence, long digest) {
     long differsAt = compareAhead();

@@ -10,7 +10,8 @@ public enum Durability {
    */
   MAPPED,
   /**
-   * Wait for fsync only while this node is the sole member of its view. If the sole member then loses power, no acknowledged operation is lost.
+   * Wait for fsync only while this node is the sole member of its view. If the sole member then
+   * loses power, no acknowledged operation is lost.
    */
   FORCED_WHEN_ALONE,
   /** Always wait for fsync. */

@@ -72,7 +72,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   }
 
   /**
-   * Returns whether this node sends answers. As a side effect, opens the channels to all clients once this node is a member or is about to become one. The channels are then ready for the first answer.
+   * Returns whether this node sends answers. As a side effect, opens the channels to all clients
+   * once this node is a member or is about to become one. The channels are then ready for the first
+   * answer.
    */
   private boolean isAnswering() {
     boolean isConnected = sharedRole.isConnected();
@@ -227,7 +229,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   }
 
   /**
-   * Returns the egress on which to answer a session's query, or null if there is none. An observer opens a client's channel only on the client's first query, so the channel may not be connected in time for the first answer.
+   * Returns the egress on which to answer a session's query, or null if there is none. An observer
+   * opens a client's channel only on the client's first query, so the channel may not be connected
+   * in time for the first answer.
    */
   private SessionEgress queryEgress(long sessionId) {
     if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
@@ -259,9 +263,11 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   }
 
   /**
-   * Notifies an in-process client that its operation was dropped from the ring. For a truncated operation, the notification waits until a later epoch commits.
+   * Notifies an in-process client that its operation was dropped from the ring. For a truncated
+   * operation, the notification waits until a later epoch commits.
    *
-   * @param epoch the epoch of the truncated record, or 0 if the operation was never sequenced and so has had no effect.
+   * @param epoch the epoch of the truncated record, or 0 if the operation was never sequenced and
+   *     so has had no effect.
    */
   void onDropped(long sessionId, long clientSequence, long epoch) {
     InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
@@ -316,9 +322,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
     return count;
   }
 
-  /**
-   * Returns the notifier that sends clients the reason why intake is paused.
-   */
+  /** Returns the notifier that sends clients the reason why intake is paused. */
   IntakePauseNotifier pauseNotifier() {
     return pauseNotifier;
   }

@@ -3,7 +3,9 @@ package io.hotpair.engine.internal.node;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tracks the id of the watchdog register that a node follows. The node accepts views only from that register (I8). It switches to a register with a higher id only after it has stored the new id on disk. The sequencing thread receives the ids, and another thread may store them.
+ * Tracks the id of the watchdog register that a node follows. The node accepts views only from that
+ * register (I8). It switches to a register with a higher id only after it has stored the new id on
+ * disk. The sequencing thread receives the ids, and another thread may store them.
  */
 public final class FollowedRegister {
   // Both ids only rise: going back would break a promise to a newer watchdog (W2).
@@ -30,14 +32,16 @@ public final class FollowedRegister {
   }
 
   /**
-   * Returns the highest register id that this node has seen. If the result differs from {@link #id}, the caller should store the result on disk.
+   * Returns the highest register id that this node has seen. If the result differs from {@link
+   * #id}, the caller should store the result on disk.
    */
   public long wanted() {
     return wanted.get();
   }
 
   /**
-   * Switches to a register whose id is now stored on disk. Has no effect if the node already follows a register with a higher id.
+   * Switches to a register whose id is now stored on disk. Has no effect if the node already
+   * follows a register with a higher id.
    */
   public void onStored(long registerId) {
     wanted.accumulateAndGet(registerId, Math::max);

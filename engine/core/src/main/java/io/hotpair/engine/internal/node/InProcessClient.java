@@ -9,9 +9,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Ensures that each accepted operation of one in-process session gets exactly one callback. An operation is <em>settled</em> once it has had that callback.
+ * Ensures that each accepted operation of one in-process session gets exactly one callback. An
+ * operation is <em>settled</em> once it has had that callback.
  *
- * <p>The producer thread calls {@link #accept}, and the apply thread settles the operations. After the node has stopped, the thread that ends the session settles the remaining operations.
+ * <p>The producer thread calls {@link #accept}, and the apply thread settles the operations. After
+ * the node has stopped, the thread that ends the session settles the remaining operations.
  */
 final class InProcessClient {
   private static final long ENDED = -1;
@@ -24,30 +26,29 @@ final class InProcessClient {
   private final AtomicLong settledCount = new AtomicLong();
 
   /**
-   * The client sequences below {@link #highestSettled} that still await their callback, in ascending order. Such gaps arise because a truncation drops later operations before earlier ones are replayed. The list never has more entries than the ring has slots.
+   * The client sequences below {@link #highestSettled} that still await their callback, in
+   * ascending order. Such gaps arise because a truncation drops later operations before earlier
+   * ones are replayed. The list never has more entries than the ring has slots.
    */
   private final LongArrayList overtaken = new LongArrayList();
 
   private long highestSettled;
 
-  /**
-   * The state of the session's name, or null if the session is anonymous.
-   */
+  /** The state of the session's name, or null if the session is anonymous. */
   private volatile InProcessName name;
 
   InProcessClient(InProcessAnswers answers) {
     this.answers = answers;
   }
 
-  /**
-   * Makes this a named session. Call this before the session is used.
-   */
+  /** Makes this a named session. Call this before the session is used. */
   void name(InProcessName value) {
     name = value;
   }
 
   /**
-   * Makes the session's client sequences continue after the last operation that was applied under its name. Call this before any operation is accepted.
+   * Makes the session's client sequences continue after the last operation that was applied under
+   * its name. Call this before any operation is accepted.
    */
   void continueAfter(long lastApplied) {
     highestSettled = lastApplied;
@@ -104,7 +105,8 @@ final class InProcessClient {
   }
 
   /**
-   * Ends the session if it is named and has already requested its name. Has no effect on an anonymous session.
+   * Ends the session if it is named and has already requested its name. Has no effect on an
+   * anonymous session.
    */
   void loseName(String cause) {
     if (name != null) {
@@ -113,16 +115,16 @@ final class InProcessClient {
   }
 
   /**
-   * Reports the outcome of every pending operation as unknown, and ends the session if it is named. Call this when a snapshot has replaced the state, because this node will then never apply those operations.
+   * Reports the outcome of every pending operation as unknown, and ends the session if it is named.
+   * Call this when a snapshot has replaced the state, because this node will then never apply those
+   * operations.
    */
   void abandonPending() {
     settleRest(accepted.get(), clientSequence -> false);
     loseName("This node has replaced its state with a snapshot.");
   }
 
-  /**
-   * Stops accepting operations, and returns the client sequence of the last accepted operation.
-   */
+  /** Stops accepting operations, and returns the client sequence of the last accepted operation. */
   long end() {
     return accepted.getAndSet(ENDED);
   }
@@ -130,7 +132,8 @@ final class InProcessClient {
   /**
    * Gives each pending operation up to client sequence {@code last} its callback, in order.
    *
-   * @param isWithoutEffect selects the operations to report as dropped. The outcome of all other operations is reported as unknown.
+   * @param isWithoutEffect selects the operations to report as dropped. The outcome of all other
+   *     operations is reported as unknown.
    */
   void settleRest(long last, LongPredicate isWithoutEffect) {
     while (!overtaken.isEmpty() || highestSettled < last) {
@@ -145,7 +148,8 @@ final class InProcessClient {
   }
 
   /**
-   * Marks an operation as having had its callback. Returns false if the operation was already marked.
+   * Marks an operation as having had its callback. Returns false if the operation was already
+   * marked.
    */
   private boolean settle(long clientSequence) {
     if (clientSequence > highestSettled) {

@@ -22,12 +22,14 @@ final class InProcessClients {
   private final AtomicBoolean isEnded = new AtomicBoolean();
 
   /**
-   * Caches the clients by session id for the apply thread, because a lookup in the concurrent maps allocates.
+   * Caches the clients by session id for the apply thread, because a lookup in the concurrent maps
+   * allocates.
    */
   private final Long2ObjectHashMap<InProcessClient> cached = new Long2ObjectHashMap<>();
 
   /**
-   * The truncated operations that cannot be reported as dropped until a later epoch commits. Each epoch without a commit adds at most one entry per ring slot. Used only by the apply thread.
+   * The truncated operations that cannot be reported as dropped until a later epoch commits. Each
+   * epoch without a commit adds at most one entry per ring slot. Used only by the apply thread.
    */
   private final Queue<Truncated> truncated = new ArrayDeque<>();
 
@@ -69,7 +71,8 @@ final class InProcessClients {
   }
 
   /**
-   * Returns the client of a session, or null if the client is not in this process. Call this on the apply thread.
+   * Returns the client of a session, or null if the client is not in this process. Call this on the
+   * apply thread.
    */
   InProcessClient client(long sessionId) {
     InProcessClient client = cached.get(sessionId);
@@ -92,7 +95,9 @@ final class InProcessClients {
   }
 
   /**
-   * Notes that an operation was truncated from this node's journal. The operation cannot be reported as dropped yet, because a third node may still have the record and become primary (C1). Call this on the apply thread.
+   * Notes that an operation was truncated from this node's journal. The operation cannot be
+   * reported as dropped yet, because a third node may still have the record and become primary
+   * (C1). Call this on the apply thread.
    */
   void onTruncated(InProcessClient client, long clientSequence, long epoch) {
     truncated.add(new Truncated(client, clientSequence, epoch));
@@ -114,7 +119,8 @@ final class InProcessClients {
   }
 
   /**
-   * Handles the end of a session. If the session is anonymous and its client is still in use, the client's next operation reopens the session. Call this on the apply thread.
+   * Handles the end of a session. If the session is anonymous and its client is still in use, the
+   * client's next operation reopens the session. Call this on the apply thread.
    */
   void onClosed(long sessionId) {
     InProcessClient client = client(sessionId);
@@ -133,7 +139,8 @@ final class InProcessClients {
   }
 
   /**
-   * Reports the outcome of all pending operations as unknown, after a snapshot has replaced the state. The snapshot may or may not include those operations.
+   * Reports the outcome of all pending operations as unknown, after a snapshot has replaced the
+   * state. The snapshot may or may not include those operations.
    */
   void onStateReplaced() {
     truncated.clear();
@@ -142,7 +149,8 @@ final class InProcessClients {
   }
 
   /**
-   * Reports each pending operation to its client as dropped or unknown. Call this after the sequencing and apply threads have stopped. Only the first call has an effect.
+   * Reports each pending operation to its client as dropped or unknown. Call this after the
+   * sequencing and apply threads have stopped. Only the first call has an effect.
    */
   void end(OperationRing ring) {
     if (isEnded.compareAndSet(false, true)) {

@@ -11,7 +11,10 @@ import io.hotpair.engine.session.SessionName;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks the opening and release of one in-process session's name. The producer thread takes the name requests from this class and publishes them. The apply thread delivers the replies. The two threads share a lock only while the name is being opened or released, and the application is never called with that lock held.
+ * Tracks the opening and release of one in-process session's name. The producer thread takes the
+ * name requests from this class and publishes them. The apply thread delivers the replies. The two
+ * threads share a lock only while the name is being opened or released, and the application is
+ * never called with that lock held.
  */
 final class InProcessName {
   private final InProcessAnswers answers;
@@ -23,7 +26,8 @@ final class InProcessName {
   private boolean hasSentRequest;
 
   /**
-   * The application callback that reports the name's latest state change, or null if no callback is due.
+   * The application callback that reports the name's latest state change, or null if no callback is
+   * due.
    */
   private Runnable dueCall;
 
@@ -64,7 +68,8 @@ final class InProcessName {
   }
 
   /**
-   * Starts to release the session's name if the name is open. Returns whether a release is in progress.
+   * Starts to release the session's name if the name is open. Returns whether a release is in
+   * progress.
    */
   synchronized boolean release() {
     isReleasing = session != null && claim.release();
@@ -74,7 +79,8 @@ final class InProcessName {
   /**
    * Handles the cluster's reply to a name request. Call this on the apply thread.
    *
-   * @param cache the session's reply cache, from which earlier answers are redelivered when the name opens.
+   * @param cache the session's reply cache, from which earlier answers are redelivered when the
+   *     name opens.
    */
   void onReply(NameReply reply, ReplyCache cache) {
     replies = cache;
@@ -86,7 +92,8 @@ final class InProcessName {
   }
 
   /**
-   * Ends the session and reports it to the application as lost. Has no effect if no name request has been sent yet.
+   * Ends the session and reports it to the application as lost. Has no effect if no name request
+   * has been sent yet.
    */
   void lose(String reason) {
     transition(
@@ -123,7 +130,8 @@ final class InProcessName {
   }
 
   /**
-   * Returns whether another operation may be offered. The number of operations in flight is limited to the session window, so that the reply cache can hold all their answers.
+   * Returns whether another operation may be offered. The number of operations in flight is limited
+   * to the session window, so that the reply cache can hold all their answers.
    */
   boolean acceptsOperation() {
     return !isReleasing && client.pending() < window;

@@ -22,12 +22,15 @@ public final class IngressFeed implements LinkIngress {
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
-   * The maximum number of pending operations that a new primary sequences in one batch. A batch's answers are sent before the next batch starts. The primary's code is still cold after a promotion, so one large batch would make hundreds of clients wait for the first answer.
+   * The maximum number of pending operations that a new primary sequences in one batch. A batch's
+   * answers are sent before the next batch starts. The primary's code is still cold after a
+   * promotion, so one large batch would make hundreds of clients wait for the first answer.
    */
   private static final int DRAIN_LIMIT = 32;
 
   /**
-   * The maximum number of sequenced messages that a standby removes from its pending queue in one duty cycle. The limit exceeds the number of messages that can arrive in a cycle.
+   * The maximum number of sequenced messages that a standby removes from its pending queue in one
+   * duty cycle. The limit exceeds the number of messages that can arrive in a cycle.
    */
   private static final int TRIM_LIMIT = 4096;
 
@@ -154,7 +157,8 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored, and the client retransmits it. Returns false if the ring is full.
+   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored,
+   * and the client retransmits it. Returns false if the ring is full.
    */
   private boolean sequence(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
@@ -249,7 +253,8 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Handles a request to open, resume or release a session name. Only the primary acts on the request. The client repeats the request until a reply arrives.
+   * Handles a request to open, resume or release a session name. Only the primary acts on the
+   * request. The client repeats the request until a reply arrives.
    */
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     if (!noteAlive(sessionId) || pauseNotifier != null) {
@@ -305,14 +310,16 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Returns whether this node accepts client messages that a standby has relayed. A new primary accepts them only after it has sequenced its own pending operations.
+   * Returns whether this node accepts client messages that a standby has relayed. A new primary
+   * accepts them only after it has sequenced its own pending operations.
    */
   boolean isReadyForRelayed() {
     return protocol.isSequencing() && pending.isEmpty();
   }
 
   /**
-   * Runs {@code delivery}, which must pass one client message to this feed. The feed treats that message as relayed by a standby. Returns the result of {@code delivery}.
+   * Runs {@code delivery}, which must pass one client message to this feed. The feed treats that
+   * message as relayed by a standby. Returns the result of {@code delivery}.
    */
   boolean takeRelayed(BooleanSupplier delivery) {
     isRelayed = true;
@@ -336,9 +343,11 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Processes the queue of pending operations. A primary sequences them, and a standby discards those whose records have arrived.
+   * Processes the queue of pending operations. A primary sequences them, and a standby discards
+   * those whose records have arrived.
    *
-   * @return whether new client messages may be polled. The result is false while a primary still has pending operations.
+   * @return whether new client messages may be polled. The result is false while a primary still
+   *     has pending operations.
    */
   public boolean onDuty() {
     if (pending.isEmpty()) {
@@ -362,7 +371,9 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Restarts all session timeouts, and reminds clients that intake is paused. Call this periodically during the pause. Sessions would otherwise expire, because their keep-alives are queued behind unread operations.
+   * Restarts all session timeouts, and reminds clients that intake is paused. Call this
+   * periodically during the pause. Sessions would otherwise expire, because their keep-alives are
+   * queued behind unread operations.
    */
   void onIntakePaused() {
     onPromoted();
@@ -372,7 +383,9 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Restarts a session's timeout if the session belongs to a link, or to a client in this process that is still usable. The in-process sessions of other processes are left to expire, because their clients cannot reach this primary.
+   * Restarts a session's timeout if the session belongs to a link, or to a client in this process
+   * that is still usable. The in-process sessions of other processes are left to expire, because
+   * their clients cannot reach this primary.
    */
   private void restartInProcessTimeout(long sessionId) {
     if (LinkSession.isLink(sessionId)

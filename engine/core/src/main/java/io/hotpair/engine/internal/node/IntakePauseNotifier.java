@@ -10,7 +10,9 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends clients the reason why intake is paused. Otherwise, clients would see only silence and suspect the network. A client without a session gets the reason each time it requests a session. A client with a session gets the reason periodically.
+ * Sends clients the reason why intake is paused. Otherwise, clients would see only silence and
+ * suspect the network. A client without a session gets the reason each time it requests a session.
+ * A client with a session gets the reason periodically.
  *
  * <p>The sequencing thread queues the notifications, and the apply thread sends them.
  */

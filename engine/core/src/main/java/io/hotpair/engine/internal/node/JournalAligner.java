@@ -71,7 +71,8 @@ final class JournalAligner {
   }
 
   /**
-   * Replies to a standby's alignment request with the end of the common prefix of the two journals. Only the primary replies.
+   * Replies to a standby's alignment request with the end of the common prefix of the two journals.
+   * Only the primary replies.
    */
   void onRequest(PeerMessage.AlignRequest request) {
     if (!protocol.isSequencing()) { // the EpochStart record may still be in the ring
@@ -84,7 +85,8 @@ final class JournalAligner {
   }
 
   /**
-   * Handles the primary's reply to an alignment request. Truncates this standby's journal after the last record that both journals share.
+   * Handles the primary's reply to an alignment request. Truncates this standby's journal after the
+   * last record that both journals share.
    */
   void onReply(PeerMessage.AlignReply reply) {
     journalStage.pollAll();

@@ -7,7 +7,10 @@ import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * The first pipeline stage. On the primary, this stage assigns each slot an epoch, a sequence and a timestamp, in ring order. On every node, it appends each record to the journal before any other stage sees the record (P4). Unsequenced slots that this node may not sequence are dropped. Runs on the sequencing thread.
+ * The first pipeline stage. On the primary, this stage assigns each slot an epoch, a sequence and a
+ * timestamp, in ring order. On every node, it appends each record to the journal before any other
+ * stage sees the record (P4). Unsequenced slots that this node may not sequence are dropped. Runs
+ * on the sequencing thread.
  */
 final class JournalStage {
   private final OperationRing ring;
@@ -50,7 +53,8 @@ final class JournalStage {
   }
 
   /**
-   * Processes all published slots, ignoring the duty cycle's time limit. Use this only if the caller's next step requires every published slot to be journaled.
+   * Processes all published slots, ignoring the duty cycle's time limit. Use this only if the
+   * caller's next step requires every published slot to be journaled.
    */
   int pollAll() {
     return poll(true);

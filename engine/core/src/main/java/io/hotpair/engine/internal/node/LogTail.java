@@ -1,25 +1,26 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * Tracks the last record that this node has accepted, and checks whether a received record may follow it.
+ * Tracks the last record that this node has accepted, and checks whether a received record may
+ * follow it.
  *
- * <p>Two journals that contain the same (epoch, sequence) are identical up to that record. This holds because each epoch has one primary (P3), and the first record of an epoch names the previous epoch. Checking each new record against the last one therefore keeps a standby's journal a prefix of the primary's.
+ * <p>Two journals that contain the same (epoch, sequence) are identical up to that record. This
+ * holds because each epoch has one primary (P3), and the first record of an epoch names the
+ * previous epoch. Checking each new record against the last one therefore keeps a standby's journal
+ * a prefix of the primary's.
  */
 public final class LogTail {
-  /**
-   * How a received record relates to the last record that this node has accepted.
-   */
+  /** How a received record relates to the last record that this node has accepted. */
   public enum Verdict {
-    /**
-     * The record directly follows the last accepted record.
-     */
+    /** The record directly follows the last accepted record. */
     NEXT,
     /** The record is a duplicate. */
     KNOWN,
     /** Earlier records are missing. */
     GAP,
     /**
-     * The record belongs to a different history. The journal must be aligned with the primary's before the record can be accepted.
+     * The record belongs to a different history. The journal must be aligned with the primary's
+     * before the record can be accepted.
      */
     UNALIGNED
   }

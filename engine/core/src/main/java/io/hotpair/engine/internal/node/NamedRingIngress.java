@@ -6,7 +6,8 @@ import io.hotpair.engine.session.NamedSession;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The ingress of a named in-process session. It opens and releases the session's name, and accepts operations only while the name is open.
+ * The ingress of a named in-process session. It opens and releases the session's name, and accepts
+ * operations only while the name is open.
  */
 final class NamedRingIngress implements NamedIngress {
   private final RingIngress ingress;
@@ -40,9 +41,7 @@ final class NamedRingIngress implements NamedIngress {
     return OPEN;
   }
 
-  /**
-   * Publishes the next name request, if one is due. Returns false if the ring is full.
-   */
+  /** Publishes the next name request, if one is due. Returns false if the ring is full. */
   private boolean sendRequest() {
     NameRequest request = name.takeRequest();
     if (request != null && !ingress.publish(request)) {

@@ -103,7 +103,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Sets up the logging of outputs and their delivery to subscribers. Like all setup methods, this must be called before the node starts.
+   * Sets up the logging of outputs and their delivery to subscribers. Like all setup methods, this
+   * must be called before the node starts.
    *
    * @param log the output log, or null if the service publishes no outputs.
    * @param late the feeds that serve lagging subscribers on a separate thread.
@@ -150,15 +151,14 @@ public final class Node implements AutoCloseable {
     protocol.peers().registrationTest(kept::isStorageKnown);
   }
 
-  /**
-   * Returns the node's copy of the register, or null if this node exists only for the warm-up.
-   */
+  /** Returns the node's copy of the register, or null if this node exists only for the warm-up. */
   public StoredRegister keptRegister() {
     return register;
   }
 
   /**
-   * Restores the node from a local snapshot at startup. The journal must contain the records that follow the snapshot.
+   * Restores the node from a local snapshot at startup. The journal must contain the records that
+   * follow the snapshot.
    */
   public void startFrom(StateSnapshot snapshot) {
     snapshots.startFrom(snapshot);
@@ -174,7 +174,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Runs one duty cycle of the sequencing thread. A cycle is limited to a few hundred microseconds. Returns 0 if the caller may idle.
+   * Runs one duty cycle of the sequencing thread. A cycle is limited to a few hundred microseconds.
+   * Returns 0 if the caller may idle.
    */
   public int onDuty(long nowNs) {
     ingress.onTime(nowNs);
@@ -262,7 +263,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Handles a view that another member has relayed on behalf of the watchdog. A relayed view does not count as a heartbeat from the watchdog.
+   * Handles a view that another member has relayed on behalf of the watchdog. A relayed view does
+   * not count as a heartbeat from the watchdog.
    */
   public void onRelayedView(StoredView passed) {
     if (register.onRelayedView(passed)) {
@@ -285,7 +287,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Notes that a peer is alive. Call this for a message that carries no append position for the current epoch.
+   * Notes that a peer is alive. Call this for a message that carries no append position for the
+   * current epoch.
    */
   public void onHeard(int fromId, long fromIncarnation, long nowNs) {
     if (NodeIds.isValid(fromId)) {
@@ -303,7 +306,9 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Compares a peer's digest with this node's digest. Returns the sequence at which this node's state differs from the primary's, or 0 if there is no known difference. If the result is not 0, this node must stop serving.
+   * Compares a peer's digest with this node's digest. Returns the sequence at which this node's
+   * state differs from the primary's, or 0 if there is no known difference. If the result is not 0,
+   * this node must stop serving.
    */
   public long onDigest(int fromId, long sequence, long digest) {
     return parts.comparison.onDigest(fromId, sequence, digest);
@@ -338,7 +343,9 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Returns whether this node can take another record from the primary. It cannot while earlier records are still waiting to be journaled, because later messages from peers may depend on those records.
+   * Returns whether this node can take another record from the primary. It cannot while earlier
+   * records are still waiting to be journaled, because later messages from peers may depend on
+   * those records.
    */
   private boolean isTaking() {
     return !journalStage.isBehind();
@@ -357,9 +364,11 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Polls links and clients for new operations. Does nothing while the journal is being replayed, or while a new primary is sequencing its pending operations.
+   * Polls links and clients for new operations. Does nothing while the journal is being replayed,
+   * or while a new primary is sequencing its pending operations.
    *
-   * @param clients a function that polls the clients. It is given {@code limit}, passes at most that many operations to {@link #ingress}, and returns how many it passed.
+   * @param clients a function that polls the clients. It is given {@code limit}, passes at most
+   *     that many operations to {@link #ingress}, and returns how many it passed.
    */
   public int pollIngress(IntUnaryOperator clients, int limit) {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
@@ -377,14 +386,16 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Returns the relay that forwards client messages to the primary while this node is a hot standby (L4).
+   * Returns the relay that forwards client messages to the primary while this node is a hot standby
+   * (L4).
    */
   public ClientRelay relay() {
     return ingress.relay();
   }
 
   /**
-   * Returns the inbox for the client messages that standbys relay to this node while it is the primary.
+   * Returns the inbox for the client messages that standbys relay to this node while it is the
+   * primary.
    */
   public RelayInbox relayInbox() {
     return relayInbox;
@@ -406,7 +417,8 @@ public final class Node implements AutoCloseable {
    *
    * @param sessionId a negative number that no other client uses.
    * @param answers the client's callbacks, which are called on the apply thread.
-   * @param wake an action that wakes the sequencing thread, which may be blocked waiting for datagrams.
+   * @param wake an action that wakes the sequencing thread, which may be blocked waiting for
+   *     datagrams.
    */
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
@@ -414,7 +426,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Creates an ingress for a client in this process whose session has a durable name. The other parameters are the same as for {@link #inProcessIngress}.
+   * Creates an ingress for a client in this process whose session has a durable name. The other
+   * parameters are the same as for {@link #inProcessIngress}.
    */
   public NamedIngress namedIngress(
       long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
@@ -428,7 +441,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Reports each pending in-process operation to its client as dropped or unknown. Call this after the node's threads have stopped.
+   * Reports each pending in-process operation to its client as dropped or unknown. Call this after
+   * the node's threads have stopped.
    */
   public void endInProcess() {
     sharedRole.stop();
@@ -446,7 +460,10 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Returns whether progress depends on prompt handling of control messages from peers. The result is normally false in a caught-up two-node view. There, the hot standby commits and answers each record on arrival, so the primary can process acks a little later. The result is always true during a switchover, and while this node has an in-process client.
+   * Returns whether progress depends on prompt handling of control messages from peers. The result
+   * is normally false in a caught-up two-node view. There, the hot standby commits and answers each
+   * record on arrival, so the primary can process acks a little later. The result is always true
+   * during a switchover, and while this node has an in-process client.
    */
   public boolean isAwaitingPeers() {
     boolean isCaughtUpPair = hasValidAppendPosition() && protocol.view().members().size() == 2;
@@ -509,7 +526,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Returns the sequence of the first record that a joining replica still needs, or {@link Long#MAX_VALUE} if no replica needs any. Thread-safe.
+   * Returns the sequence of the first record that a joining replica still needs, or {@link
+   * Long#MAX_VALUE} if no replica needs any. Thread-safe.
    */
   public long heldFrom() {
     return catchUp.heldFrom();

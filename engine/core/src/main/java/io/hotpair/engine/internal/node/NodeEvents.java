@@ -66,7 +66,8 @@ public interface NodeEvents {
   default void onLinkStopped(String source, String reason) {}
 
   /**
-   * Called on the apply thread when messages from some clients reach the primary only through a standby's relay.
+   * Called on the apply thread when messages from some clients reach the primary only through a
+   * standby's relay.
    *
    * @param responseChannel the response channel of one affected client, as an example.
    * @param standbyId the node that relays for that client.
@@ -76,7 +77,8 @@ public interface NodeEvents {
       String responseChannel, int primaryId, int standbyId, int clients) {}
 
   /**
-   * Called on the apply thread when no client needs a standby to relay its messages to the primary any more.
+   * Called on the apply thread when no client needs a standby to relay its messages to the primary
+   * any more.
    */
   default void onClientPathsRestored() {}
 

@@ -12,7 +12,8 @@ import io.hotpair.journal.Journal;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Creates the parts of a node and connects them. This class has no behavior of its own. {@link Node} and its helpers read the parts from its fields.
+ * Creates the parts of a node and connects them. This class has no behavior of its own. {@link
+ * Node} and its helpers read the parts from its fields.
  */
 final class NodeParts {
   final int nodeId;

@@ -39,9 +39,7 @@ public final class OperationRing {
   private final int keptFreeOfRequests;
   private final int keptFreeOfRecords;
 
-  /**
-   * Creates a ring with {@code size} slots. The size must be a power of two.
-   */
+  /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
     this.maxPayloadLength = maxPayloadLength;
     keptFree = size / 4;
@@ -71,9 +69,12 @@ public final class OperationRing {
   }
 
   /**
-   * Claims a slot for a client's message or a service timer. Returns the slot's position, or {@link #FULL}.
+   * Claims a slot for a client's message or a service timer. Returns the slot's position, or {@link
+   * #FULL}.
    *
-   * <p>These claims leave a quarter of the ring free. While the primary waits for another node to append an Admit or EpochStart record, nothing commits and no slot is freed. The record that ends the wait must still fit in the ring, both on this node and on the standbys.
+   * <p>These claims leave a quarter of the ring free. While the primary waits for another node to
+   * append an Admit or EpochStart record, nothing commits and no slot is freed. The record that
+   * ends the wait must still fit in the ring, both on this node and on the standbys.
    */
   public long tryClaimForClient() {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
@@ -85,7 +86,9 @@ public final class OperationRing {
   }
 
   /**
-   * Claims a slot for a request that this node handles locally, without journaling it. Returns the slot's position, or {@link #FULL}. Local requests may fill at most an eighth of the ring, because a standby also needs room for the records from the primary's ring.
+   * Claims a slot for a request that this node handles locally, without journaling it. Returns the
+   * slot's position, or {@link #FULL}. Local requests may fill at most an eighth of the ring,
+   * because a standby also needs room for the records from the primary's ring.
    */
   long tryClaimForRequest() {
     return ring.hasAvailableCapacity(keptFreeOfRequests) ? tryClaim() : FULL;
@@ -124,7 +127,8 @@ public final class OperationRing {
   }
 
   /**
-   * Returns a claimed slot, after growing the slot's buffer to fit a record of the given length. The buffer never shrinks.
+   * Returns a claimed slot, after growing the slot's buffer to fit a record of the given length.
+   * The buffer never shrinks.
    */
   RingSlot slot(long position, int recordLength) {
     RingSlot slot = ring.get(position);

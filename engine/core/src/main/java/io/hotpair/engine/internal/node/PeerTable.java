@@ -44,7 +44,8 @@ public final class PeerTable {
   }
 
   /**
-   * Records that an operator has declared some nodes permanently lost. The upgrade to rules version {@code forRules} then does not wait for those nodes, but other upgrades still do. Thread-safe.
+   * Records that an operator has declared some nodes permanently lost. The upgrade to rules version
+   * {@code forRules} then does not wait for those nodes, but other upgrades still do. Thread-safe.
    *
    * @param gone the lost nodes, with one bit per node id.
    */
@@ -53,7 +54,8 @@ public final class PeerTable {
   }
 
   /**
-   * Returns the nodes that an operator has declared lost for the upgrade to {@code forRules}, with one bit per node id.
+   * Returns the nodes that an operator has declared lost for the upgrade to {@code forRules}, with
+   * one bit per node id.
    */
   public long givenUp(RuleVersions forRules) {
     GivenUp known = givenUp;
@@ -66,7 +68,9 @@ public final class PeerTable {
   }
 
   /**
-   * Records each member's incarnation from a newly installed view. From now on, a member's messages are accepted only from that incarnation, because commits depend on that process. This holds even if a later incarnation was seen, which may have exited before the watchdog knew of it.
+   * Records each member's incarnation from a newly installed view. From now on, a member's messages
+   * are accepted only from that incarnation, because commits depend on that process. This holds
+   * even if a later incarnation was seen, which may have exited before the watchdog knew of it.
    */
   void onView(View view) {
     Arrays.fill(named, 0);
@@ -76,7 +80,8 @@ public final class PeerTable {
   }
 
   /**
-   * Sets the predicate that tests whether a process is registered in the watchdog register that this node follows.
+   * Sets the predicate that tests whether a process is registered in the watchdog register that
+   * this node follows.
    */
   void registrationTest(Predicate<Member> processes) {
     isRegistered = processes;
@@ -103,7 +108,10 @@ public final class PeerTable {
   }
 
   /**
-   * Returns whether an incarnation is older than the latest one seen from the same node. A lower number normally means older. The exception is a higher number that an abandoned register issued under a higher ballot. Such a number must not cause this node to ignore a process that is registered in the current register.
+   * Returns whether an incarnation is older than the latest one seen from the same node. A lower
+   * number normally means older. The exception is a higher number that an abandoned register issued
+   * under a higher ballot. Such a number must not cause this node to ignore a process that is
+   * registered in the current register.
    */
   private boolean isOlder(int nodeId, long incarnation) {
     long heard = incarnations[nodeId];
@@ -114,7 +122,8 @@ public final class PeerTable {
   }
 
   /**
-   * Records a heartbeat's number and view version. Ignores a heartbeat that is out of date, or that is not from the node's latest incarnation.
+   * Records a heartbeat's number and view version. Ignores a heartbeat that is out of date, or that
+   * is not from the node's latest incarnation.
    */
   public void onBeat(int nodeId, long incarnation, long beat, long version) {
     if (incarnation == incarnations[nodeId]) {
@@ -124,7 +133,8 @@ public final class PeerTable {
   }
 
   /**
-   * Records the highest rules version that a node supports. Ignores the report if it is not from the node's latest incarnation.
+   * Records the highest rules version that a node supports. Ignores the report if it is not from
+   * the node's latest incarnation.
    */
   public void onRules(int nodeId, long incarnation, int hotpair, int service) {
     RuleVersions known = rules[nodeId];

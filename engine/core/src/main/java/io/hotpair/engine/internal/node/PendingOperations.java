@@ -39,7 +39,8 @@ public final class PendingOperations {
   private boolean isRefused;
 
   /**
-   * The type of a pending message. A promoted standby sequences only the operations. Queries and close requests are queued only so that they can be relayed to the primary.
+   * The type of a pending message. A promoted standby sequences only the operations. Queries and
+   * close requests are queued only so that they can be relayed to the primary.
    */
   enum Kind {
     OPERATION(1),
@@ -88,7 +89,8 @@ public final class PendingOperations {
    * Creates an empty queue.
    *
    * @param capacity the size in bytes, a power of two.
-   * @param clientSequences the table in which the queue looks up whether a message has been sequenced.
+   * @param clientSequences the table in which the queue looks up whether a message has been
+   *     sequenced.
    */
   public PendingOperations(int capacity, ClientSequences clientSequences) {
     this.clientSequences = clientSequences;
@@ -140,7 +142,8 @@ public final class PendingOperations {
   }
 
   /**
-   * Visits the queued messages that are not sequenced yet. If the visitor returns true for a query or a close request, that message is discarded.
+   * Visits the queued messages that are not sequenced yet. If the visitor returns true for a query
+   * or a close request, that message is discarded.
    *
    * @param from the position at which to start: either 0 or the result of an earlier call.
    * @param limit the maximum number of entries to examine.

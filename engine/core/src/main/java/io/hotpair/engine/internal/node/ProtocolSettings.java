@@ -5,10 +5,14 @@ package io.hotpair.engine.internal.node;
  *
  * @param requestIntervalNs how long to wait before repeating a request to the primary.
  * @param askIntervalNs how long to wait before repeating an admission request to the watchdog.
- * @param admitTimeoutNs how long commits may wait for a joining replica to append its Admit record. After that, the admission is cancelled.
+ * @param admitTimeoutNs how long commits may wait for a joining replica to append its Admit record.
+ *     After that, the admission is cancelled.
  * @param admitLag the maximum lag, in records, at which a joining replica may be admitted.
- * @param settleNs how long a joining replica must keep up before its admission starts. The replica needs this time to warm up and open its client channels, because commits wait for it once admission has started.
- * @param watchdogSilenceNs how long the watchdog may be silent before the primary stops admitting replicas.
+ * @param settleNs how long a joining replica must keep up before its admission starts. The replica
+ *     needs this time to warm up and open its client channels, because commits wait for it once
+ *     admission has started.
+ * @param watchdogSilenceNs how long the watchdog may be silent before the primary stops admitting
+ *     replicas.
  */
 public record ProtocolSettings(
     long requestIntervalNs,

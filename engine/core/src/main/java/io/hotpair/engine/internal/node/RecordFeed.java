@@ -45,7 +45,8 @@ public final class RecordFeed {
   }
 
   /**
-   * Handles a catch-up record, which the primary has read from its journal. Returns false if the ring is full, in which case the caller must retry with the same record.
+   * Handles a catch-up record, which the primary has read from its journal. Returns false if the
+   * ring is full, in which case the caller must retry with the same record.
    */
   public boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {

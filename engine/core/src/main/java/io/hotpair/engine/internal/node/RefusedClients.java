@@ -9,7 +9,9 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Notifies clients that their request for a session is refused. Each notification needs its own channel, so only a few notifications are in progress at a time. A new refusal evicts the oldest one, and the evicted client repeats its request. Runs on the apply thread.
+ * Notifies clients that their request for a session is refused. Each notification needs its own
+ * channel, so only a few notifications are in progress at a time. A new refusal evicts the oldest
+ * one, and the evicted client repeats its request. Runs on the apply thread.
  */
 final class RefusedClients {
   private static final int MAX_REFUSALS = 4;

@@ -8,25 +8,31 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The primary's side of the client relay (L4, {@link ClientRelay}). This class accepts relayed messages, and asks the standbys to start or stop relaying a session. It also reports the clients whose messages do not reach the primary directly.
+ * The primary's side of the client relay (L4, {@link ClientRelay}). This class accepts relayed
+ * messages, and asks the standbys to start or stop relaying a session. It also reports the clients
+ * whose messages do not reach the primary directly.
  *
- * <p>Direct messages do not pass through this class. They are detected by a change in {@link IngressFeed#receivedAtNs}.
+ * <p>Direct messages do not pass through this class. They are detected by a change in {@link
+ * IngressFeed#receivedAtNs}.
  *
  * <p>All methods except {@link #report} run on the sequencing thread.
  */
 public final class RelayInbox {
   /**
-   * A client's direct path to the primary is reported as broken after only relayed messages have arrived for this long.
+   * A client's direct path to the primary is reported as broken after only relayed messages have
+   * arrived for this long.
    */
   static final long BROKEN_AFTER_NS = 1_000_000_000;
 
   /**
-   * The maximum time that a client may be silent before the primary asks the standbys to relay its messages. This equals three of the client's keep-alive intervals.
+   * The maximum time that a client may be silent before the primary asks the standbys to relay its
+   * messages. This equals three of the client's keep-alive intervals.
    */
   private static final long MAX_SILENCE_NS = 1_500_000_000;
 
   /**
-   * The maximum number of relayed messages to accept in one duty cycle. Direct messages have the same limit.
+   * The maximum number of relayed messages to accept in one duty cycle. Direct messages have the
+   * same limit.
    */
   private static final int MAX_PER_CYCLE = 512;
 
@@ -41,9 +47,7 @@ public final class RelayInbox {
   private final long silenceNs;
   private final LongConsumer requestIfSilent = this::requestIfSilent;
 
-  /**
-   * The relay state of each open session that has had a message relayed, by session id.
-   */
+  /** The relay state of each open session that has had a message relayed, by session id. */
   private final Long2ObjectHashMap<Route> routes = new Long2ObjectHashMap<>();
 
   private long nowNs;
@@ -52,17 +56,13 @@ public final class RelayInbox {
   private int takenInCycle;
   private volatile Broken broken = Broken.NONE;
 
-  /**
-   * The broken client paths that were last reported. Used only by the apply thread.
-   */
+  /** The broken client paths that were last reported. Used only by the apply thread. */
   private Broken reported = Broken.NONE;
 
   private static final class Route {
     private int standbyId;
 
-    /**
-     * The value of {@link IngressFeed#receivedAtNs} after the session's last relayed message.
-     */
+    /** The value of {@link IngressFeed#receivedAtNs} after the session's last relayed message. */
     private long relayedAtNs;
 
     /** The time since which only relayed messages have arrived. */
@@ -70,7 +70,8 @@ public final class RelayInbox {
   }
 
   /**
-   * The number of clients that cannot reach the primary directly. The session id and the relaying standby are those of one example: the client with the lowest session id.
+   * The number of clients that cannot reach the primary directly. The session id and the relaying
+   * standby are those of one example: the client with the lowest session id.
    */
   private record Broken(int clients, long sessionId, int standbyId) {
     static final Broken NONE = new Broken(0, 0, 0);
@@ -92,7 +93,8 @@ public final class RelayInbox {
   /**
    * Handles a client message that a standby has relayed.
    *
-   * @param delivery an action that passes the message to {@link IngressFeed}, and returns false if there is no room.
+   * @param delivery an action that passes the message to {@link IngressFeed}, and returns false if
+   *     there is no room.
    * @return false if the caller must retry with the same message.
    */
   public boolean onRelayed(int standbyId, long sessionId, BooleanSupplier delivery) {
@@ -121,7 +123,8 @@ public final class RelayInbox {
   }
 
   /**
-   * Records the arrival of a relayed message. Returns whether the client has also reached this node directly since the previous relayed message.
+   * Records the arrival of a relayed message. Returns whether the client has also reached this node
+   * directly since the previous relayed message.
    */
   private boolean updateRoute(int standbyId, long sessionId, long receivedBeforeNs) {
     Route route = routes.get(sessionId);
@@ -139,7 +142,8 @@ public final class RelayInbox {
   }
 
   /**
-   * Periodically checks for silent clients and broken client paths. Call this in every duty cycle, regardless of the node's role.
+   * Periodically checks for silent clients and broken client paths. Call this in every duty cycle,
+   * regardless of the node's role.
    */
   void onDuty(long timeNs) {
     takenInCycle = 0;
@@ -156,7 +160,9 @@ public final class RelayInbox {
   }
 
   /**
-   * Asks the standbys to relay a session if its client has been silent for too long. A standby cannot detect that an idle client has lost its path to the primary, because an idle client has no pending messages.
+   * Asks the standbys to relay a session if its client has been silent for too long. A standby
+   * cannot detect that an idle client has lost its path to the primary, because an idle client has
+   * no pending messages.
    */
   private void requestIfSilent(long sessionId) {
     if (sessionId > 0 && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
@@ -191,7 +197,8 @@ public final class RelayInbox {
   }
 
   /**
-   * Raises an event if there is a change in the clients that cannot reach the primary directly. Call this on the apply thread, because the clients' addresses are in the replicated state.
+   * Raises an event if there is a change in the clients that cannot reach the primary directly.
+   * Call this on the apply thread, because the clients' addresses are in the replicated state.
    */
   @SuppressWarnings("ReferenceEquality") // each change is a new object
   void report(ReplicatedState state) {

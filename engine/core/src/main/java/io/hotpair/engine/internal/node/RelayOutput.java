@@ -3,7 +3,9 @@ package io.hotpair.engine.internal.node;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends the messages of the client relay (L4). A hot standby forwards client messages to the primary of its view. The primary asks the standbys to start or stop forwarding a session. Sending never blocks. A method that returns false has sent nothing. Used on the sequencing thread.
+ * Sends the messages of the client relay (L4). A hot standby forwards client messages to the
+ * primary of its view. The primary asks the standbys to start or stop forwarding a session. Sending
+ * never blocks. A method that returns false has sent nothing. Used on the sequencing thread.
  */
 public interface RelayOutput {
   default boolean relayOperation(
@@ -12,7 +14,8 @@ public interface RelayOutput {
   }
 
   /**
-   * Relays a linearizable query to the primary. Other queries are not relayed, because a standby answers them itself.
+   * Relays a linearizable query to the primary. Other queries are not relayed, because a standby
+   * answers them itself.
    */
   default boolean relayQuery(
       long sessionId, long number, DirectBuffer buffer, int offset, int length) {
@@ -22,7 +25,8 @@ public interface RelayOutput {
   /**
    * Relays a request to open a session.
    *
-   * @param responseChannel the client's response channel. It includes the name of the client's key, which the standby has already checked.
+   * @param responseChannel the client's response channel. It includes the name of the client's key,
+   *     which the standby has already checked.
    */
   default boolean relaySessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     return false;
@@ -41,7 +45,8 @@ public interface RelayOutput {
   }
 
   /**
-   * Sends the primary's request that all standbys start or stop relaying a session. The request may be lost.
+   * Sends the primary's request that all standbys start or stop relaying a session. The request may
+   * be lost.
    */
   default void requestRelay(long sessionId, boolean isWanted) {}
 }

@@ -5,7 +5,9 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
 
 /**
- * Feeds records from the node's own journal into the ring. Each record is applied once it is known to be committed. Replay happens after a restart, and after a truncation has emptied the ring. Nothing else may enter the ring until replay is done. Used on the sequencing thread.
+ * Feeds records from the node's own journal into the ring. Each record is applied once it is known
+ * to be committed. Replay happens after a restart, and after a truncation has emptied the ring.
+ * Nothing else may enter the ring until replay is done. Used on the sequencing thread.
  */
 public final class ReplayFeed {
   private final Journal journal;

@@ -19,7 +19,9 @@ final class ReplicaAdmission {
   private static final int NO_NODE = -1;
 
   /**
-   * While a joining replica waits for admission, its lag may grow to this multiple of {@link ProtocolSettings#admitLag} without restarting the wait. Otherwise, occasional stalls at high throughput would keep the replica out of the view forever.
+   * While a joining replica waits for admission, its lag may grow to this multiple of {@link
+   * ProtocolSettings#admitLag} without restarting the wait. Otherwise, occasional stalls at high
+   * throughput would keep the replica out of the view forever.
    */
   private static final int SLACK = 16;
 
@@ -67,7 +69,8 @@ final class ReplicaAdmission {
   }
 
   /**
-   * Sets the register copy in which admission requests are stored, so that a watchdog that takes over can learn of them. If this method is never called, the requests are not stored.
+   * Sets the register copy in which admission requests are stored, so that a watchdog that takes
+   * over can learn of them. If this method is never called, the requests are not stored.
    */
   void noteIn(StoredRegister kept) {
     register = kept;

@@ -8,9 +8,13 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.EpochTable;
 
 /**
- * A replica's protocol state: its view, its role and its commit position (P2 to P8). This class performs no I/O. {@link Node} reports events to this class and acts on its decisions. Used on the sequencing thread.
+ * A replica's protocol state: its view, its role and its commit position (P2 to P8). This class
+ * performs no I/O. {@link Node} reports events to this class and acts on its decisions. Used on the
+ * sequencing thread.
  *
- * <p>For each received record, the node calls {@link #judge}. The node then calls {@link #onTaken} when the record is in the ring, and {@link #onJournaled} when the record is in the journal. All accepted records must be journaled before any other event is reported.
+ * <p>For each received record, the node calls {@link #judge}. The node then calls {@link #onTaken}
+ * when the record is in the ring, and {@link #onJournaled} when the record is in the journal. All
+ * accepted records must be journaled before any other event is reported.
  */
 public final class ReplicaProtocol implements AdoptedView {
   private final EpochTable epochs;
@@ -43,7 +47,8 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Makes this process an observer, regardless of any view (P12). Call this before any other method.
+   * Makes this process an observer, regardless of any view (P12). Call this before any other
+   * method.
    */
   void observe() {
     role = NodeRole.OBSERVER;
@@ -75,7 +80,8 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Notes that the active watchdog has shut down cleanly. A standby watchdog can then take over without waiting for a timeout.
+   * Notes that the active watchdog has shut down cleanly. A standby watchdog can then take over
+   * without waiting for a timeout.
    */
   public void onWatchdogEnd() {
     isWatchdogPresent = false;
@@ -191,9 +197,11 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Returns whether to accept a record from the live stream. Only records of the current epoch are accepted.
+   * Returns whether to accept a record from the live stream. Only records of the current epoch are
+   * accepted.
    *
-   * @param previousEpoch the previous epoch that an EpochStart record names, or -1 for any other record.
+   * @param previousEpoch the previous epoch that an EpochStart record names, or -1 for any other
+   *     record.
    */
   boolean judge(long epoch, long sequence, long previousEpoch) {
     return isFollowing()
@@ -205,7 +213,8 @@ public final class ReplicaProtocol implements AdoptedView {
    * Returns whether to accept a catch-up record.
    *
    * @param viewEpoch the epoch of the primary that sent the record.
-   * @param previousEpoch the previous epoch that an EpochStart record names, or -1 for any other record.
+   * @param previousEpoch the previous epoch that an EpochStart record names, or -1 for any other
+   *     record.
    */
   boolean judgeCatchUp(long viewEpoch, long epoch, long sequence, long previousEpoch) {
     boolean isCurrent = isFollowing() && viewEpoch == view.epoch() && epoch <= viewEpoch;
@@ -260,9 +269,14 @@ public final class ReplicaProtocol implements AdoptedView {
   /**
    * Advances the commit position.
    *
-   * <p>A member's append position counts only once its journal has the EpochStart record of the current view (P6). This applies to the primary, too. Without that record, the journal could not be distinguished from a journal of another epoch.
+   * <p>A member's append position counts only once its journal has the EpochStart record of the
+   * current view (P6). This applies to the primary, too. Without that record, the journal could not
+   * be distinguished from a journal of another epoch.
    *
-   * <p>The exception is a primary after a cold start (P9). That primary may commit the records that are already in its journal, because all other members are known to have fewer. The exception is necessary because a journal that is longer than the ring can be replayed only if its records commit.
+   * <p>The exception is a primary after a cold start (P9). That primary may commit the records that
+   * are already in its journal, because all other members are known to have fewer. The exception is
+   * necessary because a journal that is longer than the ring can be replayed only if its records
+   * commit.
    */
   private void updateCommitted() {
     long held = epochs.lastSequence();
@@ -327,7 +341,9 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Returns whether the journal contains the EpochStart record of the view's epoch. The node's append position is valid only if it does (P6). Always returns false on an observer, which sends no acks (P12).
+   * Returns whether the journal contains the EpochStart record of the view's epoch. The node's
+   * append position is valid only if it does (P6). Always returns false on an observer, which sends
+   * no acks (P12).
    */
   public boolean isAligned() {
     return role != NodeRole.OBSERVER && view.epoch() > 0 && epochs.lastEpoch() == view.epoch();
@@ -352,7 +368,8 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Returns whether this node should send new records on the live stream. That is the case on a primary that has another member, or a joining replica that is nearly caught up.
+   * Returns whether this node should send new records on the live stream. That is the case on a
+   * primary that has another member, or a joining replica that is nearly caught up.
    */
   boolean hasListener() {
     return isSequencing() && (view.members().size() > 1 || newcomers.isExpecting());
@@ -372,7 +389,8 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Returns whether this node is a member and receives the watchdog's heartbeats. While the result is false, the node announces itself to the watchdog periodically.
+   * Returns whether this node is a member and receives the watchdog's heartbeats. While the result
+   * is false, the node announces itself to the watchdog periodically.
    */
   public boolean isWatchedMember(long nowNs) {
     return isMember() && watchdogSilentNs(nowNs) < watchdogSilenceNs;

@@ -3,9 +3,13 @@ package io.hotpair.engine.internal.node;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
- * Generates replicated time for one thread of a node. The time normally equals the host's clock, but is never earlier than the previous record's timestamp.
+ * Generates replicated time for one thread of a node. The time normally equals the host's clock,
+ * but is never earlier than the previous record's timestamp.
  *
- * <p>The last record's timestamp can be ahead of the host's clock if an earlier primary's clock was fast and the error went undetected. Replicated time then advances at 15/16 of real time until the host's clock catches up. Timers therefore still fire, and an error of one hour disappears after 16 hours.
+ * <p>The last record's timestamp can be ahead of the host's clock if an earlier primary's clock was
+ * fast and the error went undetected. Replicated time then advances at 15/16 of real time until the
+ * host's clock catches up. Timers therefore still fire, and an error of one hour disappears after
+ * 16 hours.
  */
 final class ReplicatedClock {
   private static final int SLOWER_SHIFT = 4;
@@ -31,9 +35,7 @@ final class ReplicatedClock {
     nowNs = timeNs;
   }
 
-  /**
-   * Notes a record's timestamp, so that {@link #time} does not return an earlier time.
-   */
+  /** Notes a record's timestamp, so that {@link #time} does not return an earlier time. */
   void onRecord(long timestampNs) {
     latestNs = timestampNs;
     latestAtNs = nowNs;

@@ -50,7 +50,8 @@ final class RingIngress implements InProcessIngress {
   }
 
   /**
-   * Wraps this unused ingress in an ingress for a named session. After the call, use only the returned ingress.
+   * Wraps this unused ingress in an ingress for a named session. After the call, use only the
+   * returned ingress.
    */
   NamedIngress named(SessionName name, int window, InProcessAnswers answers) {
     InProcessName state =
@@ -98,7 +99,8 @@ final class RingIngress implements InProcessIngress {
   }
 
   /**
-   * Opens the session in the current epoch, if necessary. Returns {@link #CLAIMED} if the session can publish now. Otherwise, returns {@link #NOT_PRIMARY} or {@link #BACK_PRESSURED}.
+   * Opens the session in the current epoch, if necessary. Returns {@link #CLAIMED} if the session
+   * can publish now. Otherwise, returns {@link #NOT_PRIMARY} or {@link #BACK_PRESSURED}.
    */
   int openSession() {
     long epoch = sharedRole.sequencingEpoch();
@@ -197,7 +199,8 @@ final class RingIngress implements InProcessIngress {
   }
 
   /**
-   * Throws if this ingress has not claimed a slot. Without the check, the caller could access a slot that another producer or stage owns.
+   * Throws if this ingress has not claimed a slot. Without the check, the caller could access a
+   * slot that another producer or stage owns.
    */
   private void requireClaim(String method) {
     if (position == NOTHING) {

@@ -8,7 +8,9 @@ import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One slot of the ring. A slot holds an encoded record, and a copy of the fields that the stages read. The producer owns the slot until publishing it. The sequencing thread then owns the slot until the record is committed. After that, the slot is read-only.
+ * One slot of the ring. A slot holds an encoded record, and a copy of the fields that the stages
+ * read. The producer owns the slot until publishing it. The sequencing thread then owns the slot
+ * until the record is committed. After that, the slot is read-only.
  */
 public final class RingSlot implements Operation {
   private final UnsafeBuffer buffer;

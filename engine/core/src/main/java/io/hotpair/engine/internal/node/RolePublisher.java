@@ -64,7 +64,8 @@ final class RolePublisher {
   }
 
   /**
-   * Returns whether an observer should answer queries. An observer starts answering when it is nearly caught up, and continues while it aligns its journal with a new primary's.
+   * Returns whether an observer should answer queries. An observer starts answering when it is
+   * nearly caught up, and continues while it aligns its journal with a new primary's.
    */
   private boolean isObserving() {
     return protocol.isNear() || (sharedRole.isAnswering() && !protocol.isPrefix());

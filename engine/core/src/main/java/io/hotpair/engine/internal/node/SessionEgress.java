@@ -26,16 +26,15 @@ final class SessionEgress {
   private boolean isOpenedDue;
   private boolean isEverConnected;
 
-  /**
-   * The latest unsent reply about the session's name, or null if there is none.
-   */
+  /** The latest unsent reply about the session's name, or null if there is none. */
   private DirectBuffer nameReplyDue;
 
   /** The first client sequence whose answer is unsent, or 0 if all answers were sent. */
   private long firstUnsent;
 
   /**
-   * The highest client sequence whose answer is no longer delayed. Unsent answers up to this one are sent as soon as the channel has room.
+   * The highest client sequence whose answer is no longer delayed. Unsent answers up to this one
+   * are sent as soon as the channel has room.
    */
   private long lastDue;
 
@@ -73,7 +72,8 @@ final class SessionEgress {
   }
 
   /**
-   * Delays an answer. Returns true if this starts a new delay, in which case the caller must set the deadline with {@link #waitUntil}.
+   * Delays an answer. Returns true if this starts a new delay, in which case the caller must set
+   * the deadline with {@link #waitUntil}.
    */
   boolean delay(long clientSequence) {
     firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
@@ -190,7 +190,8 @@ final class SessionEgress {
   }
 
   /**
-   * Makes a single attempt to send a message. Other classes may call this only for a message whose loss is harmless, such as one that will be requested or sent again.
+   * Makes a single attempt to send a message. Other classes may call this only for a message whose
+   * loss is harmless, such as one that will be requested or sent again.
    */
   Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);

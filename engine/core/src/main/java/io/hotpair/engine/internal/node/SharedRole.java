@@ -5,7 +5,9 @@ import io.hotpair.engine.protocol.View;
 import java.util.function.Supplier;
 
 /**
- * Exposes this node's role to other threads. The sequencing thread writes the role. A value may be stale as soon as it is read. If a producer publishes a slot based on a stale role, the journal stage drops that slot.
+ * Exposes this node's role to other threads. The sequencing thread writes the role. A value may be
+ * stale as soon as it is read. If a producer publishes a slot based on a stale role, the journal
+ * stage drops that slot.
  */
 public final class SharedRole {
   private volatile NodeRole role = NodeRole.RECOVERING;
@@ -53,14 +55,18 @@ public final class SharedRole {
   }
 
   /**
-   * Returns whether the client channels should be open. The result is true on a member, and on a node that will soon be a member. Opening the channels can take tens of milliseconds, so a joining replica opens them before commits start to wait for that replica.
+   * Returns whether the client channels should be open. The result is true on a member, and on a
+   * node that will soon be a member. Opening the channels can take tens of milliseconds, so a
+   * joining replica opens them before commits start to wait for that replica.
    */
   public boolean isConnected() {
     return isConnected;
   }
 
   /**
-   * Returns whether this node sends answers. A node that is catching up sends none: other nodes sent those answers long ago, and sending them again would slow the catch-up. An observer answers queries even though {@link #isConnected} is false.
+   * Returns whether this node sends answers. A node that is catching up sends none: other nodes
+   * sent those answers long ago, and sending them again would slow the catch-up. An observer
+   * answers queries even though {@link #isConnected} is false.
    */
   public boolean isAnswering() {
     return isAnswering;
@@ -88,7 +94,8 @@ public final class SharedRole {
   /**
    * Sets the check for whether new clients must be refused. Thread-safe.
    *
-   * @param lack a supplier of the reason for the refusal, including the remedy. It returns null if there is room for another client.
+   * @param lack a supplier of the reason for the refusal, including the remedy. It returns null if
+   *     there is room for another client.
    */
   public void limitClients(Supplier<String> lack) {
     clientRefusalReason = lack;
@@ -137,7 +144,8 @@ public final class SharedRole {
   }
 
   /**
-   * Returns the id of the member that sends its answers without delay. A hot standby is preferred, because its answers need one network hop less than the primary's.
+   * Returns the id of the member that sends its answers without delay. A hot standby is preferred,
+   * because its answers need one network hop less than the primary's.
    */
   private static int firstToAnswer(View view) {
     int lowest = view.members().get(0).nodeId();
@@ -145,9 +153,7 @@ public final class SharedRole {
     return isOther ? view.members().get(1).nodeId() : lowest;
   }
 
-  /**
-   * Returns whether this node is the one member of the view that never delays its answers.
-   */
+  /** Returns whether this node is the one member of the view that never delays its answers. */
   boolean isFirstToAnswer() {
     return isFirstToAnswer;
   }
@@ -167,7 +173,8 @@ public final class SharedRole {
   }
 
   /**
-   * Publishes the commit position, and whether another member is silent. These values change too often to publish on every change, so call this periodically on the sequencing thread.
+   * Publishes the commit position, and whether another member is silent. These values change too
+   * often to publish on every change, so call this periodically on the sequencing thread.
    */
   public void progress(long committedSequence, boolean memberSilent) {
     committed = committedSequence;

@@ -96,7 +96,8 @@ final class SlotPublisher {
   }
 
   /**
-   * Claims a slot. A LOCAL slot counts against the ring's quota for local requests, and any other slot against the quota for clients.
+   * Claims a slot. A LOCAL slot counts against the ring's quota for local requests, and any other
+   * slot against the quota for clients.
    */
   private long claimFor(SlotState state) {
     return state == SlotState.LOCAL ? ring.tryClaimForRequest() : ring.tryClaimForClient();

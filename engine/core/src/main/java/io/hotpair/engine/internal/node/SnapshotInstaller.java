@@ -7,7 +7,8 @@ import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.Journal;
 
 /**
- * Loads a snapshot into a node: either a local snapshot at startup, or a snapshot received from the primary. Used on the sequencing thread.
+ * Loads a snapshot into a node: either a local snapshot at startup, or a snapshot received from the
+ * primary. Used on the sequencing thread.
  */
 final class SnapshotInstaller {
   private final Journal journal;
@@ -43,7 +44,8 @@ final class SnapshotInstaller {
   }
 
   /**
-   * Restores the node from a local snapshot at startup. The journal must contain the records that follow the snapshot.
+   * Restores the node from a local snapshot at startup. The journal must contain the records that
+   * follow the snapshot.
    */
   void startFrom(StateSnapshot snapshot) {
     long sequence = snapshot.header().sequence();
@@ -54,7 +56,9 @@ final class SnapshotInstaller {
   }
 
   /**
-   * Replaces the state and the journal with a snapshot from the primary, if one has arrived and can be installed now. Installing is safe even if the primary has changed since: a snapshot covers only committed records, and no commit depends on a node outside the view.
+   * Replaces the state and the journal with a snapshot from the primary, if one has arrived and can
+   * be installed now. Installing is safe even if the primary has changed since: a snapshot covers
+   * only committed records, and no commit depends on a node outside the view.
    */
   void installReceived() {
     StateSnapshot snapshot = transfers.received();
@@ -90,7 +94,8 @@ final class SnapshotInstaller {
   }
 
   /**
-   * Restores the client sequences, the rules version and the clock from a snapshot. The sequencing thread keeps its own copies of these, because it cannot read the replicated state.
+   * Restores the client sequences, the rules version and the clock from a snapshot. The sequencing
+   * thread keeps its own copies of these, because it cannot read the replicated state.
    */
   private void restoreSequencingState(StateSnapshot snapshot) {
     clientSequences.clear();

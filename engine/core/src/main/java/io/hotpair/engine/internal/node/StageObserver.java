@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * Observes operations as they pass through a node's stages, for latency measurement. An implementation runs on the hot path, so it must not block, allocate or throw. The JIT compiler eliminates calls to the default, {@link #NONE}.
+ * Observes operations as they pass through a node's stages, for latency measurement. An
+ * implementation runs on the hot path, so it must not block, allocate or throw. The JIT compiler
+ * eliminates calls to the default, {@link #NONE}.
  */
 public interface StageObserver {
   /** A point in an operation's path through a node. */

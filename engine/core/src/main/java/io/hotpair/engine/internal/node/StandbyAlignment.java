@@ -4,28 +4,32 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.journal.EpochTable;
 
 /**
- * Decides how a standby aligns its journal with the primary's (P6). This class finds the common prefix of the two journals, and determines which records to request. The standby's journal is truncated at the end of that prefix. The prefix is found by comparing epochs and never by length, as in Apache Kafka's KIP-101.
+ * Decides how a standby aligns its journal with the primary's (P6). This class finds the common
+ * prefix of the two journals, and determines which records to request. The standby's journal is
+ * truncated at the end of that prefix. The prefix is found by comparing epochs and never by length,
+ * as in Apache Kafka's KIP-101.
  */
 final class StandbyAlignment {
   /**
-   * A joining replica starts to prepare for membership when its lag is at most this multiple of {@link ProtocolSettings#admitLag}.
+   * A joining replica starts to prepare for membership when its lag is at most this multiple of
+   * {@link ProtocolSettings#admitLag}.
    */
   private static final int NEAR = 4;
 
   /**
-   * A joining replica stops preparing for membership when its lag exceeds this multiple of {@link ProtocolSettings#admitLag}. With such a lag, the replica needs all its time to catch up.
+   * A joining replica stops preparing for membership when its lag exceeds this multiple of {@link
+   * ProtocolSettings#admitLag}. With such a lag, the replica needs all its time to catch up.
    */
   private static final int FAR = 64;
 
   /** The next request that a standby sends to the primary. */
   enum Wanted {
     NOTHING,
-    /**
-     * A request for the end of the common prefix of the standby's and the primary's journals.
-     */
+    /** A request for the end of the common prefix of the standby's and the primary's journals. */
     PREFIX,
     /**
-     * A request for a snapshot, because the primary's journal no longer has the next record that the standby needs.
+     * A request for a snapshot, because the primary's journal no longer has the next record that
+     * the standby needs.
      */
     SNAPSHOT,
     RECORDS
@@ -100,7 +104,8 @@ final class StandbyAlignment {
   }
 
   /**
-   * Handles the append position that the primary has reported. The position reveals missing records even if no live records arrive.
+   * Handles the append position that the primary has reported. The position reveals missing records
+   * even if no live records arrive.
    */
   void onPrimaryHeld(long held, long nowNs) {
     heldByPrimary = held;

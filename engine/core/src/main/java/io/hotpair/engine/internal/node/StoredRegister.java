@@ -16,7 +16,8 @@ import java.util.List;
  */
 public final class StoredRegister implements AutoCloseable {
   /**
-   * A placeholder for an unknown edition of the cluster metadata. It differs from every real edition, so the metadata in the watchdog's next message counts as changed.
+   * A placeholder for an unknown edition of the cluster metadata. It differs from every real
+   * edition, so the metadata in the watchdog's next message counts as changed.
    */
   private static final int UNKNOWN_EDITION = -1;
 
@@ -27,20 +28,17 @@ public final class StoredRegister implements AutoCloseable {
   private int edition;
   private PrepareRequest prepareRequest;
 
-  /**
-   * Stores a node's copy of the register in the node's directory.
-   */
+  /** Stores a node's copy of the register in the node's directory. */
   public interface Store extends AutoCloseable {
     /**
-     * Writes the node's copy of the register, without fsync. After the call, the data survives a process crash.
+     * Writes the node's copy of the register, without fsync. After the call, the data survives a
+     * process crash.
      *
      * @param asked the replica that this node has asked to add to the view, or null.
      */
     void write(StoredView view, Member asked);
 
-    /**
-     * Fsyncs the node's copy of the register, and blocks until the fsync completes.
-     */
+    /** Fsyncs the node's copy of the register, and blocks until the fsync completes. */
     void force();
 
     /**
@@ -76,7 +74,8 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Stores a view from the watchdog register that this node follows. Call this before acting on the view.
+   * Stores a view from the watchdog register that this node follows. Call this before acting on the
+   * view.
    */
   public void onView(StoredView received) {
     boolean isNewer = received.view().version() > kept.view().version();
@@ -91,7 +90,9 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Returns the received view, with the joining replica's storage identity added if it is missing. The register forgets that identity when the replica dies, but a watchdog that takes over still needs the identity.
+   * Returns the received view, with the joining replica's storage identity added if it is missing.
+   * The register forgets that identity when the replica dies, but a watchdog that takes over still
+   * needs the identity.
    */
   private StoredView withNewcomer(StoredView received) {
     if (newcomer == null || received.storage(newcomer) != null || !isStorageKnown(newcomer)) {
@@ -103,14 +104,16 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Returns whether a message from the watchdog has the same view version as the stored view, but a different edition of the cluster metadata.
+   * Returns whether a message from the watchdog has the same view version as the stored view, but a
+   * different edition of the cluster metadata.
    */
   public boolean isOutdated(long version, int receivedEdition) {
     return version == kept.view().version() && receivedEdition != edition;
   }
 
   /**
-   * Stores a view from the watchdog register that this node follows, and notes the edition of the view's cluster metadata.
+   * Stores a view from the watchdog register that this node follows, and notes the edition of the
+   * view's cluster metadata.
    */
   public void onView(StoredView received, int receivedEdition) {
     onView(received);
@@ -118,7 +121,8 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Stores a view that another member has relayed, if that view is newer than the stored view. Returns whether the view was stored.
+   * Stores a view that another member has relayed, if that view is newer than the stored view.
+   * Returns whether the view was stored.
    */
   boolean onRelayedView(StoredView passed) {
     boolean isNewer = passed.view().version() > kept.view().version();
@@ -155,9 +159,12 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Stores the replica that this primary is about to ask the watchdog to admit. A watchdog that takes over must know about the request, because the previous watchdog may have granted it without any node finding out.
+   * Stores the replica that this primary is about to ask the watchdog to admit. A watchdog that
+   * takes over must know about the request, because the previous watchdog may have granted it
+   * without any node finding out.
    *
-   * @return whether the request may be sent. The result is false until the write is fsynced, and stays false once this node has promised to follow another register.
+   * @return whether the request may be sent. The result is false until the write is fsynced, and
+   *     stays false once this node has promised to follow another register.
    */
   boolean note(Member asked) {
     if (followed.id() != kept.registerId() || !isStorageKnown(asked)) {
@@ -171,7 +178,8 @@ public final class StoredRegister implements AutoCloseable {
   }
 
   /**
-   * Clears the stored joining replica. Call this when the primary will no longer ask the watchdog to admit that replica.
+   * Clears the stored joining replica. Call this when the primary will no longer ask the watchdog
+   * to admit that replica.
    */
   void forget() {
     if (newcomer != null) {

@@ -8,24 +8,30 @@ import io.hotpair.engine.protocol.View;
  * Coordinates a switchover between two running members (P11).
  *
  * <ol>
- * <li>The new primary receives the view and sends a Ready message.
- * <li>The old primary keeps sequencing briefly. It then installs the view and sends its last sequence in a Stopped message.
- * <li>The new primary installs the view as soon as it has appended the record with that sequence.
+ *   <li>The new primary receives the view and sends a Ready message.
+ *   <li>The old primary keeps sequencing briefly. It then installs the view and sends its last
+ *       sequence in a Stopped message.
+ *   <li>The new primary installs the view as soon as it has appended the record with that sequence.
  * </ol>
  *
- * <p>Clients wait only for two messages, and neither journal is truncated. If a message is lost, each node installs the view after a timeout. Safety does not depend on this class, because installing a view late is always allowed.
+ * <p>Clients wait only for two messages, and neither journal is truncated. If a message is lost,
+ * each node installs the view after a timeout. Safety does not depend on this class, because
+ * installing a view late is always allowed.
  */
 public final class SwitchoverDelay {
   /** How long the old primary waits for the Ready message. */
   private static final long READY_TIMEOUT_NS = 5_000_000;
 
   /**
-   * How long the old primary keeps sequencing after the new primary's Ready message. Receiving the view has delayed both nodes, so this time lets clients get their pending answers before the switchover pauses them again.
+   * How long the old primary keeps sequencing after the new primary's Ready message. Receiving the
+   * view has delayed both nodes, so this time lets clients get their pending answers before the
+   * switchover pauses them again.
    */
   private static final long SETTLE_NS = 1_000_000;
 
   /**
-   * How long the new primary waits for the old primary's Stopped message. If the new primary started before the old primary stopped, records would have to be truncated.
+   * How long the new primary waits for the old primary's Stopped message. If the new primary
+   * started before the old primary stopped, records would have to be truncated.
    */
   private static final long STOP_TIMEOUT_NS = 2 * READY_TIMEOUT_NS;
 

@@ -5,7 +5,10 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Determines the highest rules version that all nodes of the cluster support, which is the version that a primary may activate (I4). Only members are trusted to support the version that they have reported. A node outside the view may restart with an older build. Sets of nodes are bit masks with one bit per node id.
+ * Determines the highest rules version that all nodes of the cluster support, which is the version
+ * that a primary may activate (I4). Only members are trusted to support the version that they have
+ * reported. A node outside the view may restart with an older build. Sets of nodes are bit masks
+ * with one bit per node id.
  */
 final class UpgradeRule {
   private final int nodeId;
@@ -26,9 +29,11 @@ final class UpgradeRule {
   }
 
   /**
-   * Returns the highest rules version that may be activated now, or {@code inForce} if no upgrade is possible.
+   * Returns the highest rules version that may be activated now, or {@code inForce} if no upgrade
+   * is possible.
    *
-   * @param without the nodes that do not block the upgrade while they are outside the view, with one bit per node id.
+   * @param without the nodes that do not block the upgrade while they are outside the view, with
+   *     one bit per node id.
    */
   RuleVersions highest(View view, RuleVersions inForce, long without) {
     away = 0;
@@ -53,14 +58,16 @@ final class UpgradeRule {
   }
 
   /**
-   * Returns the nodes that block the upgrade because they are outside the view, with one bit per node id.
+   * Returns the nodes that block the upgrade because they are outside the view, with one bit per
+   * node id.
    */
   long away() {
     return away;
   }
 
   /**
-   * Returns the members that block the upgrade because they run an older build, with one bit per node id.
+   * Returns the members that block the upgrade because they run an older build, with one bit per
+   * node id.
    */
   long older() {
     return older;

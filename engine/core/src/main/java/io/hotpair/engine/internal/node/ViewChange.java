@@ -11,7 +11,8 @@ import org.agrona.concurrent.NanoClock;
  */
 final class ViewChange {
   /**
-   * How long the sequencing thread avoids idling after it has installed a view. A new primary normally starts its epoch within this time.
+   * How long the sequencing thread avoids idling after it has installed a view. A new primary
+   * normally starts its epoch within this time.
    */
   private static final long STAY_AWAKE_NS = 500_000;
 
@@ -58,7 +59,8 @@ final class ViewChange {
   }
 
   /**
-   * Installs a newer view. If the view is a switchover from or to this node, the installation is deferred to {@link #onDuty} (P11).
+   * Installs a newer view. If the view is a switchover from or to this node, the installation is
+   * deferred to {@link #onDuty} (P11).
    */
   void onView(View view) {
     View current = protocol.view();
@@ -71,7 +73,8 @@ final class ViewChange {
   }
 
   /**
-   * Installs a deferred switchover view if it is due. Returns 1 while a new epoch is about to start, so that the thread does not idle. Otherwise, returns 0.
+   * Installs a deferred switchover view if it is due. Returns 1 while a new epoch is about to
+   * start, so that the thread does not idle. Otherwise, returns 0.
    */
   int onDuty(long nowNs) {
     View delayed = switchoverDelay.due(journal.lastSequence(), nowNs);
@@ -145,7 +148,8 @@ final class ViewChange {
   }
 
   /**
-   * Installs a view in which this node is not promoted, demoted or already sequencing. Examples are the first view after a start, and a view in which a standby remains a standby.
+   * Installs a view in which this node is not promoted, demoted or already sequencing. Examples are
+   * the first view after a start, and a view in which a standby remains a standby.
    */
   private void joinView(View view) {
     journalStage.pollAll();
@@ -168,7 +172,9 @@ final class ViewChange {
   }
 
   /**
-   * Publishes a new primary's EpochStart record, which must be the first record of the epoch (P3). Does nothing until the journal is replayed and the ring has room, so the duty cycle calls this repeatedly.
+   * Publishes a new primary's EpochStart record, which must be the first record of the epoch (P3).
+   * Does nothing until the journal is replayed and the ring has room, so the duty cycle calls this
+   * repeatedly.
    */
   void startEpochIfDue() {
     if (protocol.isEpochStartDue()

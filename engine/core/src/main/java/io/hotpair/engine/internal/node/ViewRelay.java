@@ -13,7 +13,8 @@ import java.util.function.BiConsumer;
  */
 final class ViewRelay {
   /**
-   * How long a member may lack the current view before this node relays the view to it. A running watchdog reaches all members much sooner.
+   * How long a member may lack the current view before this node relays the view to it. A running
+   * watchdog reaches all members much sooner.
    */
   static final long INTERVAL_NS = 10_000_000;
 

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.concurrent.Future;
 
 /**
- * Passes requests from {@code hotpair promote} and {@code hotpair accept} to a watchdog on the same host. The command first asks for a plan, which changes nothing, and then confirms that plan. A set of nodes is passed as a bit mask of node ids.
+ * Passes requests from {@code hotpair promote} and {@code hotpair accept} to a watchdog on the same
+ * host. The command first asks for a plan, which changes nothing, and then confirms that plan. A
+ * set of nodes is passed as a bit mask of node ids.
  */
 public final class DecisionRequests extends OperatorRequests {
   private static final int PLAN = 0;
@@ -23,11 +25,13 @@ public final class DecisionRequests extends OperatorRequests {
   public record Plan(long nodes, long version, String text) {}
 
   /**
-   * Handles these requests in the watchdog. If a request cannot be executed, its future fails with an exception that gives the reason.
+   * Handles these requests in the watchdog. If a request cannot be executed, its future fails with
+   * an exception that gives the reason.
    */
   public interface Decider {
     /**
-     * Plans a promotion or an acceptance for the nodes in the bit mask. If the mask is 0, the watchdog chooses the nodes.
+     * Plans a promotion or an acceptance for the nodes in the bit mask. If the mask is 0, the
+     * watchdog chooses the nodes.
      */
     Future<Plan> plan(long nodes);
 

@@ -9,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
 /** Passes a switchover request from {@code hotpair move} to a watchdog on the same host. */
 public final class MoveRequests extends OperatorRequests {
   /**
-   * A wildcard node id. As the source of a switchover, it means the current primary. As the target, it lets the watchdog choose.
+   * A wildcard node id. As the source of a switchover, it means the current primary. As the target,
+   * it lets the watchdog choose.
    */
   public static final int ANY = -1;
 

@@ -84,7 +84,8 @@ public class OperatorRequests {
   }
 
   /**
-   * Deletes the pending request, if there is one. A starting process also calls this method, because a request is valid only for the process that was running when the request was made.
+   * Deletes the pending request, if there is one. A starting process also calls this method,
+   * because a request is valid only for the process that was running when the request was made.
    */
   public void withdraw() throws IOException {
     Files.deleteIfExists(request);
@@ -106,7 +107,8 @@ public class OperatorRequests {
   /**
    * Serves the pending request, if there is one. The request must consist of numbers.
    *
-   * @param done a word for the successful outcome, such as "moved". A failure response then starts with "not moved".
+   * @param done a word for the successful outcome, such as "moved". A failure response then starts
+   *     with "not moved".
    */
   void serveNumbers(String done, Work work, EventLog log) {
     serve(text -> carryOut(done, work, text), log);

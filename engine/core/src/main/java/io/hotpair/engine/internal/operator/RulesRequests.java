@@ -13,7 +13,8 @@ public final class RulesRequests extends OperatorRequests {
   @FunctionalInterface
   public interface Raiser {
     /**
-     * Raises the rules version, provided that the upgrade is waiting only for the nodes in {@code without}.
+     * Raises the rules version, provided that the upgrade is waiting only for the nodes in {@code
+     * without}.
      *
      * @param without a bit mask of node ids
      * @return the outcome, which starts with "not" if the version was not raised

@@ -6,7 +6,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * This node's send state for one subscriber. Only one thread owns a feed at a time. The {@link OutputSender} thread is the owner while the subscriber is caught up, and the {@link LaggingFeeds} thread is the owner while the subscriber is behind.
+ * This node's send state for one subscriber. Only one thread owns a feed at a time. The {@link
+ * OutputSender} thread is the owner while the subscriber is caught up, and the {@link LaggingFeeds}
+ * thread is the owner while the subscriber is behind.
  */
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -48,9 +50,7 @@ final class Feed {
     return next;
   }
 
-  /**
-   * Returns the epoch of the output before {@link #next}, or 0 if that epoch is unknown.
-   */
+  /** Returns the epoch of the output before {@link #next}, or 0 if that epoch is unknown. */
   long epoch() {
     return epoch;
   }
@@ -81,7 +81,8 @@ final class Feed {
   }
 
   /**
-   * Stops the feed because the outputs that the subscriber needs next have been deleted. The subscriber may resume at output number {@code earliest}.
+   * Stops the feed because the outputs that the subscriber needs next have been deleted. The
+   * subscriber may resume at output number {@code earliest}.
    */
   void stopAtGap(long earliest) {
     stopped = AnswerChannel.Status.OUTPUTS_GONE;
@@ -95,7 +96,8 @@ final class Feed {
   }
 
   /**
-   * Returns whether this feed is stopped. A stopped feed sends no outputs until the subscriber makes a new request.
+   * Returns whether this feed is stopped. A stopped feed sends no outputs until the subscriber
+   * makes a new request.
    */
   boolean isStopped() {
     return stopped != null || request.ask() == 0;

@@ -4,8 +4,10 @@ package io.hotpair.engine.internal.output;
  * The request that a subscriber sends periodically to start and maintain its subscription.
  *
  * @param followerId an id that the subscriber has chosen.
- * @param startedNs when the subscriber started, in nanoseconds since 1970-01-01T00:00Z on its host's clock.
- * @param ask a counter that the subscriber increments to make the nodes send all outputs after its position again. With 0, the subscriber is only discovering the nodes and gets no outputs.
+ * @param startedNs when the subscriber started, in nanoseconds since 1970-01-01T00:00Z on its
+ *     host's clock.
+ * @param ask a counter that the subscriber increments to make the nodes send all outputs after its
+ *     position again. With 0, the subscriber is only discovering the nodes and gets no outputs.
  * @param streamId the stream's id, which is used only if {@code streamName} is empty.
  * @param streamName the name of a public stream, or empty.
  * @param number the number of the last output that the subscriber has received.

@@ -6,7 +6,9 @@ import io.hotpair.journal.JournalException;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Serves a lagging subscriber from the output log. Each output points to the previous output of its stream. This class follows those pointers back to the first output that the subscriber needs, and then sends the outputs in order. Runs on one background thread, which may block.
+ * Serves a lagging subscriber from the output log. Each output points to the previous output of its
+ * stream. This class follows those pointers back to the first output that the subscriber needs, and
+ * then sends the outputs in order. Runs on one background thread, which may block.
  */
 final class LaggingFeed {
   private static final int LIMIT = 256;
@@ -23,7 +25,8 @@ final class LaggingFeed {
   private final OutputRecord output = new OutputRecord();
 
   /**
-   * The log positions of the outputs to send, in reverse order. The list is used only if few outputs are due. Otherwise, the log is read sequentially.
+   * The log positions of the outputs to send, in reverse order. The list is used only if few
+   * outputs are due. Otherwise, the log is read sequentially.
    */
   private final LongArrayList few = new LongArrayList();
 
@@ -57,7 +60,8 @@ final class LaggingFeed {
   }
 
   /**
-   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or its feed has stopped.
+   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or its
+   * feed has stopped.
    *
    * @throws JournalException if the output log cannot be read.
    */
@@ -79,7 +83,8 @@ final class LaggingFeed {
   }
 
   /**
-   * Handles a subscriber that is at or beyond the end of the stream. The subscriber is refused if its history has diverged from this node's.
+   * Handles a subscriber that is at or beyond the end of the stream. The subscriber is refused if
+   * its history has diverged from this node's.
    */
   private void checkEnd() {
     if (!isDiverged) {
@@ -113,7 +118,8 @@ final class LaggingFeed {
   }
 
   /**
-   * Refuses a subscriber whose history diverges from this node's at an unknown point, no later than output {@code latest}.
+   * Refuses a subscriber whose history diverges from this node's at an unknown point, no later than
+   * output {@code latest}.
    */
   private void refuseAtOrBefore(long latest) {
     feed.refuse(
@@ -126,7 +132,8 @@ final class LaggingFeed {
   }
 
   /**
-   * Searches the log backwards for the first output that the subscriber needs. Returns false if the feed was stopped instead, because that output was deleted or the histories differ.
+   * Searches the log backwards for the first output that the subscriber needs. Returns false if the
+   * feed was stopped instead, because that output was deleted or the histories differ.
    */
   private boolean find() {
     if (lastPosition < log.first()) {
@@ -174,7 +181,9 @@ final class LaggingFeed {
   }
 
   /**
-   * Refuses the subscriber, and reports the output at which the histories diverge. That is the stream's first output with a later epoch than the subscriber's, which is found by searching the log backwards.
+   * Refuses the subscriber, and reports the output at which the histories diverge. That is the
+   * stream's first output with a later epoch than the subscriber's, which is found by searching the
+   * log backwards.
    */
   private void refuseFromFirstOfLaterEpoch() {
     while (output.previousEpoch() > feed.epoch() && output.previous() >= log.first()) {

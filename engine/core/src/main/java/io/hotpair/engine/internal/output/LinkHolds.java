@@ -18,7 +18,8 @@ public final class LinkHolds {
   private static final int RANDOM_BITS = 30;
 
   /**
-   * The maximum number of position samples stored for a link that keeps reporting but makes no progress. The outputs that the link needs are retained even after the limit is reached.
+   * The maximum number of position samples stored for a link that keeps reporting but makes no
+   * progress. The outputs that the link needs are retained even after the limit is reached.
    */
   private static final int MAX_SAMPLES = 1024;
 
@@ -29,7 +30,8 @@ public final class LinkHolds {
   public static final LinkHolds NONE = new LinkHolds(List.of());
 
   /**
-   * A stream's last output number, paired with the output log's end position at the same moment. Once a link has received that output, the link no longer needs the log up to that position.
+   * A stream's last output number, paired with the output log's end position at the same moment.
+   * Once a link has received that output, the link no longer needs the log up to that position.
    */
   private record Sample(long number, long position) {}
 
@@ -49,14 +51,16 @@ public final class LinkHolds {
   }
 
   /**
-   * Returns the name of the link from a stream to a receiving cluster. The sender and the receiver both identify the link by this name.
+   * Returns the name of the link from a stream to a receiving cluster. The sender and the receiver
+   * both identify the link by this name.
    */
   public static String nameOf(String stream, String cluster) {
     return stream + " -> " + cluster;
   }
 
   /**
-   * Returns a new subscriber id that encodes a link's name. The source component uses the id to recognize the subscriber as that link.
+   * Returns a new subscriber id that encodes a link's name. The source component uses the id to
+   * recognize the subscriber as that link.
    */
   public static long newFollowerId(String name) {
     long random = ThreadLocalRandom.current().nextLong(1L << RANDOM_BITS);

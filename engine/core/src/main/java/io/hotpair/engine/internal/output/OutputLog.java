@@ -13,9 +13,12 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * Stores a service's outputs in a separate journal, so that subscribers can request what they have missed (O4).
+ * Stores a service's outputs in a separate journal, so that subscribers can request what they have
+ * missed (O4).
  *
- * <p>After a restart, replay produces the same outputs again, and each one is compared with the log. A difference is possible after a power failure. The log is then truncated at the first output that differs. Used on the apply thread unless a method states otherwise.
+ * <p>After a restart, replay produces the same outputs again, and each one is compared with the
+ * log. A difference is possible after a power failure. The log is then truncated at the first
+ * output that differs. Used on the apply thread unless a method states otherwise.
  */
 public final class OutputLog {
   private static final int COPIES_CAPACITY = 1 << 20;
@@ -32,12 +35,14 @@ public final class OutputLog {
   private volatile long firstCopyPosition;
 
   /**
-   * Whether the outputs that were in the log at startup have been verified, either against another node's log or by replay.
+   * Whether the outputs that were in the log at startup have been verified, either against another
+   * node's log or by replay.
    */
   private volatile boolean isCompared;
 
   /**
-   * The outputs received from another node's log. They are queued because only the apply thread may append. The field is null if no copying is in progress.
+   * The outputs received from another node's log. They are queued because only the apply thread may
+   * append. The field is null if no copying is in progress.
    */
   private volatile OneToOneRingBuffer copies;
 
@@ -69,7 +74,8 @@ public final class OutputLog {
   }
 
   /**
-   * Returns the epoch table for an output log that starts after {@code position}. The earlier epochs are unknown, so the table assigns all earlier positions to {@code epoch}.
+   * Returns the epoch table for an output log that starts after {@code position}. The earlier
+   * epochs are unknown, so the table assigns all earlier positions to {@code epoch}.
    */
   public static EpochTable historyUpTo(long position, long epoch) {
     EpochTable history = new EpochTable();
@@ -85,7 +91,9 @@ public final class OutputLog {
   }
 
   /**
-   * Queues an output that was copied from another node's log. A node that installs a snapshot needs such copies, because it never applies the records that produced those outputs. Returns false if the queue is full. Call this on the sequencing thread.
+   * Queues an output that was copied from another node's log. A node that installs a snapshot needs
+   * such copies, because it never applies the records that produced those outputs. Returns false if
+   * the queue is full. Call this on the sequencing thread.
    */
   public boolean offerCopy(DirectBuffer buffer, int offset, int length) {
     OneToOneRingBuffer queue = copies;
@@ -98,16 +106,15 @@ public final class OutputLog {
   }
 
   /**
-   * Finishes copying outputs from another node's log: releases the queue and fsyncs this log. Call this on the sequencing thread.
+   * Finishes copying outputs from another node's log: releases the queue and fsyncs this log. Call
+   * this on the sequencing thread.
    */
   public void endCopies() {
     copies = null;
     force();
   }
 
-  /**
-   * Appends the queued outputs that were copied from another node's log.
-   */
+  /** Appends the queued outputs that were copied from another node's log. */
   void pollCopies() {
     OneToOneRingBuffer queue = copies;
     if (queue != null) {
@@ -124,7 +131,9 @@ public final class OutputLog {
   /**
    * Appends an output that was copied from another node's log.
    *
-   * <p>The first copied output may be one that this log already has. If the two versions match, all earlier outputs match too, because the same record produced both versions. If they differ, all unverified outputs in this log are copied again and compared.
+   * <p>The first copied output may be one that this log already has. If the two versions match, all
+   * earlier outputs match too, because the same record produced both versions. If they differ, all
+   * unverified outputs in this log are copied again and compared.
    */
   void appendCopy(OutputRecord output, DirectBuffer buffer, int offset, int length) {
     long position = output.position();
@@ -193,14 +202,17 @@ public final class OutputLog {
   }
 
   /**
-   * Sets the first position that is available in the log from which outputs are being copied. Earlier outputs cannot be copied. Thread-safe.
+   * Sets the first position that is available in the log from which outputs are being copied.
+   * Earlier outputs cannot be copied. Thread-safe.
    */
   public void firstCopyPosition(long position) {
     firstCopyPosition = position;
   }
 
   /**
-   * Returns the position after which outputs must be copied from another node's log. If this log has unverified outputs from before the restart, the result is lowered by one. The caller then fetches an output that this log already has, so that the two can be compared. Thread-safe.
+   * Returns the position after which outputs must be copied from another node's log. If this log
+   * has unverified outputs from before the restart, the result is lowered by one. The caller then
+   * fetches an output that this log already has, so that the two can be compared. Thread-safe.
    *
    * @param position the position of the last output that the snapshot covers.
    */

@@ -4,9 +4,12 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Merges the outputs that all nodes send to a subscriber into one ordered stream. This class delivers the first copy of each output (O3), and decides when to request missing outputs (O5). An output is accepted only if it continues the history received so far (O6).
+ * Merges the outputs that all nodes send to a subscriber into one ordered stream. This class
+ * delivers the first copy of each output (O3), and decides when to request missing outputs (O5). An
+ * output is accepted only if it continues the history received so far (O6).
  *
- * <p>An output is identified by its number and epoch. Number 0 means no output, and epoch 0 means an unknown epoch. This class has no network and no clock. Not thread-safe.
+ * <p>An output is identified by its number and epoch. Number 0 means no output, and epoch 0 means
+ * an unknown epoch. This class has no network and no clock. Not thread-safe.
  */
 public final class OutputMerge {
   /** Receives the merged stream. */
@@ -21,7 +24,8 @@ public final class OutputMerge {
     boolean onGone(long from, long to);
 
     /**
-     * Decides what to do about a range of outputs that all nodes have deleted. Unlike {@link #onGone}, this method can defer the decision by returning {@link Gone#ASK_AGAIN}.
+     * Decides what to do about a range of outputs that all nodes have deleted. Unlike {@link
+     * #onGone}, this method can defer the decision by returning {@link Gone#ASK_AGAIN}.
      */
     default Gone decideOnGone(long from, long to) {
       return onGone(from, to) ? Gone.SKIP : Gone.STOP;
@@ -39,7 +43,8 @@ public final class OutputMerge {
   }
 
   /**
-   * A special start number that makes the subscription skip all existing outputs. The subscription starts after the last output that the first responding node reports.
+   * A special start number that makes the subscription skip all existing outputs. The subscription
+   * starts after the last output that the first responding node reports.
    */
   public static final long NOW = Long.MIN_VALUE;
 
@@ -59,7 +64,8 @@ public final class OutputMerge {
   private final boolean[] isHeard = new boolean[MAX_NODES];
 
   /**
-   * The first output number that each node still has, indexed by node id. An entry is 0 unless that node has deleted the next output that the subscriber needs.
+   * The first output number that each node still has, indexed by node id. An entry is 0 unless that
+   * node has deleted the next output that the subscriber needs.
    */
   private final long[] earliest = new long[MAX_NODES];
 
@@ -128,7 +134,8 @@ public final class OutputMerge {
   }
 
   /**
-   * Compares a duplicate output with the copy that was delivered. A difference means that the nodes have diverged, and stops the stream.
+   * Compares a duplicate output with the copy that was delivered. A difference means that the nodes
+   * have diverged, and stops the stream.
    */
   private void compare(OutputRecord output) {
     long back = number - output.number();
@@ -228,7 +235,8 @@ public final class OutputMerge {
   }
 
   /**
-   * Checks whether the wait for missing outputs has timed out. Returns true if a new request must be sent to the nodes.
+   * Checks whether the wait for missing outputs has timed out. Returns true if a new request must
+   * be sent to the nodes.
    */
   public boolean onTime(long nowNs) {
     if (isStopped || ask == 0 || known <= number || nowNs - progressNs < timeoutNs) {
@@ -268,7 +276,8 @@ public final class OutputMerge {
   }
 
   /**
-   * Returns whether the stream has stopped. If so, the reason has been passed to {@link Taker#onStopped}.
+   * Returns whether the stream has stopped. If so, the reason has been passed to {@link
+   * Taker#onStopped}.
    */
   public boolean isStopped() {
     return isStopped;

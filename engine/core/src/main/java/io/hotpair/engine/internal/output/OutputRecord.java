@@ -81,14 +81,16 @@ public final class OutputRecord {
   }
 
   /**
-   * Returns the log position of the stream's previous mark, or 0 if there is none. A mark is an output whose number is a multiple of {@link OutputStreams#MARK_INTERVAL}.
+   * Returns the log position of the stream's previous mark, or 0 if there is none. A mark is an
+   * output whose number is a multiple of {@link OutputStreams#MARK_INTERVAL}.
    */
   long mark() {
     return output.mark();
   }
 
   /**
-   * Returns the number of the stream's previous mark, which is the last earlier output whose number is a multiple of {@link OutputStreams#MARK_INTERVAL}.
+   * Returns the number of the stream's previous mark, which is the last earlier output whose number
+   * is a multiple of {@link OutputStreams#MARK_INTERVAL}.
    */
   long markNumber() {
     return (number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;

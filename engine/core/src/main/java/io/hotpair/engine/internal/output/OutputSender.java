@@ -19,19 +19,23 @@ public final class OutputSender {
   private static final long SILENT_NS = 5 * OutputMerge.FOLLOW_INTERVAL_NS;
 
   /**
-   * The maximum number of excess subscribers that are tracked so that they can be sent a refusal. Any further subscribers are ignored.
+   * The maximum number of excess subscribers that are tracked so that they can be sent a refusal.
+   * Any further subscribers are ignored.
    */
   private static final int MAX_REFUSED = 64;
 
   private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
-   * The minimum interval between status messages grows by this much for each subscriber. Sending a status to a thousand subscribers every 50 ms would take most of a node's time.
+   * The minimum interval between status messages grows by this much for each subscriber. Sending a
+   * status to a thousand subscribers every 50 ms would take most of a node's time.
    */
   private static final long STATUS_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The maximum number of outputs examined per duty cycle, for all subscribers together. The apply thread may also be the thread that sends heartbeats. Without a limit, a burst of outputs to a thousand subscribers could delay a heartbeat beyond the failure-detection timeout.
+   * The maximum number of outputs examined per duty cycle, for all subscribers together. The apply
+   * thread may also be the thread that sends heartbeats. Without a limit, a burst of outputs to a
+   * thousand subscribers could delay a heartbeat beyond the failure-detection timeout.
    */
   static final int MAX_PER_CYCLE = 4096;
 
@@ -51,7 +55,8 @@ public final class OutputSender {
     private long reportedAtNs;
 
     /**
-     * Sends the stream's last output number to the subscriber. A new number is sent several times in case of loss, and is then repeated at a lower rate.
+     * Sends the stream's last output number to the subscriber. A new number is sent several times
+     * in case of loss, and is then repeated at a lower rate.
      */
     void report(long last, long nowNs) {
       statusRepeats = last == reportedNumber ? statusRepeats + 1 : 0;
@@ -70,7 +75,8 @@ public final class OutputSender {
   private final LinkHolds holds;
 
   /**
-   * The maximum number of subscribers. Further subscribers are refused, because each one costs memory.
+   * The maximum number of subscribers. Further subscribers are refused, because each one costs
+   * memory.
    */
   private final int maxFollowers;
 
@@ -272,7 +278,8 @@ public final class OutputSender {
   }
 
   /**
-   * Applies a subscriber's pending refusal or new request to its feed. Does nothing while the background thread owns the feed, and is called again when the feed returns.
+   * Applies a subscriber's pending refusal or new request to its feed. Does nothing while the
+   * background thread owns the feed, and is called again when the feed returns.
    */
   private void settle(Follower follower) {
     if (follower.isLate) {
@@ -289,7 +296,8 @@ public final class OutputSender {
   }
 
   /**
-   * Starts serving a subscriber by handing its feed to the background thread. That thread checks the subscriber's history against the output log.
+   * Starts serving a subscriber by handing its feed to the background thread. That thread checks
+   * the subscriber's history against the output log.
    */
   private void begin(Follower follower) {
     if (!follower.isLate && !follower.feed.isStopped()) {
@@ -325,7 +333,8 @@ public final class OutputSender {
   }
 
   /**
-   * Ensures that each owner has only one subscriber. If two subscribers claim an owner, every node keeps the one that started last and refuses the other.
+   * Ensures that each owner has only one subscriber. If two subscribers claim an owner, every node
+   * keeps the one that started last and refuses the other.
    */
   private void claim(Follower newcomer) {
     for (Follower other : followers) {
@@ -371,7 +380,9 @@ public final class OutputSender {
   }
 
   /**
-   * Checks whether a subscriber's history has diverged from this node's. The check runs periodically, because a subscriber may reconnect before this node has applied the first record of a new epoch.
+   * Checks whether a subscriber's history has diverged from this node's. The check runs
+   * periodically, because a subscriber may reconnect before this node has applied the first record
+   * of a new epoch.
    */
   private void checkHistory(Follower follower, long currentEpoch) {
     if (streams == null || follower.feed.isStopped()) {
@@ -386,7 +397,8 @@ public final class OutputSender {
   }
 
   /**
-   * Returns the total number of outputs that the service has published, including those before a restart. Thread-safe.
+   * Returns the total number of outputs that the service has published, including those before a
+   * restart. Thread-safe.
    */
   public long said() {
     return said.get();

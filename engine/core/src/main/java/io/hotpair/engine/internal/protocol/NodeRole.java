@@ -28,7 +28,9 @@ public enum NodeRole {
   }
 
   /**
-   * Returns the public role that applications see. An observer is reported as {@code CATCHING_UP}, because a new {@link ReplicaRole} constant would break applications that switch over all its values.
+   * Returns the public role that applications see. An observer is reported as {@code CATCHING_UP},
+   * because a new {@link ReplicaRole} constant would break applications that switch over all its
+   * values.
    */
   public ReplicaRole told() {
     return told;

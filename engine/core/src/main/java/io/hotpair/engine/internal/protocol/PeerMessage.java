@@ -3,7 +3,10 @@ package io.hotpair.engine.internal.protocol;
 import io.hotpair.engine.protocol.Member;
 
 /**
- * An infrequent control message from a replica to another replica or to the watchdog. Records and acks are not {@code PeerMessage}s: they are frequent, so they are passed as method arguments without allocation. A message between a standby and its primary carries an epoch, and is valid only if both nodes have installed a view with that epoch.
+ * An infrequent control message from a replica to another replica or to the watchdog. Records and
+ * acks are not {@code PeerMessage}s: they are frequent, so they are passed as method arguments
+ * without allocation. A message between a standby and its primary carries an epoch, and is valid
+ * only if both nodes have installed a view with that epoch.
  */
 public sealed interface PeerMessage {
   /** The recipient id that denotes the watchdog. */
@@ -92,12 +95,14 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * A switchover message from the next primary. It reports that the sender has received the new view, and is waiting for the current primary to stop (P11).
+   * A switchover message from the next primary. It reports that the sender has received the new
+   * view, and is waiting for the current primary to stop (P11).
    */
   record Ready(int fromId, int toId, long epoch) implements PeerMessage {}
 
   /**
-   * A switchover message from the former primary. It reports that the sender has assigned its last sequence number, so the next primary can start its epoch (P11).
+   * A switchover message from the former primary. It reports that the sender has assigned its last
+   * sequence number, so the next primary can start its epoch (P11).
    */
   record Stopped(int fromId, int toId, long epoch, long lastSequence) implements PeerMessage {}
 
@@ -114,7 +119,8 @@ public sealed interface PeerMessage {
       implements PeerMessage {}
 
   /**
-   * The primary's request to the watchdog to add a joining replica to the view. The primary sends it once that replica has appended its Admit record (P8 c).
+   * The primary's request to the watchdog to add a joining replica to the view. The primary sends
+   * it once that replica has appended its Admit record (P8 c).
    *
    * @param version the version of the primary's installed view
    */

@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.protocol;
 
 /**
- * The two version numbers that determine how records are applied: Hotpair's own rules version and the service version. A node supports every version from 1 up to the highest version of its build. The versions in effect change only through a journal record.
+ * The two version numbers that determine how records are applied: Hotpair's own rules version and
+ * the service version. A node supports every version from 1 up to the highest version of its build.
+ * The versions in effect change only through a journal record.
  */
 public record RuleVersions(int hotpair, int service) {
   /** The versions in effect until a record raises them. */

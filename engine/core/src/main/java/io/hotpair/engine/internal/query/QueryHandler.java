@@ -34,7 +34,8 @@ public final class QueryHandler {
   /** Delivers the results of queries to clients. */
   public interface Clients {
     /**
-     * Returns whether this node should answer a query. Normally only one node answers, but every node answers a query that the client has repeated after a timeout.
+     * Returns whether this node should answer a query. Normally only one node answers, but every
+     * node answers a query that the client has repeated after a timeout.
      */
     boolean shouldAnswer(boolean isAskedAgain);
 
@@ -49,7 +50,8 @@ public final class QueryHandler {
   /**
    * Creates the query handler.
    *
-   * @param onServiceFailure a callback that receives anything that the service throws from {@code onQuery}.
+   * @param onServiceFailure a callback that receives anything that the service throws from {@code
+   *     onQuery}.
    */
   public QueryHandler(
       ReplicatedState state, Clients clients, Consumer<Throwable> onServiceFailure) {

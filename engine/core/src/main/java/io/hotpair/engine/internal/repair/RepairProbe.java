@@ -8,15 +8,22 @@ import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WireRole;
 
 /**
- * Determines whether the cluster is serving without this node, in which case the node may abandon its corrupt files. The probe only listens, and does not register the node. If the node registered with a shortened journal, a cold start could overlook the only copy of some committed records (I2).
+ * Determines whether the cluster is serving without this node, in which case the node may abandon
+ * its corrupt files. The probe only listens, and does not register the node. If the node registered
+ * with a shortened journal, a cold start could overlook the only copy of some committed records
+ * (I2).
  *
- * <p>The probe needs two messages as proof: a view without this node, and a heartbeat that shows the view's primary sequencing under the same view and register. That primary then has all committed records (P7). The view cannot have been superseded, because a later register would have needed the primary's promise (W3).
+ * <p>The probe needs two messages as proof: a view without this node, and a heartbeat that shows
+ * the view's primary sequencing under the same view and register. That primary then has all
+ * committed records (P7). The view cannot have been superseded, because a later register would have
+ * needed the primary's promise (W3).
  */
 public final class RepairProbe implements ControlHandler {
   /** What the probe has learned. */
   public enum Finding {
     /**
-     * There is no result yet. For example, the watchdog may not have removed this node's previous process from the view.
+     * There is no result yet. For example, the watchdog may not have removed this node's previous
+     * process from the view.
      */
     NONE,
     PEER_SERVES,
@@ -34,7 +41,8 @@ public final class RepairProbe implements ControlHandler {
    * Creates the probe.
    *
    * @param registerId the id of the watchdog register that is stored in this node's directory
-   * @param version the version of the last view stored in the directory; the probe ignores older views
+   * @param version the version of the last view stored in the directory; the probe ignores older
+   *     views
    */
   public RepairProbe(int nodeId, long registerId, long version) {
     this.nodeId = nodeId;

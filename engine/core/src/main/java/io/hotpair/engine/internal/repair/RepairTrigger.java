@@ -6,7 +6,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a node for repair after a background reader has found corrupt data. The node stops only when another node can serve, and keeps serving from memory until then. Use this class on the sequencing thread.
+ * Stops a node for repair after a background reader has found corrupt data. The node stops only
+ * when another node can serve, and keeps serving from memory until then. Use this class on the
+ * sequencing thread.
  */
 public final class RepairTrigger {
   private final ReplicaProtocol protocol;
@@ -19,9 +21,12 @@ public final class RepairTrigger {
   /**
    * Creates the trigger.
    *
-   * @param corruption a supplier of the error for corrupt data in the node's current files, or of null if none was found
-   * @param maxSilenceNs how long a peer or the watchdog may be silent before it is treated as possibly dead
-   * @param primaryDelayNs how much longer a primary waits than a standby before it stops. If both nodes find corruption, the standby stops first and the primary keeps serving.
+   * @param corruption a supplier of the error for corrupt data in the node's current files, or of
+   *     null if none was found
+   * @param maxSilenceNs how long a peer or the watchdog may be silent before it is treated as
+   *     possibly dead
+   * @param primaryDelayNs how much longer a primary waits than a standby before it stops. If both
+   *     nodes find corruption, the standby stops first and the primary keeps serving.
    */
   public RepairTrigger(
       ReplicaProtocol protocol,
@@ -55,7 +60,8 @@ public final class RepairTrigger {
   }
 
   /**
-   * Returns whether another node could keep serving if this node stopped. The watchdog must be reachable too, because the other node would otherwise keep waiting for this node.
+   * Returns whether another node could keep serving if this node stopped. The watchdog must be
+   * reachable too, because the other node would otherwise keep waiting for this node.
    */
   private boolean canStop(long nowNs) {
     if (protocol.watchdogSilentNs(nowNs) > maxSilenceNs) {

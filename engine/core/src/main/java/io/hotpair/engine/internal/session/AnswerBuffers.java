@@ -16,7 +16,8 @@ final class AnswerBuffers {
   private static final int MAX_GROWTH_BYTES = 1 << 16;
 
   /**
-   * A buffer is reused if it is at most four times the needed size (a shift by two bits). Exchanging such a buffer would cost more than the wasted space.
+   * A buffer is reused if it is at most four times the needed size (a shift by two bits).
+   * Exchanging such a buffer would cost more than the wasted space.
    */
   private static final int WASTE_SHIFT = 2;
 
@@ -70,7 +71,8 @@ final class AnswerBuffers {
   }
 
   /**
-   * Adds free buffers of one size to the pool. The number of buffers of that size at most doubles, and growing in such steps keeps allocations rare.
+   * Adds free buffers of one size to the pool. The number of buffers of that size at most doubles,
+   * and growing in such steps keeps allocations rare.
    */
   private void fill(SizeClass sizeClass, int capacity) {
     int count = Math.max(1, Math.min(sizeClass.made, MAX_GROWTH_BYTES / capacity));

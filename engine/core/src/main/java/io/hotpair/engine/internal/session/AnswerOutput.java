@@ -8,7 +8,8 @@ import org.agrona.DirectBuffer;
  */
 public interface AnswerOutput {
   /**
-   * An output that discards everything. Use it for a replay, where the live node has already sent the answers.
+   * An output that discards everything. Use it for a replay, where the live node has already sent
+   * the answers.
    */
   AnswerOutput NONE = new AnswerOutput() {};
 
@@ -32,7 +33,8 @@ public interface AnswerOutput {
   default void onNameReply(Session session, NameReply reply) {}
 
   /**
-   * Called when another session has taken over the name of {@code session}, which may already be closed.
+   * Called when another session has taken over the name of {@code session}, which may already be
+   * closed.
    */
   default void onNameLost(Session session) {}
 

@@ -5,9 +5,12 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Remembers the most recently closed sessions of remote clients. A delayed message from such a client must not reopen its session, because the session's operations would be applied again. A message can be delayed by a slower network path or by a failover.
+ * Remembers the most recently closed sessions of remote clients. A delayed message from such a
+ * client must not reopen its session, because the session's operations would be applied again. A
+ * message can be delayed by a slower network path or by a failover.
  *
- * <p>The set is part of the replicated state. It holds at most {@link #CAPACITY} sessions, which covers several hours if a few sessions close per second. Not thread-safe.
+ * <p>The set is part of the replicated state. It holds at most {@link #CAPACITY} sessions, which
+ * covers several hours if a few sessions close per second. Not thread-safe.
  */
 public final class ClosedSessions {
   /** The number of closed sessions that are remembered. */

@@ -4,14 +4,16 @@ import io.hotpair.engine.service.Operation;
 import java.nio.ByteOrder;
 
 /**
- * Helpers for the session through which a link delivers another component's outputs as operations (O9).
+ * Helpers for the session through which a link delivers another component's outputs as operations
+ * (O9).
  *
- * <p>The session id is derived from the name of the source stream, so the id is the same on every node. The session never closes, and its last client sequence is the number of the last output applied. Each operation consists of the output's bytes followed by the output's epoch. The epoch reveals whether the source's history has changed.
+ * <p>The session id is derived from the name of the source stream, so the id is the same on every
+ * node. The session never closes, and its last client sequence is the number of the last output
+ * applied. Each operation consists of the output's bytes followed by the output's epoch. The epoch
+ * reveals whether the source's history has changed.
  */
 public final class LinkSession {
-  /**
-   * The length in bytes of the epoch field that a link appends to each output.
-   */
+  /** The length in bytes of the epoch field that a link appends to each output. */
   public static final int EPOCH_LENGTH = Long.BYTES;
 
   /**
@@ -39,9 +41,7 @@ public final class LinkSession {
     return isLink(sessionId) ? payloadLength - EPOCH_LENGTH : payloadLength;
   }
 
-  /**
-   * Returns the epoch of the output that a link has delivered as the given operation.
-   */
+  /** Returns the epoch of the output that a link has delivered as the given operation. */
   static long epochOf(Operation operation) {
     return operation
         .buffer()

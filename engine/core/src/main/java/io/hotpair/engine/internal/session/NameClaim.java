@@ -6,9 +6,15 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameAction;
 
 /**
- * The client's state machine for opening and releasing a session name. Remote clients, in-process clients and the simulator all use this class. It has no network and no clock: the caller keeps sending the result of {@link #request}, and passes each reply to {@link #onReply}. Not thread-safe.
+ * The client's state machine for opening and releasing a session name. Remote clients, in-process
+ * clients and the simulator all use this class. It has no network and no clock: the caller keeps
+ * sending the result of {@link #request}, and passes each reply to {@link #onReply}. Not
+ * thread-safe.
  *
- * <p>A name gets a new generation number each time it is opened, and an open request must state the current generation. A new process learns that number from the refusal of its first request, and then asks again. Only a live process can ask again, so a delayed request from a dead process cannot evict the name's holder (C2).
+ * <p>A name gets a new generation number each time it is opened, and an open request must state the
+ * current generation. A new process learns that number from the refusal of its first request, and
+ * then asks again. Only a live process can ask again, so a delayed request from a dead process
+ * cannot evict the name's holder (C2).
  */
 public final class NameClaim {
   private final SessionName name;
@@ -20,9 +26,7 @@ public final class NameClaim {
   private NamedSession session;
 
   private enum State {
-    /**
-     * The client is asking to open the name, which fences any session that holds it.
-     */
+    /** The client is asking to open the name, which fences any session that holds it. */
     OPENING,
     /** The client has the name, and is telling the primary which client sequence to expect next. */
     RESUMING,
@@ -46,7 +50,8 @@ public final class NameClaim {
   }
 
   /**
-   * Returns the request that the caller should send until a reply arrives, or null if there is none.
+   * Returns the request that the caller should send until a reply arrives, or null if there is
+   * none.
    */
   public NameRequest request() {
     return switch (state) {
@@ -134,7 +139,8 @@ public final class NameClaim {
   }
 
   /**
-   * Starts to release the session's name if the name is open. Returns whether a release is in progress.
+   * Starts to release the session's name if the name is open. Returns whether a release is in
+   * progress.
    */
   public boolean release() {
     if (state == State.OPEN) {
@@ -144,7 +150,8 @@ public final class NameClaim {
   }
 
   /**
-   * Ends the session and reports it to the listener as lost. Has no effect if the session has already ended.
+   * Ends the session and reports it to the listener as lost. Has no effect if the session has
+   * already ended.
    */
   public void lose(String reason) {
     if (state != State.ENDED) {

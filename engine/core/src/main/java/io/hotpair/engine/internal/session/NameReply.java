@@ -10,7 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The result of a {@link NameRequest}, or the notification that a session was fenced.
  *
- * @param generation the name's current generation, which changes each time the name is opened. It is 0 if the name does not exist.
+ * @param generation the name's current generation, which changes each time the name is opened. It
+ *     is 0 if the name does not exist.
  * @param holderId the id of the process that holds the name, or 0 if the name does not exist.
  * @param lastApplied the last client sequence that was applied for the receiving session.
  * @param reason the reason for the refusal if the result is REFUSED, and empty otherwise.
@@ -31,9 +32,7 @@ public record NameReply(
     return new NameReply(result, 0, 0, session.lastClientSequence(), "");
   }
 
-  /**
-   * Decodes a reply. Returns null if the bytes are not a valid reply.
-   */
+  /** Decodes a reply. Returns null if the bytes are not a valid reply. */
   public static NameReply decode(DirectBuffer buffer, int offset, int length) {
     if (length < FIXED_LENGTH) {
       return null;
@@ -51,9 +50,7 @@ public record NameReply(
         : null;
   }
 
-  /**
-   * Encodes this reply into a new buffer of exactly the encoded length.
-   */
+  /** Encodes this reply into a new buffer of exactly the encoded length. */
   public DirectBuffer encode() {
     byte[] text = reason.getBytes(StandardCharsets.US_ASCII);
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[FIXED_LENGTH + text.length]);

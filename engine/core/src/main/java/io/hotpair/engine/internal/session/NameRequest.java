@@ -8,20 +8,21 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A request to open, resume or release a session name. The same encoding is used on the wire and as the payload of the SESSION_NAME record. Requests are infrequent, so handling them may allocate.
+ * A request to open, resume or release a session name. The same encoding is used on the wire and as
+ * the payload of the SESSION_NAME record. Requests are infrequent, so handling them may allocate.
  *
- * @param generation the generation of the name that an OPEN request expects to replace, or 0 if the name is expected not to exist.
+ * @param generation the generation of the name that an OPEN request expects to replace, or 0 if the
+ *     name is expected not to exist.
  * @param holderId an id that identifies the client process across its sessions.
- * @param lastApplied the client sequence after which a RESUME request continues the session, or 0 for other requests.
+ * @param lastApplied the client sequence after which a RESUME request continues the session, or 0
+ *     for other requests.
  */
 public record NameRequest(
     NameAction action, String name, long generation, long holderId, long lastApplied) {
   private static final int FIXED_LENGTH =
       NameRequestEncoder.BLOCK_LENGTH + NameRequestEncoder.nameHeaderLength();
 
-  /**
-   * Decodes a request. Returns null if the bytes are not a valid request.
-   */
+  /** Decodes a request. Returns null if the bytes are not a valid request. */
   public static NameRequest decode(DirectBuffer buffer, int offset, int length) {
     if (length < FIXED_LENGTH) {
       return null;
@@ -42,9 +43,7 @@ public record NameRequest(
         : null;
   }
 
-  /**
-   * Encodes this request into a new buffer of exactly the encoded length.
-   */
+  /** Encodes this request into a new buffer of exactly the encoded length. */
   public DirectBuffer encode() {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[FIXED_LENGTH + name.length()]);
     new NameRequestEncoder()

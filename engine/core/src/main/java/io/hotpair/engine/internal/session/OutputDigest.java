@@ -27,7 +27,8 @@ final class OutputDigest {
   }
 
   /**
-   * Adds an output to the digest. Hashing the record's header is sufficient, because the header includes the record's checksum and position.
+   * Adds an output to the digest. Hashing the record's header is sufficient, because the header
+   * includes the record's checksum and position.
    */
   void add(DirectBuffer record, int length) {
     add(length, record, RecordLayout.PAYLOAD_OFFSET);

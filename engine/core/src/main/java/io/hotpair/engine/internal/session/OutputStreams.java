@@ -12,11 +12,15 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Numbers a service's outputs and encodes them as records of the output log. The position of each stream is part of the replicated state, so every node gives an output the same number and the same bytes. This class allocates only for a stream's first output. Used only on the apply thread.
+ * Numbers a service's outputs and encodes them as records of the output log. The position of each
+ * stream is part of the replicated state, so every node gives an output the same number and the
+ * same bytes. This class allocates only for a stream's first output. Used only on the apply thread.
  */
 public final class OutputStreams implements Outputs {
   /**
-   * The distance between a stream's marks. A mark is an output whose number is a multiple of this value. Each output points to the previous mark, which speeds up the backward search for an old output.
+   * The distance between a stream's marks. A mark is an output whose number is a multiple of this
+   * value. Each output points to the previous mark, which speeds up the backward search for an old
+   * output.
    */
   public static final int MARK_INTERVAL = 1024;
 
@@ -66,14 +70,16 @@ public final class OutputStreams implements Outputs {
   }
 
   /**
-   * Enables or disables outputs. Outputs are discarded while they are disabled, which lasts until the cluster's rules version supports them.
+   * Enables or disables outputs. Outputs are discarded while they are disabled, which lasts until
+   * the cluster's rules version supports them.
    */
   void enable(boolean isPossible) {
     isEnabled = isPossible;
   }
 
   /**
-   * Sets the record that is being applied. Outputs published after this call are attributed to that record.
+   * Sets the record that is being applied. Outputs published after this call are attributed to that
+   * record.
    */
   void at(long recordEpoch, long sequence, long recordTimestampNs) {
     epoch = recordEpoch;

@@ -11,7 +11,8 @@ public final class RecordPlayer {
   private final RecordFlyweight record;
 
   /**
-   * The reusable operation that is passed to the service. It is marked as a possible repeat, because a journaled operation may have been answered before.
+   * The reusable operation that is passed to the service. It is marked as a possible repeat,
+   * because a journaled operation may have been answered before.
    */
   private final BytesOperation operation = new BytesOperation(true);
 

@@ -23,9 +23,7 @@ public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
   public static final int RULES = 6;
 
-  /**
-   * The first rules version that supports durable session names.
-   */
+  /** The first rules version that supports durable session names. */
   public static final int SESSIONS_HAVE_NAMES = 6;
 
   /** The first rules version that supports links from other components. */
@@ -59,14 +57,16 @@ public final class ReplicatedState implements ServiceContext {
   private long failedAt;
 
   /**
-   * True while a service callback that may change the state is running. The flag stays set if the callback throws.
+   * True while a service callback that may change the state is running. The flag stays set if the
+   * callback throws.
    */
   private boolean isServiceRunning;
 
   /**
    * Creates an empty state and starts the service.
    *
-   * @param window the maximum number of unanswered operations per session. It must be a power of two, and the same on all nodes.
+   * @param window the maximum number of unanswered operations per session. It must be a power of
+   *     two, and the same on all nodes.
    */
   public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
     this.service = service;
@@ -123,7 +123,9 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Records an empty answer for an operation without passing the operation to the service. Use this to skip an operation that makes the service throw. Every node must skip the same operation, or the nodes diverge.
+   * Records an empty answer for an operation without passing the operation to the service. Use this
+   * to skip an operation that makes the service throw. Every node must skip the same operation, or
+   * the nodes diverge.
    */
   public void leaveOut(Operation operation) {
     Session session = toApply(operation);
@@ -149,7 +151,9 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns whether an operation must be rejected, either because its session has lost its name or because the operation would leave a gap in a named session. Without gaps, the last client sequence alone shows which operations were applied (C2).
+   * Returns whether an operation must be rejected, either because its session has lost its name or
+   * because the operation would leave a gap in a named session. Without gaps, the last client
+   * sequence alone shows which operations were applied (C2).
    */
   private static boolean isRejected(Session session, long clientSequence) {
     return session.naming() == Session.Naming.NAMED
@@ -198,7 +202,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns whether the service's state may be inconsistent, because a callback that can change the state has not returned normally.
+   * Returns whether the service's state may be inconsistent, because a callback that can change the
+   * state has not returned normally.
    */
   public boolean isInDoubt() {
     return failedAt != 0 || isServiceRunning;
@@ -288,14 +293,16 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns a digest of the state and of all answers so far. Two nodes that have applied the same records have the same digest, provided that the service is deterministic. Does not allocate.
+   * Returns a digest of the state and of all answers so far. Two nodes that have applied the same
+   * records have the same digest, provided that the service is deterministic. Does not allocate.
    */
   public long digest() {
     return digest.with(service.digest());
   }
 
   /**
-   * Writes the entire state, including the service's state, as a series of frames. Equal states produce equal bytes, provided that the service writes its own state deterministically.
+   * Writes the entire state, including the service's state, as a series of frames. Equal states
+   * produce equal bytes, provided that the service writes its own state deterministically.
    */
   public void writeSnapshot(SnapshotOutput out) {
     new StateSnapshotWriter(out).write(sessions, names, timers, digest, closed, outputs, rules);
@@ -334,7 +341,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns the generation of a session name, which changes each time the name is opened. Returns 0 if the name does not exist.
+   * Returns the generation of a session name, which changes each time the name is opened. Returns 0
+   * if the name does not exist.
    */
   public long generationOf(String name) {
     return names.generationOf(name);
@@ -364,7 +372,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns how many operations were ignored because their session was closed or fenced, or because they would have left a gap in a named session.
+   * Returns how many operations were ignored because their session was closed or fenced, or because
+   * they would have left a gap in a named session.
    */
   public long ignored() {
     return ignored;

@@ -10,16 +10,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Caches a session's latest answers, so that a retransmitted operation gets its original answer.
  *
- * <p>The cache holds one session window of answers. A client never has more unanswered operations than that, so the client has already received any answer that leaves the window. If the answers are long, the oldest are evicted sooner, so that a client cannot exhaust a node's memory. An answer that is too long to send is replaced by an error text.
+ * <p>The cache holds one session window of answers. A client never has more unanswered operations
+ * than that, so the client has already received any answer that leaves the window. If the answers
+ * are long, the oldest are evicted sooner, so that a client cannot exhaust a node's memory. An
+ * answer that is too long to send is replaced by an error text.
  *
- * <p>The cache starts small, because most clients send few operations. It stops allocating once its buffers are large enough. Used only on the apply thread.
+ * <p>The cache starts small, because most clients send few operations. It stops allocating once its
+ * buffers are large enough. Used only on the apply thread.
  */
 public final class ReplyCache {
   /** The text that a client receives instead of an evicted answer. */
   public static final String EVICTED = "the answer is no longer kept: later ones took its room";
 
   /**
-   * The maximum total size of a session's cached answers, in bytes. The latest answer is kept even if it exceeds this limit.
+   * The maximum total size of a session's cached answers, in bytes. The latest answer is kept even
+   * if it exceeds this limit.
    */
   static final int MAX_BYTES = 16 << 20;
 
@@ -36,9 +41,7 @@ public final class ReplyCache {
   private long oldest = 1;
   private long bytes;
 
-  /**
-   * Creates a cache that holds {@code window} answers. The window must be a power of two.
-   */
+  /** Creates a cache that holds {@code window} answers. The window must be a power of two. */
   public ReplyCache(int window) {
     if (!BitUtil.isPowerOfTwo(window)) {
       throw new IllegalArgumentException("the session window must be a power of two: " + window);
@@ -57,7 +60,8 @@ public final class ReplyCache {
   }
 
   /**
-   * Doubles the capacity and rehashes the entries. Entries that had different slots before still have different slots afterwards.
+   * Doubles the capacity and rehashes the entries. Entries that had different slots before still
+   * have different slots afterwards.
    */
   private void grow() {
     final long[] oldClientSequences = clientSequences;
@@ -84,7 +88,8 @@ public final class ReplyCache {
   }
 
   /**
-   * Caches an operation's answer, which starts at index 0 of the buffer. This evicts the answer whose client sequence is lower by one session window.
+   * Caches an operation's answer, which starts at index 0 of the buffer. This evicts the answer
+   * whose client sequence is lower by one session window.
    */
   public void put(long clientSequence, long sequence, DirectBuffer buffer, int length) {
     if (length <= ReplicatedService.MAX_ANSWER_LENGTH) {
@@ -141,9 +146,7 @@ public final class ReplyCache {
     return clientSequence > 0 && clientSequences[(int) clientSequence & mask] == clientSequence;
   }
 
-  /**
-   * Returns whether a cached entry holds a UTF-8 error text instead of the service's answer.
-   */
+  /** Returns whether a cached entry holds a UTF-8 error text instead of the service's answer. */
   public boolean isRefusal(long clientSequence) {
     return isRefusal[(int) clientSequence & mask];
   }

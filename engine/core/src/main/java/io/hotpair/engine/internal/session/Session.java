@@ -3,7 +3,8 @@ package io.hotpair.engine.internal.session;
 /** The replicated state of one client session. Used only on the apply thread. */
 public final class Session {
   /**
-   * The parameter that carries a client key's name in a response channel. If a client uses its own key, the transport appends this parameter and the key's name to the channel.
+   * The parameter that carries a client key's name in a response channel. If a client uses its own
+   * key, the transport appends this parameter and the key's name to the channel.
    */
   private static final String KEY_PARAMETER = "|alias=";
 
@@ -19,9 +20,7 @@ public final class Session {
   enum Naming {
     ANONYMOUS,
     NAMED,
-    /**
-     * A later session has opened this session's name.
-     */
+    /** A later session has opened this session's name. */
     FENCED,
     RELEASED
   }
@@ -30,7 +29,8 @@ public final class Session {
    * Creates a session.
    *
    * @param id the session id, which the client has chosen.
-   * @param responseChannel the client's address. It is empty for an in-process client. For a link, it names the source component and stream.
+   * @param responseChannel the client's address. It is empty for an in-process client. For a link,
+   *     it names the source component and stream.
    * @param window the session window, a power of two.
    */
   public Session(long id, int responseStreamId, String responseChannel, int window) {
@@ -56,7 +56,8 @@ public final class Session {
   }
 
   /**
-   * Detaches this session from its name. The session also gives up its reply cache, because the name's next holder uses the same client sequences for different operations.
+   * Detaches this session from its name. The session also gives up its reply cache, because the
+   * name's next holder uses the same client sequences for different operations.
    */
   void loseName(Naming how) {
     naming = how;
@@ -76,14 +77,16 @@ public final class Session {
   }
 
   /**
-   * Returns whether this session's answers are cached. Caching is needed if a remote client, or the next holder of the session's name, may ask for the answers again.
+   * Returns whether this session's answers are cached. Caching is needed if a remote client, or the
+   * next holder of the session's name, may ask for the answers again.
    */
   boolean cachesReplies() {
     return isRemote() || naming == Naming.NAMED;
   }
 
   /**
-   * Returns the name of the client's own key. Returns an empty string if the client uses the cluster's key or no key.
+   * Returns the name of the client's own key. Returns an empty string if the client uses the
+   * cluster's key or no key.
    */
   String clientKey() {
     int at = responseChannel.lastIndexOf(KEY_PARAMETER);

@@ -24,8 +24,10 @@ final class SessionNames {
   /**
    * A session name and the session that opened it most recently.
    *
-   * @param clientKey the name of the client key that owns the session name, or empty for the cluster's own key.
-   * @param session the latest session. It keeps the last client sequence and the cached answers even after it has closed.
+   * @param clientKey the name of the client key that owns the session name, or empty for the
+   *     cluster's own key.
+   * @param session the latest session. It keeps the last client sequence and the cached answers
+   *     even after it has closed.
    */
   record Entry(String name, String clientKey, long generation, long holderId, Session session) {
     NameReply reply(NameResult result) {
@@ -98,7 +100,8 @@ final class SessionNames {
   }
 
   /**
-   * Returns the error message for a full name table. The message suggests names to release, and lists only names that belong to the client's key.
+   * Returns the error message for a full name table. The message suggests names to release, and
+   * lists only names that belong to the client's key.
    */
   private String whyFull(String clientKey) {
     String oldest =

@@ -8,7 +8,8 @@ public final class SnapshotRules {
   private SnapshotRules() {}
 
   /**
-   * Returns the rules version in a snapshot's StateEnd frame. Returns the first rules version for an older snapshot format, which has no such field.
+   * Returns the rules version in a snapshot's StateEnd frame. Returns the first rules version for
+   * an older snapshot format, which has no such field.
    */
   public static RuleVersions of(StateEndDecoder end) {
     return end.hotpairRules() == StateEndDecoder.hotpairRulesNullValue()

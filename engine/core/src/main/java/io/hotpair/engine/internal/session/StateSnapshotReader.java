@@ -57,7 +57,9 @@ final class StateSnapshotReader {
   }
 
   /**
-   * Reads the sessions, timers and other tables from a snapshot. The tables must be empty before the call. Afterwards, the input is positioned at the service's first frame. Returns the snapshot's rules version.
+   * Reads the sessions, timers and other tables from a snapshot. The tables must be empty before
+   * the call. Afterwards, the input is positioned at the service's first frame. Returns the
+   * snapshot's rules version.
    */
   RuleVersions read(SnapshotInput input) {
     SnapshotOutput handler = this::onFrame;
@@ -110,7 +112,8 @@ final class StateSnapshotReader {
   }
 
   /**
-   * Checks a text's stated length before the text is decoded. SBE would allocate that many bytes before checking any bounds.
+   * Checks a text's stated length before the text is decoded. SBE would allocate that many bytes
+   * before checking any bounds.
    */
   private static void requireText(String what, int length, int frameLength) {
     if (length < 0 || length > frameLength) {

@@ -23,7 +23,8 @@ import org.agrona.collections.LongArrayList;
  */
 final class StateSnapshotWriter {
   /**
-   * The separator between a link's stream name and the epoch of the link's last output. A snapshot stores both values in the session's channel field.
+   * The separator between a link's stream name and the epoch of the link's last output. A snapshot
+   * stores both values in the session's channel field.
    */
   static final char LINK_EPOCH = '@';
 

@@ -90,9 +90,7 @@ final class TimerHeap {
     timer.index = index;
   }
 
-  /**
-   * Removes all timers. The removed {@link Timer} objects must not be reused.
-   */
+  /** Removes all timers. The removed {@link Timer} objects must not be reused. */
   void clear() {
     Arrays.fill(timers, 0, size, null);
     size = 0;

@@ -24,7 +24,8 @@ public final class TimerTable {
   @FunctionalInterface
   public interface DueHandler {
     /**
-     * Handles a timer that has expired in replicated time. Returns false if the timer cannot be sequenced now, in which case the timer is reported again later.
+     * Handles a timer that has expired in replicated time. Returns false if the timer cannot be
+     * sequenced now, in which case the timer is reported again later.
      */
     boolean onDue(long correlationId, long deadlineNs);
   }
@@ -88,7 +89,8 @@ public final class TimerTable {
   }
 
   /**
-   * Makes {@link #pollDue} report expired timers again, even those that it has already reported. Call this after a promotion, because the previous primary's TIMER records may be lost.
+   * Makes {@link #pollDue} report expired timers again, even those that it has already reported.
+   * Call this after a promotion, because the previous primary's TIMER records may be lost.
    */
   public void rearm() {
     for (Timer timer : pending.values()) {

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  */
 public final class CheckedServiceFactory implements Supplier<ReplicatedService> {
   /**
-   * The number of recently returned instances that are remembered to detect reuse. The serving instance is remembered in addition.
+   * The number of recently returned instances that are remembered to detect reuse. The serving
+   * instance is remembered in addition.
    */
   private static final int REMEMBERED = 64;
 
@@ -46,7 +47,8 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   /**
    * Returns a new service instance.
    *
-   * @throws IllegalStateException if the factory returns null, or an instance that it has returned before.
+   * @throws IllegalStateException if the factory returns null, or an instance that it has returned
+   *     before.
    */
   @Override
   public ReplicatedService get() {

@@ -37,7 +37,8 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   /**
    * Creates an instance, and picks up any partial snapshot that an earlier process received.
    *
-   * @param shortcutRecords the number of missing records from which a joining replica is sent a snapshot, even though the journal has the records. With 0, the records are always sent.
+   * @param shortcutRecords the number of missing records from which a joining replica is sent a
+   *     snapshot, even though the journal has the records. With 0, the records are always sent.
    * @param pacer the pacer of the thread that calls {@link #work}
    */
   public FileSnapshotTransfers(
@@ -158,10 +159,12 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   /**
-   * Verifies, fsyncs and restores snapshots as needed. These tasks are slow, so call this from a single background thread.
+   * Verifies, fsyncs and restores snapshots as needed. These tasks are slow, so call this from a
+   * single background thread.
    *
    * @return 0 if there was nothing to do
-   * @throws IllegalStateException if a snapshot from the primary belongs to another service or cluster
+   * @throws IllegalStateException if a snapshot from the primary belongs to another service or
+   *     cluster
    * @throws NewerSnapshotException if a snapshot from the primary has a newer format
    */
   public int work() {
@@ -186,7 +189,8 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   /**
-   * Closes the snapshot files that are no longer needed, because a deleted file occupies disk space until it is closed. Closing can be slow, so this runs on the background thread.
+   * Closes the snapshot files that are no longer needed, because a deleted file occupies disk space
+   * until it is closed. Closing can be slow, so this runs on the background thread.
    */
   private void closeUnused() {
     for (int i = open.size() - 1; i >= 0; i--) {
@@ -249,7 +253,8 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   /**
-   * Opens a snapshot for sending. Prefers the snapshot that the joining replica has partly received, and otherwise chooses the newest. Returns whether a file was opened.
+   * Opens a snapshot for sending. Prefers the snapshot that the joining replica has partly
+   * received, and otherwise chooses the newest. Returns whether a file was opened.
    */
   private boolean serve(long preferredSequence) {
     ServedFile now = served;

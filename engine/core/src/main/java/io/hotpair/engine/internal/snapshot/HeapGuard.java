@@ -3,21 +3,28 @@ package io.hotpair.engine.internal.snapshot;
 import java.lang.ref.SoftReference;
 
 /**
- * Prevents the second service instance, which is used for snapshots, from taking heap that the serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and both nodes would get the error at the same record.
+ * Prevents the second service instance, which is used for snapshots, from taking heap that the
+ * serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and
+ * both nodes would get the error at the same record.
  *
- * <p>A snapshot does not start unless the second instance is estimated to fit. The estimate can be too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM frees the reserve before it throws the error in any thread. The serving threads then have room, and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
+ * <p>A snapshot does not start unless the second instance is estimated to fit. The estimate can be
+ * too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM
+ * frees the reserve before it throws the error in any thread. The serving threads then have room,
+ * and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
  */
 public final class HeapGuard {
   private static final int RESERVE_FRACTION = 16;
   private static final long MAX_RESERVE_BYTES = 32 << 20;
 
   /**
-   * The size of each array in the heap reserve. It is small enough that G1 does not treat an array as a humongous object.
+   * The size of each array in the heap reserve. It is small enough that G1 does not treat an array
+   * as a humongous object.
    */
   private static final int CHUNK_BYTES = 256 << 10;
 
   /**
-   * The assumed maximum ratio between the state's heap size and the length of its snapshot. Without this limit, heap that the embedding application uses would be counted as service state.
+   * The assumed maximum ratio between the state's heap size and the length of its snapshot. Without
+   * this limit, heap that the embedding application uses would be counted as service state.
    */
   private static final int MAX_EXPANSION = 32;
 
@@ -27,17 +34,17 @@ public final class HeapGuard {
   private final long reserveBytes;
 
   /**
-   * Memory that the JVM frees before it throws an {@link OutOfMemoryError}, or null while the heap has enough room. Package-private so that tests can clear the reference.
+   * Memory that the JVM frees before it throws an {@link OutOfMemoryError}, or null while the heap
+   * has enough room. Package-private so that tests can clear the reference.
    */
   SoftReference<byte[][]> reserve;
 
-  /**
-   * Whether the last attempt to build the second service instance ran out of memory.
-   */
+  /** Whether the last attempt to build the second service instance ran out of memory. */
   private boolean wasExhausted;
 
   /**
-   * The value of {@link Heap#retainedBytes} when the second service instance was dropped. The value still includes that instance, so it must not be used for estimates.
+   * The value of {@link Heap#retainedBytes} when the second service instance was dropped. The value
+   * still includes that instance, so it must not be used for estimates.
    */
   private long staleBytes;
 

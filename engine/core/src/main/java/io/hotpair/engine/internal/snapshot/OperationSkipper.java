@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * Lets a stopped node skip an operation that makes its service throw. This class applies every earlier operation, skips the failing operation, and writes the result as a snapshot. The node starts from that snapshot next time. Every node computes the same state, so the nodes stay consistent. Not thread-safe.
+ * Lets a stopped node skip an operation that makes its service throw. This class applies every
+ * earlier operation, skips the failing operation, and writes the result as a snapshot. The node
+ * starts from that snapshot next time. Every node computes the same state, so the nodes stay
+ * consistent. Not thread-safe.
  *
  * @param services a supplier of new, empty instances of the node's service
  */

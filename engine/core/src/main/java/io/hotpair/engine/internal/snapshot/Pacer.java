@@ -12,7 +12,8 @@ public final class Pacer {
   private static final long SLICE_NS = 100_000;
 
   /**
-   * The maximum time that counts as work between two sleeps. Any longer time is assumed to have been a JVM pause or a wait for the disk.
+   * The maximum time that counts as work between two sleeps. Any longer time is assumed to have
+   * been a JVM pause or a wait for the disk.
    */
   private static final long LONGEST_SLICE_NS = 5_000_000;
 

@@ -88,7 +88,8 @@ final class PartialFile implements AutoCloseable {
   /**
    * Fsyncs the file.
    *
-   * @throws SnapshotException if the fsync fails. The caller must then discard the file, because the data may not be on disk even if reads and a second fsync succeed.
+   * @throws SnapshotException if the fsync fails. The caller must then discard the file, because
+   *     the data may not be on disk even if reads and a second fsync succeed.
    */
   void force() {
     try {

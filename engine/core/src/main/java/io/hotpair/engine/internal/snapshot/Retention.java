@@ -28,7 +28,8 @@ public final class Retention {
    * Creates the retention policy.
    *
    * @param keep the number of snapshots to keep; the journal is not pruned until that many exist
-   * @param heldFrom a supplier of the sequence of the first record that a joining replica still needs
+   * @param heldFrom a supplier of the sequence of the first record that a joining replica still
+   *     needs
    */
   public Retention(
       SnapshotStore store,
@@ -48,7 +49,8 @@ public final class Retention {
   /**
    * Deletes the snapshots and journal records that are no longer needed.
    *
-   * @return true if some records were kept only for a joining replica, so the caller should retry later
+   * @return true if some records were kept only for a joining replica, so the caller should retry
+   *     later
    */
   public boolean run() {
     long last = journal.lastSequence();
@@ -74,7 +76,9 @@ public final class Retention {
   }
 
   /**
-   * Verifies the oldest retained snapshot before the journal is pruned up to it. After pruning, the earlier records can no longer be replayed. Returns false, and deletes the snapshot, if verification fails.
+   * Verifies the oldest retained snapshot before the journal is pruned up to it. After pruning, the
+   * earlier records can no longer be replayed. Returns false, and deletes the snapshot, if
+   * verification fails.
    */
   private boolean verify(SnapshotStore.Entry oldest) {
     try {

@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A verified snapshot file that is open for sending. The file stays readable through this object even after it has been deleted.
+ * A verified snapshot file that is open for sending. The file stays readable through this object
+ * even after it has been deleted.
  */
 final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
   private static final int RETIRED = -1;
@@ -25,7 +26,8 @@ final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
   }
 
   /**
-   * Registers a transfer that reads the file. Returns false if {@link #tryRetire} has already retired the file. Thread-safe.
+   * Registers a transfer that reads the file. Returns false if {@link #tryRetire} has already
+   * retired the file. Thread-safe.
    */
   boolean tryAcquire() {
     return users.updateAndGet(count -> count == RETIRED ? RETIRED : count + 1) != RETIRED;

@@ -37,7 +37,8 @@ final class ShadowState {
   /**
    * Applies the records up to {@code toSequence}, all of which must be in the journal.
    *
-   * @param check a callback that receives the sequence of each applied record, and throws if the live state had a different digest at that record
+   * @param check a callback that receives the sequence of each applied record, and throws if the
+   *     live state had a different digest at that record
    */
   void replay(Journal journal, long toSequence, Pacer pacer, LongConsumer check) {
     if (toSequence == sequence) {

@@ -101,7 +101,8 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Collects the sessions, the rules version and the output position from a snapshot's frames, for use on the sequencing thread. The values do not change after the file has been read.
+   * Collects the sessions, the rules version and the output position from a snapshot's frames, for
+   * use on the sequencing thread. The values do not change after the file has been read.
    */
   private static final class SessionList {
     private final LongArrayList ids = new LongArrayList();

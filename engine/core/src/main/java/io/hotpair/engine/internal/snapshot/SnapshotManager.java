@@ -22,12 +22,14 @@ public final class SnapshotManager {
   public static final String REQUEST_NAME = "REQUEST";
 
   /**
-   * The name to which the {@link #REQUEST_NAME} file is renamed if the requested snapshot fails. The renamed file contains the reason.
+   * The name to which the {@link #REQUEST_NAME} file is renamed if the requested snapshot fails.
+   * The renamed file contains the reason.
    */
   public static final String FAILED_REQUEST_NAME = "REQUEST.failed";
 
   /**
-   * The maximum number of records replayed in one call to {@link #work}, which takes a fraction of a second. The background thread runs its other tasks between calls.
+   * The maximum number of records replayed in one call to {@link #work}, which takes a fraction of
+   * a second. The background thread runs its other tasks between calls.
    */
   private static final long PIECE_RECORDS = 1 << 16;
 
@@ -61,7 +63,8 @@ public final class SnapshotManager {
   /**
    * Creates the snapshot manager.
    *
-   * @param factor a supplier of the multiplier for the snapshot intervals. The multiplier depends on the node's role, and 0 disables scheduled snapshots.
+   * @param factor a supplier of the multiplier for the snapshot intervals. The multiplier depends
+   *     on the node's role, and 0 disables scheduled snapshots.
    */
   public SnapshotManager(
       Snapshotter snapshotter,
@@ -129,7 +132,9 @@ public final class SnapshotManager {
   }
 
   /**
-   * Returns whether one of the configured snapshot intervals has passed. A snapshot that would merely speed up the next start is not urgent. If the background replay falls behind under load, the snapshot eventually becomes urgent, which keeps the journal bounded.
+   * Returns whether one of the configured snapshot intervals has passed. A snapshot that would
+   * merely speed up the next start is not urgent. If the background replay falls behind under load,
+   * the snapshot eventually becomes urgent, which keeps the journal bounded.
    */
   private boolean isUrgent() {
     long bytes = source.journal().appendedBytes() - lastBytes;
@@ -138,7 +143,9 @@ public final class SnapshotManager {
   }
 
   /**
-   * Returns the sequence at which to take the next snapshot. That is the last committed record at which the live node computed a digest. If no digest has been computed yet, returns the last committed sequence.
+   * Returns the sequence at which to take the next snapshot. That is the last committed record at
+   * which the live node computed a digest. If no digest has been computed yet, returns the last
+   * committed sequence.
    */
   private long target() {
     long committed = source.committed();
@@ -219,7 +226,8 @@ public final class SnapshotManager {
   }
 
   /**
-   * Called after a snapshot from the primary has been installed. The next local snapshot is built from the installed one.
+   * Called after a snapshot from the primary has been installed. The next local snapshot is built
+   * from the installed one.
    */
   public void onInstalled(long sequence) {
     lastSequence = Math.max(lastSequence, sequence);

@@ -10,7 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The last client sequence of each session, and the last output number of each stream, as stored in a snapshot. Only the start of the snapshot file is read.
+ * The last client sequence of each session, and the last output number of each stream, as stored in
+ * a snapshot. Only the start of the snapshot file is read.
  */
 public final class SnapshotPositions {
   private final Map<Long, Long> sessions = new HashMap<>();
@@ -19,7 +20,8 @@ public final class SnapshotPositions {
   private SnapshotPositions() {}
 
   /**
-   * Reads the positions from a snapshot file. Only the frames that precede the service's state are read.
+   * Reads the positions from a snapshot file. Only the frames that precede the service's state are
+   * read.
    *
    * @throws SnapshotException if those frames are corrupt.
    */

@@ -32,7 +32,8 @@ public final class SnapshotStore {
   private static final Pattern NAME = Pattern.compile("s(\\d{1,18})-e(\\d{1,18})");
 
   /**
-   * The free disk space that must remain after a snapshot is written. The value is well above the journal's minimum free space, below which a node stops.
+   * The free disk space that must remain after a snapshot is written. The value is well above the
+   * journal's minimum free space, below which a node stops.
    */
   private static final long MIN_FREE_BYTES =
       ChronicleJournal.Context.DEFAULT_MIN_FREE_BYTES + (64 << 20);
@@ -59,7 +60,8 @@ public final class SnapshotStore {
     private static final Newest NONE = new Newest(0, 0);
 
     /**
-     * A low estimate of the cost of sending or replaying one record, expressed in snapshot bytes. The value is less than half of a record's size in the journal.
+     * A low estimate of the cost of sending or replaying one record, expressed in snapshot bytes.
+     * The value is less than half of a record's size in the journal.
      */
     private static final int BYTES_PER_RECORD = 64;
 
@@ -124,7 +126,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns the newest snapshot, as cached when this store last added or deleted a file. Thread-safe after {@link #prepare} has been called.
+   * Returns the newest snapshot, as cached when this store last added or deleted a file.
+   * Thread-safe after {@link #prepare} has been called.
    */
   public Newest newest() {
     return newest;
@@ -145,10 +148,12 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns the newest intact snapshot from which the journal can be replayed. Returns null if there is no such snapshot and none is needed, because the journal starts at the first record.
+   * Returns the newest intact snapshot from which the journal can be replayed. Returns null if
+   * there is no such snapshot and none is needed, because the journal starts at the first record.
    *
    * @param onSkipped a callback that receives each unusable snapshot and the reason
-   * @throws SnapshotException if a snapshot is required but missing, has a newer format, or belongs to another cluster, service or history
+   * @throws SnapshotException if a snapshot is required but missing, has a newer format, or belongs
+   *     to another cluster, service or history
    */
   public SnapshotFile baseOf(
       long firstSequence,

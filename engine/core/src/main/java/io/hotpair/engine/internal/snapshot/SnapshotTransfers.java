@@ -11,9 +11,7 @@ import org.agrona.MutableDirectBuffer;
  * snapshots.
  */
 public interface SnapshotTransfers {
-  /**
-   * An instance that neither sends nor accepts snapshots, for a node that has none.
-   */
+  /** An instance that neither sends nor accepts snapshots, for a node that has none. */
   SnapshotTransfers NONE = new SnapshotTransfers() {};
 
   /** A snapshot that can be sent. */
@@ -34,7 +32,8 @@ public interface SnapshotTransfers {
     int read(long position, MutableDirectBuffer target, int length);
 
     /**
-     * Releases the snapshot. Call this once for each time {@link SnapshotTransfers#served} has returned the snapshot.
+     * Releases the snapshot. Call this once for each time {@link SnapshotTransfers#served} has
+     * returned the snapshot.
      */
     default void release() {}
   }
@@ -50,8 +49,10 @@ public interface SnapshotTransfers {
   /**
    * Returns the snapshot to send to a joining replica, or null if none is ready.
    *
-   * @param leastSequence the lowest acceptable snapshot sequence, chosen so that the journal has all later records
-   * @param preferredSequence the sequence of the snapshot that the replica has partly received, or 0 if there is none
+   * @param leastSequence the lowest acceptable snapshot sequence, chosen so that the journal has
+   *     all later records
+   * @param preferredSequence the sequence of the snapshot that the replica has partly received, or
+   *     0 if there is none
    */
   default Served served(long leastSequence, long preferredSequence) {
     return null;
@@ -68,7 +69,8 @@ public interface SnapshotTransfers {
   }
 
   /**
-   * Returns whether snapshot chunks are accepted now. The result is false while a fully received snapshot is being verified or is waiting to be installed.
+   * Returns whether snapshot chunks are accepted now. The result is false while a fully received
+   * snapshot is being verified or is waiting to be installed.
    */
   default boolean isAcceptingChunks() {
     return false;

@@ -214,7 +214,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Returns the error for a corrupt snapshot that would prevent the node from restarting, or null if none was found. Thread-safe.
+   * Returns the error for a corrupt snapshot that would prevent the node from restarting, or null
+   * if none was found. Thread-safe.
    */
   public CorruptSnapshotException corruption() {
     return corruption;
@@ -236,7 +237,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Accesses the soft reference to the second service instance, so that the JVM does not collect the instance while memory is sufficient.
+   * Accesses the soft reference to the second service instance, so that the JVM does not collect
+   * the instance while memory is sufficient.
    */
   @SuppressWarnings("ReturnValueIgnored")
   void keepAlive() {

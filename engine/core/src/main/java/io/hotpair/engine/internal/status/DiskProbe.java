@@ -12,7 +12,9 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Detects a stalled disk by making a small periodic write on a dedicated thread. Without the probe, an idle process would not notice the stall. A blocked thread cannot raise a notice, so the probe schedules a delayed notice before each write, and cancels it when the write returns.
+ * Detects a stalled disk by making a small periodic write on a dedicated thread. Without the probe,
+ * an idle process would not notice the stall. A blocked thread cannot raise a notice, so the probe
+ * schedules a delayed notice before each write, and cancels it when the write returns.
  */
 public final class DiskProbe implements Agent {
   /** The sleep between duty cycles. It is short so that the agent stops promptly. */

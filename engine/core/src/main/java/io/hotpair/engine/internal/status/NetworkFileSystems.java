@@ -10,7 +10,8 @@ import java.util.Set;
 /** Warns if a journal or register is on a network file system. */
 final class NetworkFileSystems {
   /**
-   * The types of network file systems, as named in /proc/mounts. A local file system on a network block device is safe, and is not listed.
+   * The types of network file systems, as named in /proc/mounts. A local file system on a network
+   * block device is safe, and is not listed.
    */
   private static final Set<String> TYPES =
       Set.of(

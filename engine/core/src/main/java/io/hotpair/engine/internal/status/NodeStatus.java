@@ -20,12 +20,14 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   public static final String SILENT = "silent";
 
   /**
-   * The time without activity after which a process counts as silent. It is longer than the scheduling delays of a busy host.
+   * The time without activity after which a process counts as silent. It is longer than the
+   * scheduling delays of a busy host.
    */
   static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The placeholder for a counter that has no value yet. Use {@link #known} to avoid showing this placeholder to users.
+   * The placeholder for a counter that has no value yet. Use {@link #known} to avoid showing this
+   * placeholder to users.
    */
   static final long NO_VALUE = Long.MAX_VALUE;
 
@@ -46,7 +48,8 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   }
 
   /**
-   * Creates the status from a node's own counters. The role is "silent" if the node has not updated its counters recently.
+   * Creates the status from a node's own counters. The role is "silent" if the node has not updated
+   * its counters recently.
    */
   static NodeStatus ofItself(Map<String, Long> counters) {
     return new NodeStatus(isSilent(counters) ? SILENT : role(counters), without("role", counters));
@@ -105,7 +108,8 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   }
 
   /**
-   * Returns whether the node is an observer. The result is valid only if this status was built from the watchdog's counters.
+   * Returns whether the node is an observer. The result is valid only if this status was built from
+   * the watchdog's counters.
    */
   public boolean isObserver() {
     return role.equals(OBSERVER) || !counters.containsKey("patience ns");

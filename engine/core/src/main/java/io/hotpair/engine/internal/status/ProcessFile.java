@@ -23,9 +23,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A small file that lets tools find the running process that uses a given {@code hotpair.dir}. The file lists the locations of the process's counters and event log, and the process's current notices.
+ * A small file that lets tools find the running process that uses a given {@code hotpair.dir}. The
+ * file lists the locations of the process's counters and event log, and the process's current
+ * notices.
  *
- * <p>The file is in shared memory, so a full or stalled disk cannot block writing or reading it. The process deletes the file when it exits. A file left by a killed process is recognized by its pid and start time.
+ * <p>The file is in shared memory, so a full or stalled disk cannot block writing or reading it.
+ * The process deletes the file when it exits. A file left by a killed process is recognized by its
+ * pid and start time.
  */
 public final class ProcessFile implements AutoCloseable {
   private static final String PREFIX = "hotpair.process-";
@@ -99,7 +103,8 @@ public final class ProcessFile implements AutoCloseable {
   }
 
   /**
-   * Returns the directory for process files, which is in shared memory if possible. It does not depend on this process's settings, so that tools can always find it.
+   * Returns the directory for process files, which is in shared memory if possible. It does not
+   * depend on this process's settings, so that tools can always find it.
    */
   private static Path memory() {
     Path shared = Path.of("/dev/shm");

@@ -63,7 +63,9 @@ public record ProcessState(
   }
 
   /**
-   * Returns the processes without the killed processes that have since been replaced. A new process normally deletes its predecessor's file, but cannot do so if the predecessor ran as another user, such as root.
+   * Returns the processes without the killed processes that have since been replaced. A new process
+   * normally deletes its predecessor's file, but cannot do so if the predecessor ran as another
+   * user, such as root.
    */
   static List<ProcessFile.Entry> current(List<ProcessFile.Entry> processes) {
     Set<List<String>> shown = new HashSet<>();
@@ -82,7 +84,8 @@ public record ProcessState(
   }
 
   /**
-   * Builds the state from raw counters. Separates the process's own counters from its counters for each node, and computes how long ago the counters were updated.
+   * Builds the state from raw counters. Separates the process's own counters from its counters for
+   * each node, and computes how long ago the counters were updated.
    */
   public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
     Map<String, Long> own = new TreeMap<>();
@@ -117,7 +120,8 @@ public record ProcessState(
   }
 
   /**
-   * Sets the counters that have no value yet to {@link NodeStatus#NO_VALUE}. The raw counters use different placeholders for this, such as -1 or 0.
+   * Sets the counters that have no value yet to {@link NodeStatus#NO_VALUE}. The raw counters use
+   * different placeholders for this, such as -1 or 0.
    */
   private static void markUnset(Map<String, Long> own, boolean hasRun) {
     own.replace("primary node", -1L, NodeStatus.NO_VALUE);
@@ -141,7 +145,8 @@ public record ProcessState(
   }
 
   /**
-   * Builds each node's status from the watchdog's counters. The age of those counters is added to each node's time of silence, because a stalled watchdog does not update them.
+   * Builds each node's status from the watchdog's counters. The age of those counters is added to
+   * each node's time of silence, because a stalled watchdog does not update them.
    */
   private static SortedMap<Integer, NodeStatus> heard(
       SortedMap<Integer, Map<String, Long>> nodes, long ageNs) {

@@ -8,7 +8,8 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Runs an agent on its own thread. If the agent has called {@code System.exit}, closing this object does not wait for the thread.
+ * Runs an agent on its own thread. If the agent has called {@code System.exit}, closing this object
+ * does not wait for the thread.
  */
 public final class AgentThread implements AutoCloseable {
   private final AgentRunner runner;
@@ -53,7 +54,8 @@ public final class AgentThread implements AutoCloseable {
   }
 
   /**
-   * Handles a timeout while waiting for the agent to stop. If the agent's thread is in {@code System.exit}, throws an exception, which is the only way to end Agrona's retry loop.
+   * Handles a timeout while waiting for the agent to stop. If the agent's thread is in {@code
+   * System.exit}, throws an exception, which is the only way to end Agrona's retry loop.
    */
   private void onTimeout(Thread late) {
     if (isExiting()) {

@@ -3,7 +3,9 @@ package io.hotpair.engine.internal.threads;
 import java.util.Arrays;
 
 /**
- * Helps {@code close()} methods avoid deadlocks with threads that run application callbacks. Waiting for such a thread would deadlock if the thread is itself calling {@code close()}, or is inside {@code System.exit}.
+ * Helps {@code close()} methods avoid deadlocks with threads that run application callbacks.
+ * Waiting for such a thread would deadlock if the thread is itself calling {@code close()}, or is
+ * inside {@code System.exit}.
  */
 public final class CallbackThreads {
   private static final ThreadLocal<Boolean> IS_MARKED = ThreadLocal.withInitial(() -> false);
@@ -12,7 +14,9 @@ public final class CallbackThreads {
   private CallbackThreads() {}
 
   /**
-   * Runs a task, and marks the current thread as a callback thread meanwhile. A {@code close()} call from a marked thread does not wait, because closing has to wait for that same thread. Use this method for tasks that may call application code.
+   * Runs a task, and marks the current thread as a callback thread meanwhile. A {@code close()}
+   * call from a marked thread does not wait, because closing has to wait for that same thread. Use
+   * this method for tasks that may call application code.
    */
   public static void runMarked(Runnable task) {
     boolean wasMarked = IS_MARKED.get();
@@ -46,7 +50,9 @@ public final class CallbackThreads {
   }
 
   /**
-   * Waits until a thread has ended or is inside {@code System.exit}. Returns at once if that thread is the calling thread. An interrupt does not end the wait, and the interrupt flag is restored afterwards.
+   * Waits until a thread has ended or is inside {@code System.exit}. Returns at once if that thread
+   * is the calling thread. An interrupt does not end the wait, and the interrupt flag is restored
+   * afterwards.
    */
   public static void awaitEnd(Thread thread) {
     boolean isInterrupted = false;

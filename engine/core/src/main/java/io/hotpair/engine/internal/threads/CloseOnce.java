@@ -8,9 +8,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Implements {@code close()} for a public component, so that it can be called from any thread, repeatedly and concurrently.
+ * Implements {@code close()} for a public component, so that it can be called from any thread,
+ * repeatedly and concurrently.
  *
- * <p>The action that releases the component's resources runs once, on its own thread, for two reasons. First, the caller may be one of the threads that the action has to stop. Second, the caller may be interrupted. On an interrupted thread, Agrona does not wait for an agent to stop, so buffers would be unmapped while the agent still uses them.
+ * <p>The action that releases the component's resources runs once, on its own thread, for two
+ * reasons. First, the caller may be one of the threads that the action has to stop. Second, the
+ * caller may be interrupted. On an interrupted thread, Agrona does not wait for an agent to stop,
+ * so buffers would be unmapped while the agent still uses them.
  */
 public final class CloseOnce {
   private static final long CHECK_INTERVAL_MS = 50;
@@ -52,7 +56,8 @@ public final class CloseOnce {
   }
 
   /**
-   * Works like {@link #close}, but waits only for the given time. After a timeout, the release action continues in the background.
+   * Works like {@link #close}, but waits only for the given time. After a timeout, the release
+   * action continues in the background.
    */
   public void closeWithin(long timeoutNs) {
     boolean isFirst = isStarted.compareAndSet(false, true);
@@ -83,7 +88,8 @@ public final class CloseOnce {
   }
 
   /**
-   * Waits for the release action, and returns whether it finished in time. An interrupt does not end the wait, and the interrupt flag is restored afterwards.
+   * Waits for the release action, and returns whether it finished in time. An interrupt does not
+   * end the wait, and the interrupt flag is restored afterwards.
    */
   private boolean await(long timeoutNs) {
     // The release runs the last callbacks, which may call close() or System.exit, too.

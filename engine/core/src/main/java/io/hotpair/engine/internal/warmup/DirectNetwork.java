@@ -18,7 +18,10 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Connects nodes on one thread through method calls, so that all node code runs without Aeron. Records and acks are delivered within the call that sends them. Control messages are queued until {@link #deliver} is called, because a node is not reentrant. Each control message is encoded and decoded as on a real network. Every node has incarnation 1.
+ * Connects nodes on one thread through method calls, so that all node code runs without Aeron.
+ * Records and acks are delivered within the call that sends them. Control messages are queued until
+ * {@link #deliver} is called, because a node is not reentrant. Each control message is encoded and
+ * decoded as on a real network. Every node has incarnation 1.
  */
 public final class DirectNetwork {
   /** The incarnation of every node. */

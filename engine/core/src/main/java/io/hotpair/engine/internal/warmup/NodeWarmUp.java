@@ -41,7 +41,8 @@ public final class NodeWarmUp implements AutoCloseable {
   private static final int OPERATIONS = 500;
 
   /**
-   * The number of operations that are pending at each promotion. It exceeds a new primary's batch size, so that the warm-up exercises several batches.
+   * The number of operations that are pending at each promotion. It exceeds a new primary's batch
+   * size, so that the warm-up exercises several batches.
    */
   private static final int PENDING_OPERATIONS = 100;
 
@@ -49,7 +50,9 @@ public final class NodeWarmUp implements AutoCloseable {
   private static final long TURN_NS = 50_000;
 
   /**
-   * The maximum number of simulated duty cycles that the warm-up waits for one step. A promotion needs only a few hundred cycles. The limit lets the real node run even if the warm-up gets stuck.
+   * The maximum number of simulated duty cycles that the warm-up waits for one step. A promotion
+   * needs only a few hundred cycles. The limit lets the real node run even if the warm-up gets
+   * stuck.
    */
   private static final int MAX_TURNS = 100_000;
 
@@ -81,19 +84,20 @@ public final class NodeWarmUp implements AutoCloseable {
   /** Delivers the watchdog's views to a node. */
   @FunctionalInterface
   public interface ViewDelivery {
-    /**
-     * Delivers a view to a node. The node may already have that view.
-     */
+    /** Delivers a view to a node. The node may already have that view. */
     void tell(Node node, Member member, View view);
   }
 
   /**
    * Starts two temporary nodes.
    *
-   * <p>The clock, the events and the view delivery should be instances of the same classes that the real node uses. The JIT compiler specializes for the classes that it has seen, and would otherwise deoptimize at the first real promotion.
+   * <p>The clock, the events and the view delivery should be instances of the same classes that the
+   * real node uses. The JIT compiler specializes for the classes that it has seen, and would
+   * otherwise deoptimize at the first real promotion.
    *
    * @param directory a scratch directory, which is deleted now and on close.
-   * @param pacer the pacer that limits the warm-up to a share of one core, because the real node is running.
+   * @param pacer the pacer that limits the warm-up to a share of one core, because the real node is
+   *     running.
    * @throws io.hotpair.journal.JournalException if a journal cannot be created.
    */
   public NodeWarmUp(

@@ -39,7 +39,8 @@ final class WarmUpClient {
   }
 
   /**
-   * Offers a node the operations that the node has not received yet. Stops at the first back pressure.
+   * Offers a node the operations that the node has not received yet. Stops at the first back
+   * pressure.
    */
   void sendTo(int nodeId, Node node) {
     if (node.sharedRole().isAnswering()) {

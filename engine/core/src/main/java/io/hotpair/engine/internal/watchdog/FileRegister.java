@@ -157,7 +157,8 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Creates a temporary register for the warm-up. This register does not need to survive the process.
+   * Creates a temporary register for the warm-up. This register does not need to survive the
+   * process.
    *
    * @throws RegisterException if the file cannot be written
    */
@@ -187,7 +188,8 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Locks the register by means of a separate lock file. A lock on the register file alone would be released if this process opened and closed that file, for example to copy it.
+   * Locks the register by means of a separate lock file. A lock on the register file alone would be
+   * released if this process opened and closed that file, for example to copy it.
    */
   private static LockFile lock(Path file) throws IOException {
     return LockFile.acquire(
@@ -380,7 +382,8 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Copies the current content to the file's other slot, unless both slots are already equal. Call this method after the view has been sent, when the watchdog has no urgent work.
+   * Copies the current content to the file's other slot, unless both slots are already equal. Call
+   * this method after the view has been sent, when the watchdog has no urgent work.
    *
    * @throws RegisterException if the write fails
    */

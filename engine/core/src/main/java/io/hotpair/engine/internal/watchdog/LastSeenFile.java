@@ -138,7 +138,8 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   }
 
   /**
-   * Switches to background writing. Updates are no longer written immediately, so a background thread must call {@link #flush} regularly.
+   * Switches to background writing. Updates are no longer written immediately, so a background
+   * thread must call {@link #flush} regularly.
    */
   void flushInBackground() {
     isFlushed = true;

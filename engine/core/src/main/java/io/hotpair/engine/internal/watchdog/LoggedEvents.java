@@ -28,17 +28,20 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 final class LoggedEvents implements WatchdogEvents {
   /**
-   * The shortest stall of the watchdog that is logged. Shorter stalls are only counted, because they are frequent on a shared machine.
+   * The shortest stall of the watchdog that is logged. Shorter stalls are only counted, because
+   * they are frequent on a shared machine.
    */
   private static final long LOGGED_STALL_NS = 50_000_000;
 
   /**
-   * The delay before a notice about a failed node is raised. It is longer than a wrongly dropped node needs to rejoin.
+   * The delay before a notice about a failed node is raised. It is longer than a wrongly dropped
+   * node needs to rejoin.
    */
   private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The time without another registration request after which a rejected process is assumed to have exited.
+   * The time without another registration request after which a rejected process is assumed to have
+   * exited.
    */
   private static final long REFUSAL_EXPIRY_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -98,7 +101,9 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   /**
-   * Updates the notice that this watchdog's build does not support the cluster's wire version. A standby watchdog also raises the notice, because it could not take over. The notice is delayed, because a standby's register may be out of date until the nodes have responded.
+   * Updates the notice that this watchdog's build does not support the cluster's wire version. A
+   * standby watchdog also raises the notice, because it could not take over. The notice is delayed,
+   * because a standby's register may be out of date until the nodes have responded.
    *
    * @param objection why the build is unsupported, or null to clear the notice.
    */
@@ -123,7 +128,8 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   /**
-   * Logs a refused registration. Each reason is logged only once, although the process repeats its request a hundred times a second.
+   * Logs a refused registration. Each reason is logged only once, although the process repeats its
+   * request a hundred times a second.
    */
   @Override
   public void registrationRefused(int nodeId, String why, long atNs) {

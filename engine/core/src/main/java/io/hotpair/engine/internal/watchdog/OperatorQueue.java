@@ -10,7 +10,9 @@ import java.util.function.ObjLongConsumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Passes operator requests from other threads to the watchdog's thread. A request's future is completed after a short delay. Waking the caller at once would take a core from a new primary that is starting while clients wait.
+ * Passes operator requests from other threads to the watchdog's thread. A request's future is
+ * completed after a short delay. Waking the caller at once would take a core from a new primary
+ * that is starting while clients wait.
  */
 final class OperatorQueue {
   private static final int CAPACITY = 16;

@@ -87,7 +87,9 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Reads the header and both slots. Fails if a page has a correct checksum but cannot be decoded. Such a page was written completely, so the nodes may have acted on it, and falling back to the other slot would be unsafe.
+   * Reads the header and both slots. Fails if a page has a correct checksum but cannot be decoded.
+   * Such a page was written completely, so the nodes may have acted on it, and falling back to the
+   * other slot would be unsafe.
    */
   private void read() throws IOException {
     try {
@@ -181,7 +183,9 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Replaces the register's list of nodes, and returns the replacement file. The list of a moved register cannot be changed. A moved register may be an old copy, and any of its nodes may have the evidence for that.
+   * Replaces the register's list of nodes, and returns the replacement file. The list of a moved
+   * register cannot be changed. A moved register may be an old copy, and any of its nodes may have
+   * the evidence for that.
    *
    * @throws RegisterException if the register has been moved, or a required node would be removed
    */

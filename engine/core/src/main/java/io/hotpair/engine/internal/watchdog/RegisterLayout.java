@@ -104,7 +104,8 @@ final class RegisterLayout {
   }
 
   /**
-   * Returns whether the checksum of an encoded header, slot or entry is correct. If so, the buffer is positioned at the start of the body.
+   * Returns whether the checksum of an encoded header, slot or entry is correct. If so, the buffer
+   * is positioned at the start of the body.
    */
   static boolean isSound(ByteBuffer part) {
     int length = part.getInt(CHECKED_FROM);
@@ -115,9 +116,7 @@ final class RegisterLayout {
     return part.getInt(0) == checksum(part, BODY + length);
   }
 
-  /**
-   * Returns the offset just past the body in a buffer that {@link #isSound} has verified.
-   */
+  /** Returns the offset just past the body in a buffer that {@link #isSound} has verified. */
   static int end(ByteBuffer part) {
     return BODY + part.getInt(CHECKED_FROM);
   }

@@ -10,9 +10,11 @@ import java.util.List;
 /**
  * One of the two slots that hold the mutable content of the register file.
  *
- * @param sequence a counter that increases with each write; of two intact slots, the slot with the higher value is current
+ * @param sequence a counter that increases with each write; of two intact slots, the slot with the
+ *     higher value is current
  * @param former the members of earlier views that a cold start may still need
- * @param kept the register's id, storage identity and cluster metadata, or null in a file of the old format
+ * @param kept the register's id, storage identity and cluster metadata, or null in a file of the
+ *     old format
  */
 record RegisterSlot(long sequence, View view, List<Member> former, SlotMetadata kept) {
   /** Returns the slot for a new register whose storage identity is not known yet. */

@@ -16,19 +16,23 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * Creates the register of a restored cluster (B2). The register's view lists every node as a member, with an incarnation that never ran. The first start is therefore an ordinary cold start (P9): the watchdog waits for all nodes, and promotes the node with the longest journal.
+ * Creates the register of a restored cluster (B2). The register's view lists every node as a
+ * member, with an incarnation that never ran. The first start is therefore an ordinary cold start
+ * (P9): the watchdog waits for all nodes, and promotes the node with the longest journal.
  */
 public final class RestoredRegister {
   private static final String REGISTER = "register";
   private static final String SEEN = REGISTER + ".seen";
 
   /**
-   * The files that an interrupted call of {@link #create} may leave behind. A watchdog cannot start from these files.
+   * The files that an interrupted call of {@link #create} may leave behind. A watchdog cannot start
+   * from these files.
    */
   public static final Set<String> LEFTOVERS = Set.of(SEEN, REGISTER + ".new");
 
   /**
-   * The position that is recorded as committed for every node. If no node's journal has even this first record, no node was restored, and the watchdog refuses the cold start (I2).
+   * The position that is recorded as committed for every node. If no node's journal has even this
+   * first record, no node was restored, and the watchdog refuses the cold start (I2).
    */
   private static final LastSeen FIRST_RECORD =
       new LastSeen("", Position.START, new Position(1, 1), 0);
@@ -36,7 +40,8 @@ public final class RestoredRegister {
   private RestoredRegister() {}
 
   /**
-   * Writes the register into the watchdog's directory. The directory must already be on the host and at the path where the watchdog will run.
+   * Writes the register into the watchdog's directory. The directory must already be on the host
+   * and at the path where the watchdog will run.
    */
   public static void create(WatchdogSettings settings, long clusterId, long registerId)
       throws IOException {

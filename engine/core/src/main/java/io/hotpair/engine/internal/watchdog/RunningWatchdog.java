@@ -125,7 +125,8 @@ public final class RunningWatchdog implements AutoCloseable {
   }
 
   /**
-   * Runs a background task on its own thread. An exception from the task only raises a notice, because failover does not depend on background tasks.
+   * Runs a background task on its own thread. An exception from the task only raises a notice,
+   * because failover does not depend on background tasks.
    */
   private static AgentThread runIsolated(
       Agent task, long idleNs, EventLog log, ErrorHandler errors) {

@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The part of a register slot other than the view: the register's id, its storage identity, and the cluster metadata. The constructor encodes this data in advance. A failover changes only the view, so it can reuse the encoded bytes. Immutable.
+ * The part of a register slot other than the view: the register's id, its storage identity, and the
+ * cluster metadata. The constructor encodes this data in advance. A failover changes only the view,
+ * so it can reuse the encoded bytes. Immutable.
  */
 final class SlotMetadata {
   private static final StorageIdentity NOWHERE =

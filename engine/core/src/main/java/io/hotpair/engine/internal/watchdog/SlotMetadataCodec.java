@@ -16,18 +16,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encodes and decodes a {@link SlotMetadata} in a register slot. A repeated string is stored as a reference to its first occurrence. Processes on one host share most of their strings, so the registrations of 16 nodes fit in a slot.
+ * Encodes and decodes a {@link SlotMetadata} in a register slot. A repeated string is stored as a
+ * reference to its first occurrence. Processes on one host share most of their strings, so the
+ * registrations of 16 nodes fit in a slot.
  */
 final class SlotMetadataCodec {
   /**
-   * The offset of the metadata within a slot. It leaves room for the largest possible lists of members and former members.
+   * The offset of the metadata within a slot. It leaves room for the largest possible lists of
+   * members and former members.
    */
   static final int OFFSET = 512;
 
   private static final int MAX_LENGTH = RegisterLayout.PAGE_LENGTH - OFFSET;
 
   /**
-   * The maximum lengths for the processes' display labels, tried in order until the content fits in a slot.
+   * The maximum lengths for the processes' display labels, tried in order until the content fits in
+   * a slot.
    */
   private static final int[] LABEL_LENGTHS = {200, 80, 30, 0};
 

@@ -11,7 +11,9 @@ import java.nio.file.StandardOpenOption;
 /**
  * Writes whole pages synchronously to a preallocated file. Not thread-safe.
  *
- * <p>Writes bypass the page cache (O_DIRECT with O_DSYNC) if the file system allows it. Such a write takes tens of microseconds. An fsync through the page cache would take milliseconds, because it waits for all other writeback on the host, and that would delay a failover.
+ * <p>Writes bypass the page cache (O_DIRECT with O_DSYNC) if the file system allows it. Such a
+ * write takes tens of microseconds. An fsync through the page cache would take milliseconds,
+ * because it waits for all other writeback on the host, and that would delay a failover.
  */
 final class SyncPageWriter implements AutoCloseable {
   private final FileChannel channel;

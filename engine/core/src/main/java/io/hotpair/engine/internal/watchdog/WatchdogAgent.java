@@ -38,12 +38,15 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   private static final int POLL_LIMIT = 256;
 
   /**
-   * The maximum number of receive rounds in one duty cycle. Failure detection then runs even if more messages are waiting. A round takes about 20 microseconds on shared cores, so the total stays well below the watchdog's own stall threshold.
+   * The maximum number of receive rounds in one duty cycle. Failure detection then runs even if
+   * more messages are waiting. A round takes about 20 microseconds on shared cores, so the total
+   * stays well below the watchdog's own stall threshold.
    */
   private static final int RECEIVE_LIMIT = 16;
 
   /**
-   * The failure-detection timeout from which incoming messages no longer wake the thread. Messages then wait for up to a millisecond, which is negligible compared with this timeout.
+   * The failure-detection timeout from which incoming messages no longer wake the thread. Messages
+   * then wait for up to a millisecond, which is negligible compared with this timeout.
    */
   private static final long LONG_TIMEOUT_NS = 10_000_000;
 
@@ -150,7 +153,8 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Starts listening for liveness connections, if the watchdog is not listening yet and the cluster id is known. The id is needed to check that a connection is from this cluster.
+   * Starts listening for liveness connections, if the watchdog is not listening yet and the cluster
+   * id is known. The id is needed to check that a connection is from this cluster.
    */
   private void listenOnce() {
     if (!isListening && cluster.get() != ClusterId.UNKNOWN) {
@@ -220,7 +224,8 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Transmits buffered frames now, so that logging, notices or idling do not delay them. Does nothing during {@link #receive}, which invokes the media driver anyway.
+   * Transmits buffered frames now, so that logging, notices or idling do not delay them. Does
+   * nothing during {@link #receive}, which invokes the media driver anyway.
    */
   private void flush() {
     if (!isReceiving) {
@@ -229,7 +234,10 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Reads all queued messages, so that failure detection sees the latest heartbeats. This takes a loop, because the media driver reads only one datagram per socket per invocation. Otherwise, heartbeats that queued while this thread was descheduled would be processed seconds late, and a dead node would appear alive for that long.
+   * Reads all queued messages, so that failure detection sees the latest heartbeats. This takes a
+   * loop, because the media driver reads only one datagram per socket per invocation. Otherwise,
+   * heartbeats that queued while this thread was descheduled would be processed seconds late, and a
+   * dead node would appear alive for that long.
    */
   private int receive() {
     int work = 0;
@@ -280,7 +288,8 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   }
 
   /**
-   * Returns the counter for the {@code DiskProbe}, which holds the start time of the probe's current write.
+   * Returns the counter for the {@code DiskProbe}, which holds the start time of the probe's
+   * current write.
    */
   AtomicCounter diskWaitsSinceNs() {
     return counters.diskWaitsSinceNs();

@@ -24,7 +24,8 @@ final class WatchdogBackground implements Agent {
   private boolean isFailing;
 
   /**
-   * Creates the agent, and discards any operator requests that were left for an earlier watchdog process.
+   * Creates the agent, and discards any operator requests that were left for an earlier watchdog
+   * process.
    */
   WatchdogBackground(Flushable notes, Path directory, OperatorQueue operators, EventLog log) {
     this.notes = notes;

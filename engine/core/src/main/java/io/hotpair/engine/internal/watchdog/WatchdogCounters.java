@@ -81,7 +81,8 @@ final class WatchdogCounters implements AutoCloseable {
   }
 
   /**
-   * Returns the counter for the {@code DiskProbe}, which holds the start time of the probe's current write.
+   * Returns the counter for the {@code DiskProbe}, which holds the start time of the probe's
+   * current write.
    */
   AtomicCounter diskWaitsSinceNs() {
     return diskWaitsSinceNs;

@@ -85,7 +85,8 @@ public final class WatchdogGroup implements AutoCloseable {
   }
 
   /**
-   * Restores the saved list of drained hosts, and starts serving operator requests. Call this once, after all watchdogs have been launched.
+   * Restores the saved list of drained hosts, and starts serving operator requests. Call this once,
+   * after all watchdogs have been launched.
    *
    * @throws io.hotpair.engine.config.SettingsException if the directory cannot be used
    */

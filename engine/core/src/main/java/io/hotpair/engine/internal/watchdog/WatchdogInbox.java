@@ -23,7 +23,8 @@ import org.agrona.concurrent.NanoClock;
 /** Decodes the control frames that reach a watchdog, in production and in the simulator. */
 public final class WatchdogInbox implements ControlHandler {
   /**
-   * How long a watchdog with an empty register waits before it joins the first cluster that responds. The wait reveals whether a second cluster has the same name.
+   * How long a watchdog with an empty register waits before it joins the first cluster that
+   * responds. The wait reveals whether a second cluster has the same name.
    */
   static final long DISCOVERY_NS = TimeUnit.MILLISECONDS.toNanos(300);
 

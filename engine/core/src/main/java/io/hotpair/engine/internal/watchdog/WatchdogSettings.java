@@ -31,7 +31,8 @@ public record WatchdogSettings(
     boolean isVolumeSingle,
     long lostClusterId) {
   /**
-   * The usual gap between two duty cycles that counts as a stall of the watchdog itself. A short failure-detection timeout lowers this threshold, and a long heartbeat interval raises it.
+   * The usual gap between two duty cycles that counts as a stall of the watchdog itself. A short
+   * failure-detection timeout lowers this threshold, and a long heartbeat interval raises it.
    */
   private static final long MOST_STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 

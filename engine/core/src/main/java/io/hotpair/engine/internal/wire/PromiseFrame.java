@@ -63,7 +63,8 @@ public final class PromiseFrame {
   }
 
   /**
-   * Returns the node id and incarnation under which the frame lists the sender's own registration. An unregistered process is listed with incarnation -1.
+   * Returns the node id and incarnation under which the frame lists the sender's own registration.
+   * An unregistered process is listed with incarnation -1.
    */
   private static Member ownRegistration(RegistrationRequest request) {
     return new Member(

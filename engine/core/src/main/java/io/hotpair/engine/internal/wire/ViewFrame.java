@@ -14,12 +14,14 @@ import java.util.List;
 /** Encodes and decodes the frame in which the watchdog sends a view. */
 public final class ViewFrame {
   /**
-   * A value of the frame's {@code edition} field that means that the watchdog is shutting down cleanly.
+   * A value of the frame's {@code edition} field that means that the watchdog is shutting down
+   * cleanly.
    */
   public static final int SHUTDOWN = Integer.MIN_VALUE;
 
   /**
-   * A value of the frame's {@code edition} field that means that a member has relayed this view on the watchdog's behalf.
+   * A value of the frame's {@code edition} field that means that a member has relayed this view on
+   * the watchdog's behalf.
    */
   public static final int RELAYED = SHUTDOWN + 1;
 
@@ -33,7 +35,8 @@ public final class ViewFrame {
   private ViewFrame() {}
 
   /**
-   * Encodes a view, together with the metadata that the nodes store with it, such as the registrations.
+   * Encodes a view, together with the metadata that the nodes store with it, such as the
+   * registrations.
    *
    * @param edition a number that changes whenever the metadata changes
    * @param timestampNs the time on the sender's monotonic clock
@@ -127,7 +130,8 @@ public final class ViewFrame {
   }
 
   /**
-   * Decodes the view and its metadata from a frame. The frame's list of members must not have been read yet.
+   * Decodes the view and its metadata from a frame. The frame's list of members must not have been
+   * read yet.
    */
   public static StoredView decodeKept(ViewDecoder decoder) {
     List<Member> members = new ArrayList<>();

@@ -11,7 +11,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Accumulates the results of the drills for one combination of a fault and a service. Not thread-safe.
+ * Accumulates the results of the drills for one combination of a fault and a service. Not
+ * thread-safe.
  */
 final class CellResult {
   private final MatrixCell cell;

@@ -20,12 +20,15 @@ import java.util.Optional;
 import org.agrona.IoUtil;
 
 /**
- * Runs the fault matrix with real processes. Each cell of the matrix combines a fault with a service, and is tested by one or more drills with two clients.
+ * Runs the fault matrix with real processes. Each cell of the matrix combines a fault with a
+ * service, and is tested by one or more drills with two clients.
  *
  * @param runs how many times each cell's fault is injected
- * @param cells a comma-separated list of substrings. Only cells whose names contain one of the substrings are run. An empty string selects all cells.
+ * @param cells a comma-separated list of substrings. Only cells whose names contain one of the
+ *     substrings are run. An empty string selects all cells.
  * @param rate the combined rate of both clients
- * @param operations the file of operations for a user's own service. If a file is given, every fault is tested on that service.
+ * @param operations the file of operations for a user's own service. If a file is given, every
+ *     fault is tested on that service.
  */
 public record Matrix(
     int runs,
@@ -39,7 +42,8 @@ public record Matrix(
   private static final int FAULTS_PER_DRILL = 2;
 
   /**
-   * The maximum number of storms in one drill. A storm is a series of kills, so it takes longer than other faults, and a drill can extend its load by at most a minute.
+   * The maximum number of storms in one drill. A storm is a series of kills, so it takes longer
+   * than other faults, and a drill can extend its load by at most a minute.
    */
   private static final int STORMS_PER_DRILL = 1;
 
@@ -48,7 +52,8 @@ public record Matrix(
   private static final long RESTART_AFTER_MS = 300;
 
   /**
-   * The session timeout for the drills. It is longer than any stall of a busy disk, so that a slow machine does not cause a drill to fail.
+   * The session timeout for the drills. It is longer than any stall of a busy disk, so that a slow
+   * machine does not cause a drill to fail.
    */
   private static final long SESSION_TIMEOUT_MS = 120_000;
 

@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One combination of a fault and a service. If {@code fault} is empty, the drill instead kills the processes that {@code kill} specifies, one after another.
+ * One combination of a fault and a service. If {@code fault} is empty, the drill instead kills the
+ * processes that {@code kill} specifies, one after another.
  */
 public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind service) {
   private static final List<String> OF_PROCESSES =
@@ -71,7 +72,8 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
           "reorder:all");
 
   /**
-   * Returns all cells of the fault matrix. The key-value service is combined with every fault, because its history can be checked. The order book is combined with only a few faults.
+   * Returns all cells of the fault matrix. The key-value service is combined with every fault,
+   * because its history can be checked. The order book is combined with only a few faults.
    */
   public static List<MatrixCell> all() {
     List<MatrixCell> cells = of(ServiceKind.KV);

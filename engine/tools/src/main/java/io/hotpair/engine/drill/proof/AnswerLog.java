@@ -7,7 +7,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records a client's history. For each operation, the log stores the send time, the answer's arrival time, the answering node and the answer's bytes. Only the load thread writes. Other threads may read the entries that {@link #answered} has counted.
+ * Records a client's history. For each operation, the log stores the send time, the answer's
+ * arrival time, the answering node and the answer's bytes. Only the load thread writes. Other
+ * threads may read the entries that {@link #answered} has counted.
  */
 public final class AnswerLog implements LoadObserver {
   private static final long NONE = Long.MIN_VALUE;
@@ -60,7 +62,8 @@ public final class AnswerLog implements LoadObserver {
   }
 
   /**
-   * Stores the sequence number of the journal record that contains an operation. The reference run calls this method while it reads the journal.
+   * Stores the sequence number of the journal record that contains an operation. The reference run
+   * calls this method while it reads the journal.
    */
   void recorded(long clientSequence, long sequence) {
     if (clientSequence > 0 && clientSequence <= capacity()) {
@@ -76,7 +79,8 @@ public final class AnswerLog implements LoadObserver {
   }
 
   /**
-   * Marks the operation after the last recorded one as sent too. This is needed for a killed client, which may have sent its last operation without recording it.
+   * Marks the operation after the last recorded one as sent too. This is needed for a killed
+   * client, which may have sent its last operation without recording it.
    */
   public void offerMayBeMissing() {
     for (int i = capacity() - 1; i > 0; i--) {
@@ -143,7 +147,8 @@ public final class AnswerLog implements LoadObserver {
   }
 
   /**
-   * Returns the number of answered operations. Any thread may call this method. After the call, that thread may safely read the entries of those operations.
+   * Returns the number of answered operations. Any thread may call this method. After the call,
+   * that thread may safely read the entries of those operations.
    */
   public long answered() {
     return answered.get();

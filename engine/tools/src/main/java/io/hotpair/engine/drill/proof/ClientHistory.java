@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 /**
  * The operations that one client sent and the answers that it received.
  *
- * @param operations a supplier of a new source that yields the client's operations from the beginning
+ * @param operations a supplier of a new source that yields the client's operations from the
+ *     beginning
  * @param isKilled whether the client's process was killed, and so could not wait for its answers
  */
 public record ClientHistory(

@@ -31,7 +31,8 @@ public final class LinkProof implements OutputSink {
   /**
    * Creates the checker.
    *
-   * @param streamId the id of the stream that feeds the link. The source's n-th public stream has the id -n.
+   * @param streamId the id of the stream that feeds the link. The source's n-th public stream has
+   *     the id -n.
    */
   public LinkProof(SystemSettings.Link link, long streamId) {
     this.link = link;

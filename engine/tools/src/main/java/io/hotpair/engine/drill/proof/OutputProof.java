@@ -46,7 +46,8 @@ public class OutputProof implements OutputSink {
   }
 
   /**
-   * Checks an output against the nodes' output logs. The output counts as missed only if no node has it, because a subscriber tries each node in turn.
+   * Checks an output against the nodes' output logs. The output counts as missed only if no node
+   * has it, because a subscriber tries each node in turn.
    */
   private void compareLogs(DirectBuffer record, int length) {
     boolean isKept = logs.isEmpty();

@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * A node's journal, and the snapshot from which the journal's verification starts.
  *
- * @param snapshot the oldest intact snapshot that covers the pruned records, or empty if the journal starts at record 1
+ * @param snapshot the oldest intact snapshot that covers the pruned records, or empty if the
+ *     journal starts at record 1
  */
 public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapshot) {
   public static ProvenJournal open(Path directory) {
@@ -46,7 +47,8 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
   }
 
   /**
-   * Returns the journal that starts earliest. If several journals start at the same record, returns the one that ends latest.
+   * Returns the journal that starts earliest. If several journals start at the same record, returns
+   * the one that ends latest.
    */
   public static ProvenJournal longest(List<ProvenJournal> journals) {
     return journals.stream()

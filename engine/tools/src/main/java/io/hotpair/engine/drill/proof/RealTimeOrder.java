@@ -6,13 +6,17 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Checks that the journal order is consistent with real time. If operation B was offered after the answer to operation A arrived, B must come after A in the journal.
+ * Checks that the journal order is consistent with real time. If operation B was offered after the
+ * answer to operation A arrived, B must come after A in the journal.
  *
- * <p>{@link ReferenceRun} checks that each answer is correct for its operation's position in the journal. Together, the two checks prove that a history is linearizable. The proof works for any service, and needs no search for a valid order.
+ * <p>{@link ReferenceRun} checks that each answer is correct for its operation's position in the
+ * journal. Together, the two checks prove that a history is linearizable. The proof works for any
+ * service, and needs no search for a valid order.
  */
 public final class RealTimeOrder {
   /**
-   * Iterates over one client's journaled operations. The journal contains these operations in the order in which the client sent them.
+   * Iterates over one client's journaled operations. The journal contains these operations in the
+   * order in which the client sent them.
    */
   private static final class Client {
     private final long sessionId;

@@ -59,7 +59,9 @@ public final class ReferenceRun implements AnswerOutput {
   /**
    * Performs a reference run from record 1, or from a snapshot if the journal has been pruned.
    *
-   * @param ends the last applied sequence of each node, or 0 for a node whose sequence is unknown. The run stops at the highest of these sequences, because no node applied later records. If all sequences are unknown, the run continues to the end of the journal.
+   * @param ends the last applied sequence of each node, or 0 for a node whose sequence is unknown.
+   *     The run stops at the highest of these sequences, because no node applied later records. If
+   *     all sequences are unknown, the run continues to the end of the journal.
    * @param outputs the receivers of the service's outputs
    */
   public static Result of(

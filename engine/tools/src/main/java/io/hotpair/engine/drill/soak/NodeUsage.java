@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * A node's disk and memory use, and the number of times that the node has taken a snapshot or pruned its journal.
+ * A node's disk and memory use, and the number of times that the node has taken a snapshot or
+ * pruned its journal.
  *
  * @param memoryBytes the resident memory, excluding mapped files
  * @param residentBytes the resident memory, including mapped files

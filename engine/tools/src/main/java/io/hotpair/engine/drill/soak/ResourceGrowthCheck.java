@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Checks that disk use and memory use level off. Compares the maximum in the last third of the samples with the maximum in the middle third. The first third is ignored. Disk use gets an extra allowance of one journal segment, because the journal grows by whole segments.
+ * Checks that disk use and memory use level off. Compares the maximum in the last third of the
+ * samples with the maximum in the middle third. The first third is ignored. Disk use gets an extra
+ * allowance of one journal segment, because the journal grows by whole segments.
  */
 record ResourceGrowthCheck(List<SoakSample> samples, long segmentBytes) {
   private static final int THIRDS = 3;

@@ -113,7 +113,8 @@ public final class Soak implements LoadObserver {
   }
 
   /**
-   * Records a latency. Called on the load thread. The main thread collects the recorded values periodically.
+   * Records a latency. Called on the load thread. The main thread collects the recorded values
+   * periodically.
    */
   @Override
   public void onLatency(long intendedNs, long latencyNs) {

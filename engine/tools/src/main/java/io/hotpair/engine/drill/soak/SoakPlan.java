@@ -7,10 +7,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The parameters of a soak test. By default, the test runs a load with snapshots and retention enabled, and samples the nodes periodically. If {@code windows} is positive, the test instead compares latencies in that many pairs of time windows. The hot standby takes snapshots in one window of each pair, and none in the other.
+ * The parameters of a soak test. By default, the test runs a load with snapshots and retention
+ * enabled, and samples the nodes periodically. If {@code windows} is positive, the test instead
+ * compares latencies in that many pairs of time windows. The hot standby takes snapshots in one
+ * window of each pair, and none in the other.
  *
  * @param book the number of resting orders to add to the order book before the test
- * @param directory the working directory. If no directory is given, the test creates one. That directory is deleted after a successful test unless {@code isKept} is true.
+ * @param directory the working directory. If no directory is given, the test creates one. That
+ *     directory is deleted after a successful test unless {@code isKept} is true.
  * @param operations the input file, or empty to generate operations
  */
 public record SoakPlan(

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Compares client latencies between two kinds of time window: those in which the hot standby takes snapshots, and those in which it takes none. The two kinds alternate within one run.
+ * Compares client latencies between two kinds of time window: those in which the hot standby takes
+ * snapshots, and those in which it takes none. The two kinds alternate within one run.
  */
 record WindowComparison(List<SnapshotWindow> windows) {
   private static final double[] PERCENTILES = {50, 99, 99.9};
@@ -18,7 +19,8 @@ record WindowComparison(List<SnapshotWindow> windows) {
   }
 
   /**
-   * Returns the latency at the given percentile for each time window with snapshots, or for each window without. The values are in ascending order.
+   * Returns the latency at the given percentile for each time window with snapshots, or for each
+   * window without. The values are in ascending order.
    */
   private List<Double> values(boolean isWithSnapshots, double percentile) {
     return windows.stream()

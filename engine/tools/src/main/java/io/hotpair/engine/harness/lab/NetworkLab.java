@@ -34,7 +34,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Returns the reason why a test network cannot be created on this machine. Returns an empty result if one can be created.
+   * Returns the reason why a test network cannot be created on this machine. Returns an empty
+   * result if one can be created.
    */
   public static Optional<String> whyUnavailable() {
     try (NetworkLab lab = create(List.of("probe"), 0)) {
@@ -47,7 +48,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Creates a test network with at most 200 hosts. All links start as {@link LinkState#GOOD}. The seed determines the links' random behavior.
+   * Creates a test network with at most 200 hosts. All links start as {@link LinkState#GOOD}. The
+   * seed determines the links' random behavior.
    */
   public static NetworkLab create(List<String> hosts, long seed) {
     NetworkLab lab = new NetworkLab(hosts);
@@ -60,7 +62,9 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Creates a test network whose hosts are connected by a kernel bridge. This is the most realistic way to imitate several hosts on one machine. The links are fast, but do not support fault injection.
+   * Creates a test network whose hosts are connected by a kernel bridge. This is the most realistic
+   * way to imitate several hosts on one machine. The links are fast, but do not support fault
+   * injection.
    */
   public static NetworkLab bridged(List<String> hosts) {
     NetworkLab lab = new NetworkLab(hosts);

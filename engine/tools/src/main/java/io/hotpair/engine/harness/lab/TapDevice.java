@@ -6,7 +6,8 @@ import com.sun.jna.Pointer;
 import io.hotpair.engine.process.CommandException;
 
 /**
- * A TAP device that connects one simulated host to the switch. Reading returns the frames that the host sends, and writing delivers frames to the host. Not thread-safe.
+ * A TAP device that connects one simulated host to the switch. Reading returns the frames that the
+ * host sends, and writing delivers frames to the host. Not thread-safe.
  */
 record TapDevice(String name, int descriptor) implements AutoCloseable {
   private static final String CLONE = "/dev/net/tun";

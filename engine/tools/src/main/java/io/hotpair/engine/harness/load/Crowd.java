@@ -22,21 +22,26 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs many client sessions against an order book cluster, together with an equal number of subscribers to its trades. The sessions and subscribers share one media driver, and are polled on the calling thread.
+ * Runs many client sessions against an order book cluster, together with an equal number of
+ * subscribers to its trades. The sessions and subscribers share one media driver, and are polled on
+ * the calling thread.
  */
 public final class Crowd implements AutoCloseable {
   /**
-   * The minimum number of orders in one {@link #trade} call. The number is large enough for some orders to match.
+   * The minimum number of orders in one {@link #trade} call. The number is large enough for some
+   * orders to match.
    */
   private static final int ORDERS_PER_ROUND = 1_024;
 
   /**
-   * The maximum number of sessions that connect at the same time, or that have an order in flight at the same time.
+   * The maximum number of sessions that connect at the same time, or that have an order in flight
+   * at the same time.
    */
   private static final int GROUP = 64;
 
   /**
-   * The pause after each round of polling, per session. The pause leaves the cores to the driver and the nodes.
+   * The pause after each round of polling, per session. The pause leaves the cores to the driver
+   * and the nodes.
    */
   private static final long PAUSE_NS_PER_SESSION = TimeUnit.MICROSECONDS.toNanos(20);
 
@@ -60,7 +65,8 @@ public final class Crowd implements AutoCloseable {
   }
 
   /**
-   * Creates a crowd without any sessions, and starts its media driver. The seed determines which orders are generated.
+   * Creates a crowd without any sessions, and starts its media driver. The seed determines which
+   * orders are generated.
    */
   public Crowd(Settings settings, long seed, Waiter waiter) {
     this.settings = settings;
@@ -83,7 +89,8 @@ public final class Crowd implements AutoCloseable {
   }
 
   /**
-   * Tries to connect one more session and one more subscriber than the cluster allows. Returns the reasons for the two refusals.
+   * Tries to connect one more session and one more subscriber than the cluster allows. Returns the
+   * reasons for the two refusals.
    */
   public List<String> connectOneTooMany() {
     add();

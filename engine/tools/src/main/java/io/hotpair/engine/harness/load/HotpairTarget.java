@@ -31,7 +31,8 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
   }
 
   /**
-   * Waits for the session to open. If the cluster reports that it is stalled, prints the reason immediately and keeps waiting.
+   * Waits for the session to open. If the cluster reports that it is stalled, prints the reason
+   * immediately and keeps waiting.
    */
   private void awaitOpen() {
     long untilNs = System.nanoTime() + WHY_TIMEOUT_NS;

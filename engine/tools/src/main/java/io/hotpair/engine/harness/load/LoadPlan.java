@@ -8,9 +8,11 @@ import java.util.concurrent.TimeUnit;
  * @param warmUpCount the number of initial operations whose latencies are not recorded
  * @param count the number of operations, including the warm-up
  * @param mostCount the maximum number of operations if the load is extended beyond {@code count}
- * @param mostLagNs how long the load may overrun its planned end before the remaining operations are dropped
+ * @param mostLagNs how long the load may overrun its planned end before the remaining operations
+ *     are dropped
  * @param answerTimeoutNs how long to wait for answers after the last operation
- * @param isSettling whether to wait for all warm-up answers before the measurement begins. Waiting excludes the backlog that builds up before the JIT compiler has run.
+ * @param isSettling whether to wait for all warm-up answers before the measurement begins. Waiting
+ *     excludes the backlog that builds up before the JIT compiler has run.
  */
 public record LoadPlan(
     long ratePerSecond,
@@ -34,7 +36,8 @@ public record LoadPlan(
   }
 
   /**
-   * Returns a plan for {@code count} operations. The first quarter of the operations is the warm-up, but the warm-up is limited to 3 s.
+   * Returns a plan for {@code count} operations. The first quarter of the operations is the
+   * warm-up, but the warm-up is limited to 3 s.
    */
   public static LoadPlan of(long count, long ratePerSecond) {
     return new LoadPlan(

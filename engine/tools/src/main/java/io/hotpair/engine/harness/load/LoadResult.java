@@ -3,7 +3,8 @@ package io.hotpair.engine.harness.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of a load. The offered and answered counts include the warm-up. The late count, the answer rate and the latencies cover only the measured period.
+ * The result of a load. The offered and answered counts include the warm-up. The late count, the
+ * answer rate and the latencies cover only the measured period.
  *
  * @param givenUp the number of operations that the system dropped without an answer
  * @param late the number of operations that could not be sent on time because of back pressure

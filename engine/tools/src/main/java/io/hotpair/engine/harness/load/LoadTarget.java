@@ -3,7 +3,8 @@ package io.hotpair.engine.harness.load;
 import org.agrona.DirectBuffer;
 
 /**
- * A client of the system under load. Not thread-safe. The owning thread must call {@link #poll} continuously. No method blocks.
+ * A client of the system under load. Not thread-safe. The owning thread must call {@link #poll}
+ * continuously. No method blocks.
  */
 public interface LoadTarget extends AutoCloseable {
   /** The result of {@link #offer} under back pressure. */

@@ -14,7 +14,9 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records each operation and answer of a load in a memory-mapped file, so that the history survives if the process is killed. The type field of an entry is written last, so a partly written entry is never read. Only one thread may write the file. Read the file after the process has exited.
+ * Records each operation and answer of a load in a memory-mapped file, so that the history survives
+ * if the process is killed. The type field of an entry is written last, so a partly written entry
+ * is never read. Only one thread may write the file. Read the file after the process has exited.
  */
 public final class LoadTrace implements LoadObserver, AutoCloseable {
   private static final long CAPACITY = 1L << 28;
@@ -81,7 +83,9 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
   }
 
   /**
-   * Replays a trace file to an observer. Returns the session id, or 0 if the load never offered an operation. If the process died just after sending an operation, that operation may be missing from the file.
+   * Replays a trace file to an observer. Returns the session id, or 0 if the load never offered an
+   * operation. If the process died just after sending an operation, that operation may be missing
+   * from the file.
    */
   public static long read(Path path, LoadObserver observer) throws IOException {
     if (!Files.exists(path) || Files.size(path) < CAPACITY) {

@@ -3,9 +3,11 @@ package io.hotpair.engine.harness.runqueue;
 import java.util.Locale;
 
 /**
- * The time that runnable threads spent waiting for a core. The machine is responsible for tail latency up to these values. Any latency beyond them is caused by the program itself.
+ * The time that runnable threads spent waiting for a core. The machine is responsible for tail
+ * latency up to these values. Any latency beyond them is caused by the program itself.
  *
- * @param p99Micros the 99th percentile of the delay that these waits would cause for an operation that arrives at a random time
+ * @param p99Micros the 99th percentile of the delay that these waits would cause for an operation
+ *     that arrives at a random time
  * @param maxMicros the longest single wait of any thread
  */
 public record RunQueueLatency(double p99Micros, double maxMicros) {

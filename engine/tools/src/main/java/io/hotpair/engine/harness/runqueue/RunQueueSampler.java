@@ -11,7 +11,10 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * Samples how long the busy threads of this process and other processes wait for a core. A dedicated thread samples once a millisecond for 250 ms, and then rests for 750 ms. Continuous sampling would use 5% of a core, and would increase tail latency by a fifth on a machine with few cores.
+ * Samples how long the busy threads of this process and other processes wait for a core. A
+ * dedicated thread samples once a millisecond for 250 ms, and then rests for 750 ms. Continuous
+ * sampling would use 5% of a core, and would increase tail latency by a fifth on a machine with few
+ * cores.
  */
 public final class RunQueueSampler implements AutoCloseable {
   private static final Path PROC = Path.of("/proc");
@@ -21,7 +24,8 @@ public final class RunQueueSampler implements AutoCloseable {
   private static final long REST_NS = 3 * SPELL_NS;
 
   /**
-   * How often the sampler chooses again which threads are busy enough to sample. Choosing takes 1 to 2 ms, which may delay other threads.
+   * How often the sampler chooses again which threads are busy enough to sample. Choosing takes 1
+   * to 2 ms, which may delay other threads.
    */
   private static final long CHOICE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -45,7 +49,8 @@ public final class RunQueueSampler implements AutoCloseable {
   }
 
   /**
-   * Selects the threads to sample, and starts the sampler. The sampler's thread calls both suppliers repeatedly.
+   * Selects the threads to sample, and starts the sampler. The sampler's thread calls both
+   * suppliers repeatedly.
    *
    * @param pids a supplier of the ids of the other processes to sample
    * @param isMeasured a supplier that returns true while the measurement is in progress

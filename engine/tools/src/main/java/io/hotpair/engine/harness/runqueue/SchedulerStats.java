@@ -19,12 +19,14 @@ final class SchedulerStats implements AutoCloseable {
   private static final int LONGEST = 80;
 
   /**
-   * Matches the names of the JVM's compiler and garbage collector threads. These threads are not sampled, because they either yield to the application's threads or stop all of those threads.
+   * Matches the names of the JVM's compiler and garbage collector threads. These threads are not
+   * sampled, because they either yield to the application's threads or stop all of those threads.
    */
   private static final Pattern OF_JVM = Pattern.compile("(C1|C2|G1|GC|VM|Sweeper) .*");
 
   /**
-   * The divisor that defines a busy thread. A thread is busy if it has used at least {@code 1 / PART} of the CPU time of the busiest thread.
+   * The divisor that defines a busy thread. A thread is busy if it has used at least {@code 1 /
+   * PART} of the CPU time of the busiest thread.
    */
   private static final int PART = 10;
 

@@ -17,7 +17,9 @@ final class WaitTimes {
   private final Histogram waits = new Histogram(LONGEST_NS, DIGITS);
 
   /**
-   * Records how long a thread waited for a core between two samples. The kernel reports only the total wait time and the number of waits. If the total is longer than the sampling interval, the excess must belong to a single wait that began before the interval.
+   * Records how long a thread waited for a core between two samples. The kernel reports only the
+   * total wait time and the number of waits. If the total is longer than the sampling interval, the
+   * excess must belong to a single wait that began before the interval.
    */
   void add(long waitedNs, long turns, long betweenNs) {
     if (waitedNs <= 0) {
@@ -47,7 +49,8 @@ final class WaitTimes {
   }
 
   /**
-   * Returns the total length of the periods in which a newly arriving operation would have waited longer than {@code restNs}.
+   * Returns the total length of the periods in which a newly arriving operation would have waited
+   * longer than {@code restNs}.
    */
   private double beyond(long restNs) {
     double sum = 0;

@@ -1,11 +1,17 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Computes ballots. A ballot identifies one watchdog's attempt to become active (W1). A successful ballot becomes the id of that watchdog's register. The ballot also determines a base number, from which the register counts its view versions, epochs and incarnations. A cluster's first register counts from 0.
+ * Computes ballots. A ballot identifies one watchdog's attempt to become active (W1). A successful
+ * ballot becomes the id of that watchdog's register. The ballot also determines a base number, from
+ * which the register counts its view versions, epochs and incarnations. A cluster's first register
+ * counts from 0.
  *
- * <p>A new ballot has a higher round number than every ballot seen so far. It also has a random part, so two watchdogs that are unaware of each other choose different ballots.
+ * <p>A new ballot has a higher round number than every ballot seen so far. It also has a random
+ * part, so two watchdogs that are unaware of each other choose different ballots.
  *
- * <p>The counted numbers are laid out in decimal so that people can read them. For example, 3 027145 0000012 has round 3, random part 027145 and count 12. Up to round 900, every JSON parser preserves all digits.
+ * <p>The counted numbers are laid out in decimal so that people can read them. For example, 3
+ * 027145 0000012 has round 3, random part 027145 and count 12. Up to round 900, every JSON parser
+ * preserves all digits.
  */
 public final class Ballot {
   /** The size of the range of numbers that one ballot may issue. */
@@ -15,7 +21,8 @@ public final class Ballot {
   private static final long ROUND = DRAWS * COUNTS;
 
   /**
-   * The constant that is added to the round number in the upper half of a register id. It puts new ids above those of earlier releases, whose upper half was 0 or the seconds since 1970.
+   * The constant that is added to the round number in the upper half of a register id. It puts new
+   * ids above those of earlier releases, whose upper half was 0 or the seconds since 1970.
    */
   private static final long FIRST = 2_000_000_000L;
 
@@ -36,7 +43,8 @@ public final class Ballot {
   }
 
   /**
-   * Returns the number from which a register counts its view versions, epochs and incarnations. The result is 0 for a cluster's first register.
+   * Returns the number from which a register counts its view versions, epochs and incarnations. The
+   * result is 0 for a cluster's first register.
    */
   public static long base(long registerId) {
     long draw = (registerId & Integer.MAX_VALUE) * DRAWS >>> DRAW_BITS;

@@ -24,7 +24,8 @@ public record ClusterMetadata(
     int forcedNodeId,
     int wireVersion) {
   /**
-   * The maximum number of registrations. It allows two processes, a member and its replacement, for each of the 16 nodes that a register can list.
+   * The maximum number of registrations. It allows two processes, a member and its replacement, for
+   * each of the 16 nodes that a register can list.
    */
   public static final int MAX_REGISTRATIONS = 32;
 

@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Replaces a string with a short form that contains only its hash. This lets the storage identities of all nodes fit in one datagram. It works because those strings are only compared for equality, and {@link #isSame} treats a string and its short form as equal.
+ * Replaces a string with a short form that contains only its hash. This lets the storage identities
+ * of all nodes fit in one datagram. It works because those strings are only compared for equality,
+ * and {@link #isSame} treats a string and its short form as equal.
  */
 public final class Digest {
   private static final char MARK = '#';

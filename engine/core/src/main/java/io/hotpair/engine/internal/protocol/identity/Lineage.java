@@ -1,7 +1,10 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Reads and sets a cluster's lineage, which is the upper half of the cluster id. A cluster that is restored from a backup keeps the original cluster's lineage. Within one lineage, different histories have different epochs (O6). A cluster that is created from scratch gets a new lineage. Its epochs count from 1 again, so only the lineage shows that its history is unrelated.
+ * Reads and sets a cluster's lineage, which is the upper half of the cluster id. A cluster that is
+ * restored from a backup keeps the original cluster's lineage. Within one lineage, different
+ * histories have different epochs (O6). A cluster that is created from scratch gets a new lineage.
+ * Its epochs count from 1 again, so only the lineage shows that its history is unrelated.
  */
 public final class Lineage {
   private Lineage() {}

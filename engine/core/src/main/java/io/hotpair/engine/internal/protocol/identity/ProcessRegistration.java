@@ -20,7 +20,10 @@ public record ProcessRegistration(Member member, StorageIdentity storage) {
   }
 
   /**
-   * Returns at most {@code limit} registrations, in their original order. Registrations that match {@code isNeeded} have priority. The remaining slots are shared evenly among the nodes, and go to each node's latest processes. A node that keeps restarting therefore cannot evict the registration of a node that is about to join.
+   * Returns at most {@code limit} registrations, in their original order. Registrations that match
+   * {@code isNeeded} have priority. The remaining slots are shared evenly among the nodes, and go
+   * to each node's latest processes. A node that keeps restarting therefore cannot evict the
+   * registration of a node that is about to join.
    */
   public static List<ProcessRegistration> atMost(
       int limit, List<ProcessRegistration> registrations, Predicate<Member> isNeeded) {
@@ -38,7 +41,9 @@ public record ProcessRegistration(Member member, StorageIdentity storage) {
   }
 
   /**
-   * Returns this registration's rank for eviction; the highest rank is evicted first. The rank is -1 for a needed process. Otherwise it is the number of newer or needed processes of the same node.
+   * Returns this registration's rank for eviction; the highest rank is evicted first. The rank is
+   * -1 for a needed process. Otherwise it is the number of newer or needed processes of the same
+   * node.
    */
   private long rank(List<ProcessRegistration> registrations, Predicate<Member> isNeeded) {
     if (isNeeded.test(member)) {

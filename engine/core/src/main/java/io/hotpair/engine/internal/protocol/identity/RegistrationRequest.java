@@ -1,15 +1,19 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * A process's registration request. Until the process is registered, it has no incarnation and does not participate in the protocol. A registered process repeats its request periodically, so that a watchdog with an old copy of the register learns of the process.
+ * A process's registration request. Until the process is registered, it has no incarnation and does
+ * not participate in the protocol. A registered process repeats its request periodically, so that a
+ * watchdog with an old copy of the register learns of the process.
  *
  * @param nodeId the node id that the process requests
  * @param processId a random id that identifies retries from the same process
- * @param startedNs the process's start time, on a clock that counts from the host's boot; if two processes have the same directory, only the later process is alive
+ * @param startedNs the process's start time, on a clock that counts from the host's boot; if two
+ *     processes have the same directory, only the later process is alive
  * @param incarnation the assigned incarnation, or 0 if there is none yet
  * @param clusterId the cluster that the directory belongs to, or 0 for a new directory
  * @param registerId the register whose views the node accepts, or 0 if there is none
- * @param opening a counter that increases each time the directory is opened; it is higher than any clock-based incarnation that an earlier release used in this directory
+ * @param opening a counter that increases each time the directory is opened; it is higher than any
+ *     clock-based incarnation that an earlier release used in this directory
  * @param ownVersion the version of the last view stored in the directory, or 0 if there is none
  * @param journal the position of the last record in the journal
  * @param configuration the process's cluster configuration

@@ -6,7 +6,9 @@ package io.hotpair.engine.internal.protocol.identity;
  * @param incarnation the process's new incarnation, or 0 if the request was refused
  * @param registerId the register whose views the process must accept
  * @param configuration the cluster configuration, or null if there is none yet
- * @param reason an explanation for the operator. A refusal gives its cause and what happens next. An acceptance explains why no node is serving yet, and has an empty reason if a node is serving.
+ * @param reason an explanation for the operator. A refusal gives its cause and what happens next.
+ *     An acceptance explains why no node is serving yet, and has an empty reason if a node is
+ *     serving.
  */
 public record RegistrationResponse(
     long incarnation,

@@ -26,7 +26,10 @@ public record StorageIdentity(
     String label) {
 
   /**
-   * Returns whether {@code next} is provably the same directory as this directory. Returns false if the directory or the host might be different. If the result is true, the process that has locked {@code next} has the previous process's data, and the lock proves that the previous process is dead.
+   * Returns whether {@code next} is provably the same directory as this directory. Returns false if
+   * the directory or the host might be different. If the result is true, the process that has
+   * locked {@code next} has the previous process's data, and the lock proves that the previous
+   * process is dead.
    */
   public boolean isSameDirectoryAs(StorageIdentity next) {
     if (isVolumeSingle && next.isVolumeSingle) {

@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Converts view versions and epochs to and from a short form for people to read and type. After a watchdog takeover or a cold start, these numbers have 12 to 14 digits, most of which never change (see {@link Ballot}).
+ * Converts view versions and epochs to and from a short form for people to read and type. After a
+ * watchdog takeover or a cold start, these numbers have 12 to 14 digits, most of which never change
+ * (see {@link Ballot}).
  *
  * <pre>
  * 57              57          counted from the start of the cluster

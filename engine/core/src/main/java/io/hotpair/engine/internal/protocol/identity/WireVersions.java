@@ -6,7 +6,10 @@ public record WireVersions(int oldest, int newest) {
   public static final WireVersions UNKNOWN = new WireVersions(0, 0);
 
   /**
-   * Returns why a process with this build cannot join the cluster, including the remedy, or null if it can join. A build that no longer supports the cluster's wire version is refused, because a node that is down may return and use that version. A build whose newest version is one below the cluster's version is still accepted.
+   * Returns why a process with this build cannot join the cluster, including the remedy, or null if
+   * it can join. A build that no longer supports the cluster's wire version is refused, because a
+   * node that is down may return and use that version. A build whose newest version is one below
+   * the cluster's version is still accepted.
    *
    * @param pairVersion the cluster's wire version, or 0 if the cluster has not started yet
    */

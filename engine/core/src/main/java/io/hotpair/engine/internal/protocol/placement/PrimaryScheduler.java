@@ -123,7 +123,8 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Returns the object that chooses the successor of a component's primary. The returned object also rejects switchovers to drained hosts.
+   * Returns the object that chooses the successor of a component's primary. The returned object
+   * also rejects switchovers to drained hosts.
    */
   public SuccessorPreference successors(String component) {
     PlacedComponent placed = components.get(component);
@@ -205,7 +206,8 @@ public final class PrimaryScheduler {
     private long changedNs;
 
     /**
-     * Whether an operator has moved the primary. If so, the scheduler does not move it back to a preferred host until a node joins or leaves the view.
+     * Whether an operator has moved the primary. If so, the scheduler does not move it back to a
+     * preferred host until a node joins or leaves the view.
      */
     private boolean isPinned;
 

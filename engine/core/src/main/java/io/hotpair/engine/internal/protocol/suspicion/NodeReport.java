@@ -32,7 +32,8 @@ public final class NodeReport {
   private long[] peerBeats = new long[8];
 
   /**
-   * Sets the sending node's id, role and incarnation, and clears the list of peers. The incarnation must be positive.
+   * Sets the sending node's id, role and incarnation, and clears the list of peers. The incarnation
+   * must be positive.
    */
   public NodeReport from(int id, NodeRole as, long ofIncarnation) {
     nodeId = id;
@@ -77,7 +78,8 @@ public final class NodeReport {
   }
 
   /**
-   * Sets the id of the register whose views the node accepts, and the version of the last view stored on the node's disk. For both arguments, 0 means none.
+   * Sets the id of the register whose views the node accepts, and the version of the last view
+   * stored on the node's disk. For both arguments, 0 means none.
    */
   public NodeReport follows(long ofRegister, long versionKept) {
     registerId = ofRegister;
@@ -164,7 +166,8 @@ public final class NodeReport {
   }
 
   /**
-   * Returns whether the sending node's settings list the peer. A node ignores any peer that its settings do not list.
+   * Returns whether the sending node's settings list the peer. A node ignores any peer that its
+   * settings do not list.
    */
   public boolean knows(int peerId) {
     return indexOf(peerId) >= 0;

@@ -11,7 +11,8 @@ public final class NodeWatch {
   private static final double MAX_PENALTY = 8;
 
   /**
-   * The number of heartbeats that may still be in flight when a process exits. If more heartbeats than this arrive after a reported exit, the process is alive.
+   * The number of heartbeats that may still be in flight when a process exits. If more heartbeats
+   * than this arrive after a reported exit, the process is alive.
    */
   private static final int MAX_IN_FLIGHT = 5;
 
@@ -61,7 +62,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Returns the time between the node's previous heartbeat and this heartbeat, on the node's own clock. Returns 0 if the two heartbeats are not consecutive.
+   * Returns the time between the node's previous heartbeat and this heartbeat, on the node's own
+   * clock. Returns 0 if the two heartbeats are not consecutive.
    */
   long sentNothingNs(NodeReport next) {
     boolean isNextBeat =
@@ -140,7 +142,8 @@ public final class NodeWatch {
   /**
    * Marks the node as suspected.
    *
-   * @param isOrdinary false while another node is starting or catching up. If the suspicion then turns out to be false, it does not increase the node's timeout.
+   * @param isOrdinary false while another node is starting or catching up. If the suspicion then
+   *     turns out to be false, it does not increase the node's timeout.
    */
   void suspect(boolean isOrdinary, long nowNs) {
     isSuspicionOrdinary = isOrdinary;
@@ -183,7 +186,9 @@ public final class NodeWatch {
   }
 
   /**
-   * Records that a peer still receives this node's heartbeats, although the watchdog does not. Returns true only for the first call since the watchdog last received a heartbeat from the node.
+   * Records that a peer still receives this node's heartbeats, although the watchdog does not.
+   * Returns true only for the first call since the watchdog last received a heartbeat from the
+   * node.
    */
   boolean noteDisagreement() {
     boolean isFirst = !isDisagreedOn;

@@ -85,7 +85,9 @@ public final class Progress {
   }
 
   /**
-   * Returns whether this stalled node is the only member that can still receive views from the watchdog. Such a node must not be dropped, because no other member could learn of the new view and keep serving. The stall may be caused by a network fault between the members (L1).
+   * Returns whether this stalled node is the only member that can still receive views from the
+   * watchdog. Such a node must not be dropped, because no other member could learn of the new view
+   * and keep serving. The stall may be caused by a network fault between the members (L1).
    */
   private boolean isOnlyReachableMember(NodeWatch node, View view) {
     for (NodeWatch other : nodes.all()) {

@@ -1,9 +1,17 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The clock by which the watchdog measures how long a node has been silent. It advances in real time, but stops shortly after the last message from any node. If all nodes are silent, the watchdog itself was probably stalled or partitioned, and that time must not count against a node (P10). After a stall, each node's timeout resumes instead of restarting, so a watchdog that stalls repeatedly still detects dead nodes.
+ * The clock by which the watchdog measures how long a node has been silent. It advances in real
+ * time, but stops shortly after the last message from any node. If all nodes are silent, the
+ * watchdog itself was probably stalled or partitioned, and that time must not count against a node
+ * (P10). After a stall, each node's timeout resumes instead of restarting, so a watchdog that
+ * stalls repeatedly still detects dead nodes.
  *
- * <p>There is one exception. A heartbeat can prove that the watchdog missed no message during a gap: the sender's heartbeat numbers are consecutive, and the sender's own clock shows the same gap. This clock then advances by the part of the gap in which the watchdog was polling. Without this exception, failures would be detected late when the surviving nodes share cores and send heartbeats several milliseconds apart.
+ * <p>There is one exception. A heartbeat can prove that the watchdog missed no message during a
+ * gap: the sender's heartbeat numbers are consecutive, and the sender's own clock shows the same
+ * gap. This clock then advances by the part of the gap in which the watchdog was polling. Without
+ * this exception, failures would be detected late when the surviving nodes share cores and send
+ * heartbeats several milliseconds apart.
  */
 final class SilenceClock {
   private final long stallNs;

@@ -7,7 +7,8 @@ final class StallTimer {
   private long sinceNs;
 
   /**
-   * Records the current position, and returns how long the position has been lagging without any change.
+   * Records the current position, and returns how long the position has been lagging without any
+   * change.
    *
    * @param newHigh the first part of the position, such as an epoch
    * @param newLow the second part of the position, such as a sequence number

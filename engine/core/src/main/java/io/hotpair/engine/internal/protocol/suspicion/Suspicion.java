@@ -87,14 +87,17 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether the cluster has been in normal operation (see {@link #isOrdinary}) for at least {@link WatchdogTimings#settlingNs()}.
+   * Returns whether the cluster has been in normal operation (see {@link #isOrdinary}) for at least
+   * {@link WatchdogTimings#settlingNs()}.
    */
   private boolean isSettled(long nowNs) {
     return nowNs - unsettledAtNs > timings.settlingNs();
   }
 
   /**
-   * Returns whether the cluster is in normal operation: another node is running, and every running node is in the view. A single running node does not count as normal operation. That node cannot be dropped, and another node may be starting on the same machine.
+   * Returns whether the cluster is in normal operation: another node is running, and every running
+   * node is in the view. A single running node does not count as normal operation. That node cannot
+   * be dropped, and another node may be starting on the same machine.
    */
   private boolean isOrdinary(NodeWatch node, View view) {
     boolean isAlone = true;
@@ -189,7 +192,9 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether the failure detector has nothing urgent to check. This is the case if every running node has sent a heartbeat within half the minimum timeout, and no running node's process is reported to have exited.
+   * Returns whether the failure detector has nothing urgent to check. This is the case if every
+   * running node has sent a heartbeat within half the minimum timeout, and no running node's
+   * process is reported to have exited.
    */
   public boolean isCalm(long nowNs) {
     long calmNs = timings.patienceFloorNs() / 2;
@@ -202,7 +207,9 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether the caller should run the next tick without idling. This is the case if the last tick came too late to check the timeouts, and a node is close to its timeout. An idling thread might lose its core and be late again.
+   * Returns whether the caller should run the next tick without idling. This is the case if the
+   * last tick came too late to check the timeouts, and a node is close to its timeout. An idling
+   * thread might lose its core and be late again.
    */
   public boolean isPressing(long nowNs) {
     return isTickSkipped && !isCalm(nowNs);

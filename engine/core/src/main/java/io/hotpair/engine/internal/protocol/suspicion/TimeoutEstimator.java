@@ -80,7 +80,8 @@ final class TimeoutEstimator {
   }
 
   /**
-   * Tracks the longest recent gap between heartbeats. A gap is remembered for one to two times {@link #SPAN_NS}.
+   * Tracks the longest recent gap between heartbeats. A gap is remembered for one to two times
+   * {@link #SPAN_NS}.
    */
   private void noteRecent(long gapNs, long nowNs) {
     long sinceNs = nowNs - spanStartNs;
@@ -93,7 +94,8 @@ final class TimeoutEstimator {
   }
 
   /**
-   * Adds a gap between two heartbeats to the histogram of samples. A sample ages only as later samples are added, so old samples do not expire while sampling is paused.
+   * Adds a gap between two heartbeats to the histogram of samples. A sample ages only as later
+   * samples are added, so old samples do not expire while sampling is paused.
    */
   private void learn(long gapNs) {
     learnedNs += gapNs;

@@ -96,7 +96,10 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the timeout for a node whose liveness connection has closed, but whose connection has also closed before without an exit. The timeout is the longest likely silence of a live node: five heartbeat intervals, but at least a tenth of the minimum failure-detection timeout. The lower bound exists because nodes on shared cores send only one heartbeat per millisecond.
+   * Returns the timeout for a node whose liveness connection has closed, but whose connection has
+   * also closed before without an exit. The timeout is the longest likely silence of a live node:
+   * five heartbeat intervals, but at least a tenth of the minimum failure-detection timeout. The
+   * lower bound exists because nodes on shared cores send only one heartbeat per millisecond.
    */
   public long endedPatienceNs() {
     return Math.max(5 * heartbeatIntervalNs, patienceFloorNs / 10);
@@ -147,7 +150,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the length of the window in which gaps between heartbeats are sampled. A sample expires after one to two windows. The default is 10 s.
+   * Returns the length of the window in which gaps between heartbeats are sampled. A sample expires
+   * after one to two windows. The default is 10 s.
    */
   public long patienceWindowNs() {
     return patienceWindowNs;
@@ -159,7 +163,10 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns how long the gaps between a process's heartbeats are sampled before its learned timeout applies. Until then, the maximum timeout applies. A shorter period is unreliable: on a shared machine, later gaps are often twice as long as any gap in the first two seconds. The default is 5 s.
+   * Returns how long the gaps between a process's heartbeats are sampled before its learned timeout
+   * applies. Until then, the maximum timeout applies. A shorter period is unreliable: on a shared
+   * machine, later gaps are often twice as long as any gap in the first two seconds. The default is
+   * 5 s.
    */
   public long learningNs() {
     return learningNs;
@@ -171,7 +178,10 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the settling period after a node joins the view. During this period, the maximum timeout applies to all nodes, and gaps between heartbeats are not sampled. Heartbeats may be late then, because the new member runs some code for the first time, and its start may load a shared machine. The default is 1 s.
+   * Returns the settling period after a node joins the view. During this period, the maximum
+   * timeout applies to all nodes, and gaps between heartbeats are not sampled. Heartbeats may be
+   * late then, because the new member runs some code for the first time, and its start may load a
+   * shared machine. The default is 1 s.
    */
   public long settlingNs() {
     return settlingNs;
@@ -196,7 +206,9 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns how long the watchdog may receive nothing from any node before it assumes that it is itself stalled. Any further silence does not count towards a node's timeout. The default is 1 ms.
+   * Returns how long the watchdog may receive nothing from any node before it assumes that it is
+   * itself stalled. Any further silence does not count towards a node's timeout. The default is 1
+   * ms.
    */
   public long ownStallNs() {
     return ownStallNs;
@@ -285,7 +297,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the takeover timeout. A standby watchdog takes over once all members of the view have received nothing from the active watchdog for this long. The default is 1 s.
+   * Returns the takeover timeout. A standby watchdog takes over once all members of the view have
+   * received nothing from the active watchdog for this long. The default is 1 s.
    */
   public long takeoverPatienceNs() {
     return takeoverPatienceNs;

@@ -17,16 +17,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The behavior of the active watchdog, which registers processes, applies the failover rules to the heartbeats, and issues views. It makes one view change at a time. Each view is durable in the register before any node learns of it (P1).
+ * The behavior of the active watchdog, which registers processes, applies the failover rules to the
+ * heartbeats, and issues views. It makes one view change at a time. Each view is durable in the
+ * register before any node learns of it (P1).
  */
 final class ActiveRole implements Role {
   /**
-   * The time limit of a forced promotion, as a multiple of the takeover timeout. It is longer than any caller waits for the result.
+   * The time limit of a forced promotion, as a multiple of the takeover timeout. It is longer than
+   * any caller waits for the result.
    */
   private static final int FORCING_TIMEOUTS = 10;
 
   /**
-   * How many times per takeover timeout a waiting or blocked watchdog reevaluates the failover rules, even if no heartbeat arrives.
+   * How many times per takeover timeout a waiting or blocked watchdog reevaluates the failover
+   * rules, even if no heartbeat arrives.
    */
   private static final int REVIEWS_PER_TIMEOUT = 4;
 
@@ -46,15 +50,14 @@ final class ActiveRole implements Role {
   private final ViewPublisher publisher;
 
   /**
-   * When this watchdog's failover rules issued the current view, or {@link NodeWatch#NEVER} if the view came from elsewhere.
+   * When this watchdog's failover rules issued the current view, or {@link NodeWatch#NEVER} if the
+   * view came from elsewhere.
    */
   private long grantedAtNs = NodeWatch.NEVER;
 
   private long reviewedAtNs;
 
-  /**
-   * Whether the failover rules have not yet been evaluated for the current view.
-   */
+  /** Whether the failover rules have not yet been evaluated for the current view. */
   private boolean needsReview = true;
 
   /** The process that is being promoted. Meaningful in {@link WatchdogState#FORCING} only. */
@@ -132,7 +135,10 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Returns whether to ignore a registration request because an operator is force-promoting a different process. If a standby watchdog starts a forced promotion, the register has no view until the chosen process registers. The usual registration checks would therefore accept any directory.
+   * Returns whether to ignore a registration request because an operator is force-promoting a
+   * different process. If a standby watchdog starts a forced promotion, the register has no view
+   * until the chosen process registers. The usual registration checks would therefore accept any
+   * directory.
    */
   private boolean isExcludedByForce(RegistrationRequest request) {
     return machine.is(WatchdogState.FORCING)
@@ -147,7 +153,8 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Handles a request to add a node to the view. If the sender is not the current primary or has an outdated view, the watchdog only sends it the current view (P8c).
+   * Handles a request to add a node to the view. If the sender is not the current primary or has an
+   * outdated view, the watchdog only sends it the current view (P8c).
    */
   @Override
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
@@ -191,7 +198,9 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Gives up a forced promotion that has timed out. If the promotion has already erased the register's view, the watchdog becomes a standby, because it must recover the view from the nodes.
+   * Gives up a forced promotion that has timed out. If the promotion has already erased the
+   * register's view, the watchdog becomes a standby, because it must recover the view from the
+   * nodes.
    */
   private void abandonForcing(long nowNs) {
     if (view.get().version() == 0 && Ballot.base(register.id()) != 0) {
@@ -203,7 +212,8 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Evaluates the failover rules, and issues a new view or changes state as they require. This watchdog may become a standby as a result.
+   * Evaluates the failover rules, and issues a new view or changes state as they require. This
+   * watchdog may become a standby as a result.
    */
   private void review(long nowNs) {
     needsReview = false;
@@ -249,7 +259,9 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Handles a node that reports a later view or epoch than this watchdog has. The watchdog reloads the register if the register has changed. Otherwise it becomes a standby, except during a forced promotion, where such a report is expected.
+   * Handles a node that reports a later view or epoch than this watchdog has. The watchdog reloads
+   * the register if the register has changed. Otherwise it becomes a standby, except during a
+   * forced promotion, where such a report is expected.
    */
   private void onNodeAhead(NodeReport ahead, long nowNs) {
     View current = view.get();
@@ -262,7 +274,8 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Writes a new view to the register and sends it to the nodes. Returns false, without issuing the view, if another watchdog has written to the register.
+   * Writes a new view to the register and sends it to the nodes. Returns false, without issuing the
+   * view, if another watchdog has written to the register.
    */
   private boolean grant(Verdict.Grant grant, long nowNs) {
     View current = view.get();
@@ -306,7 +319,8 @@ final class ActiveRole implements Role {
   }
 
   /**
-   * Installs and sends a view that did not come from this watchdog's failover rules, for example after a takeover.
+   * Installs and sends a view that did not come from this watchdog's failover rules, for example
+   * after a takeover.
    */
   private void adopt(View found, long nowNs) {
     view.set(found);
@@ -324,7 +338,8 @@ final class ActiveRole implements Role {
   /**
    * Starts the active role after a new ballot was written to the register.
    *
-   * @param first the first view under the new ballot. Its version is 0 if there is no view yet, as in the first step of a forced promotion.
+   * @param first the first view under the new ballot. Its version is 0 if there is no view yet, as
+   *     in the first step of a forced promotion.
    */
   void onActivated(View first, GrantReason reason, long nowNs) {
     if (reason == GrantReason.FORCED) {

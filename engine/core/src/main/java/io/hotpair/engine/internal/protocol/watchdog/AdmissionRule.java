@@ -5,15 +5,18 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Decides on the primary's request to add a node to the view. Even a refusal issues a view with a new version, because the primary repeats its request until it sees a new version (P8c).
+ * Decides on the primary's request to add a node to the view. Even a refusal issues a view with a
+ * new version, because the primary repeats its request until it sees a new version (P8c).
  */
 final class AdmissionRule {
   private AdmissionRule() {}
 
   /**
-   * Returns the view that accepts or refuses a joining node. The caller must have checked that the request is from the current primary and for the current view.
+   * Returns the view that accepts or refuses a joining node. The caller must have checked that the
+   * request is from the current primary and for the current view.
    *
-   * @param watch the failure detector's state for the joining node, or null if that node is not configured.
+   * @param watch the failure detector's state for the joining node, or null if that node is not
+   *     configured.
    */
   static Verdict.Grant answer(
       View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {

@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * A node without which the watchdog cannot proceed.
  *
- * @param incarnation identifies the earlier process whose directory is needed, or is 0 if any directory is acceptable.
+ * @param incarnation identifies the earlier process whose directory is needed, or is 0 if any
+ *     directory is acceptable.
  * @param served the directory of that earlier process, or null if it is unknown.
- * @param found the directory in which the node is running now, or null unless the node is running in a different directory.
+ * @param found the directory in which the node is running now, or null unless the node is running
+ *     in a different directory.
  */
 public record AwaitedNode(
     int nodeId, long incarnation, StorageIdentity served, StorageIdentity found) {
-  /**
-   * Returns an awaited node that may run in any directory.
-   */
+  /** Returns an awaited node that may run in any directory. */
   static AwaitedNode anyProcess(int nodeId) {
     return new AwaitedNode(nodeId, 0, null, null);
   }
@@ -23,15 +23,14 @@ public record AwaitedNode(
     return nodes.stream().map(AwaitedNode::nodeId).toList();
   }
 
-  /**
-   * Returns whether starting the node in the needed directory would unblock the watchdog.
-   */
+  /** Returns whether starting the node in the needed directory would unblock the watchdog. */
   boolean needsStart() {
     return served != null || found == null;
   }
 
   /**
-   * Returns whether the directory in which the node is running may be the needed directory, moved or copied to a new location.
+   * Returns whether the directory in which the node is running may be the needed directory, moved
+   * or copied to a new location.
    */
   boolean mayHaveMoved() {
     return found != null && (served == null || served.volumeId() == found.volumeId());

@@ -7,7 +7,8 @@ import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Generates ballots for takeovers. Each ballot is higher than every ballot, view version, epoch and incarnation that this watchdog has seen (W1).
+ * Generates ballots for takeovers. Each ballot is higher than every ballot, view version, epoch and
+ * incarnation that this watchdog has seen (W1).
  */
 final class Ballots {
   private final Register register;
@@ -34,7 +35,8 @@ final class Ballots {
   }
 
   /**
-   * Returns whether a node has reported a higher ballot than the ballot of this watchdog's register.
+   * Returns whether a node has reported a higher ballot than the ballot of this watchdog's
+   * register.
    */
   boolean isRegisterSuperseded() {
     return highestBallot > register.id();

@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * Describes why the watchdog cannot proceed, and what an operator can do about it (L2).
  *
- * @param remedies the possible actions, in order of preference. The operator should take the first action that is feasible. Actions that can lose data come last.
+ * @param remedies the possible actions, in order of preference. The operator should take the first
+ *     action that is feasible. Actions that can lose data come last.
  */
 public record Blocker(Reason reason, List<Remedy> remedies) {
   /** Checks that there is a remedy. */
@@ -15,16 +16,12 @@ public record Blocker(Reason reason, List<Remedy> remedies) {
     Invariants.check(!remedies.isEmpty(), "every blocked state has a remedy");
   }
 
-  /**
-   * Creates a blocker that cannot be resolved by starting a node.
-   */
+  /** Creates a blocker that cannot be resolved by starting a node. */
   public static Blocker of(Reason reason) {
     return of(reason, List.of());
   }
 
-  /**
-   * Creates a blocker that may be resolved by starting the awaited nodes.
-   */
+  /** Creates a blocker that may be resolved by starting the awaited nodes. */
   public static Blocker of(Reason reason, List<AwaitedNode> awaited) {
     List<Remedy> remedies = new ArrayList<>();
     List<AwaitedNode> toStart = awaited.stream().filter(AwaitedNode::needsStart).toList();
@@ -39,9 +36,7 @@ public record Blocker(Reason reason, List<Remedy> remedies) {
     return new Blocker(reason, List.copyOf(remedies));
   }
 
-  /**
-   * Returns the remedy of the given type, or empty if this blocker offers no such remedy.
-   */
+  /** Returns the remedy of the given type, or empty if this blocker offers no such remedy. */
   public <T extends Remedy> Optional<T> remedy(Class<T> type) {
     return remedies.stream().filter(type::isInstance).map(type::cast).findFirst();
   }

@@ -10,7 +10,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Builds the operator messages for every {@link Reason} and {@link Remedy}. Each message gives the state, the impact and the action to take.
+ * Builds the operator messages for every {@link Reason} and {@link Remedy}. Each message gives the
+ * state, the impact and the action to take.
  */
 public final class BlockerTexts {
   private static final String NOT_SERVING = "The cluster is not serving.";
@@ -19,23 +20,17 @@ public final class BlockerTexts {
 
   private BlockerTexts() {}
 
-  /**
-   * Returns the full message for a blocker, beginning with its notice code.
-   */
+  /** Returns the full message for a blocker, beginning with its notice code. */
   public static String describe(Blocker blocker) {
     return blocker.reason().code() + ": " + explain(blocker);
   }
 
-  /**
-   * Returns a reason's notice code, followed by a description of the problem.
-   */
+  /** Returns a reason's notice code, followed by a description of the problem. */
   public static String describe(Reason reason) {
     return reason.code() + ": " + finding(reason);
   }
 
-  /**
-   * Returns the full message for a blocker, without its notice code.
-   */
+  /** Returns the full message for a blocker, without its notice code. */
   public static String explain(Blocker blocker) {
     StringBuilder text = new StringBuilder(finding(blocker.reason()));
     text.append(' ').append(impact(blocker.reason()));

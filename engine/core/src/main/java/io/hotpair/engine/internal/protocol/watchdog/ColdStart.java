@@ -9,9 +9,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Chooses the primary after all members have died (P9). The last primary may restart alone if its host has not rebooted (I7). Otherwise all members must restart in their original directories (I1). The member with the most advanced journal then becomes primary, provided that it has every record that is known to be committed (I2).
+ * Chooses the primary after all members have died (P9). The last primary may restart alone if its
+ * host has not rebooted (I7). Otherwise all members must restart in their original directories
+ * (I1). The member with the most advanced journal then becomes primary, provided that it has every
+ * record that is known to be committed (I2).
  *
- * <p>Before comparing journals, the watchdog issues a roll call: a view with the same members and a new version. Only heartbeats with that version are compared, because an older heartbeat may not show where the journal really ends.
+ * <p>Before comparing journals, the watchdog issues a roll call: a view with the same members and a
+ * new version. Only heartbeats with that version are compared, because an older heartbeat may not
+ * show where the journal really ends.
  */
 final class ColdStart {
   private final NodeTable nodes;

@@ -23,7 +23,11 @@ final class ConfigurationRule {
   }
 
   /**
-   * Returns why a process's settings are rejected, or null if they are accepted. The cluster configuration can change only while no node is running, and only after every member has asked to register with the same new values. A single misconfigured node therefore cannot change it. The maximum operation length can never decrease, because journals may contain operations of the old length.
+   * Returns why a process's settings are rejected, or null if they are accepted. The cluster
+   * configuration can change only while no node is running, and only after every member has asked
+   * to register with the same new values. A single misconfigured node therefore cannot change it.
+   * The maximum operation length can never decrease, because journals may contain operations of the
+   * old length.
    */
   String objection(RegistrationRequest request, View view, List<RegistrationRequest> rejected) {
     ClusterConfiguration inForce = register.metadata().configuration();
@@ -56,11 +60,15 @@ final class ConfigurationRule {
   }
 
   /**
-   * Chooses the cluster configuration for a watchdog that is taking over. Nodes do not store the configuration, so the watchdog copies it from the settings of a node's process. The most recently registered process is preferred, because registration checks those settings.
+   * Chooses the cluster configuration for a watchdog that is taking over. Nodes do not store the
+   * configuration, so the watchdog copies it from the settings of a node's process. The most
+   * recently registered process is preferred, because registration checks those settings.
    *
    * @param stored the highest view that any node has stored.
-   * @param answers the responses to the watchdog's poll, from processes that are running or are registered in {@code stored}.
-   * @return the configuration, or null if there are no responses. The first node to register then sets the configuration.
+   * @param answers the responses to the watchdog's poll, from processes that are running or are
+   *     registered in {@code stored}.
+   * @return the configuration, or null if there are no responses. The first node to register then
+   *     sets the configuration.
    */
   static ClusterConfiguration adopt(StoredView stored, List<Answer> answers) {
     View view = stored.view();

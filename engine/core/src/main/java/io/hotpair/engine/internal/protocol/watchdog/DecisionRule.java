@@ -1,14 +1,14 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 /**
- * Checks that an operator's decision, such as a forced promotion, still applies (I5). A check throws {@link SpentDecisionException} if the decision will never apply. It throws {@link IllegalStateException} if the decision may apply shortly.
+ * Checks that an operator's decision, such as a forced promotion, still applies (I5). A check
+ * throws {@link SpentDecisionException} if the decision will never apply. It throws {@link
+ * IllegalStateException} if the decision may apply shortly.
  */
 final class DecisionRule {
   private DecisionRule() {}
 
-  /**
-   * Checks that the view version named in a decision refers to the current view.
-   */
+  /** Checks that the view version named in a decision refers to the current view. */
   static void checkVersion(OperatorDecision decision, CurrentView view) {
     if (!view.isCurrent(decision.version())) {
       throw new SpentDecisionException(OperatorTexts.otherVersion(decision, view.get()));
@@ -16,7 +16,8 @@ final class DecisionRule {
   }
 
   /**
-   * Checks a decision that names no view version. Such a decision applies only while no primary is alive and the watchdog is blocked.
+   * Checks a decision that names no view version. Such a decision applies only while no primary is
+   * alive and the watchdog is blocked.
    */
   static void checkNeeded(
       OperatorDecision decision, int forcedNodeId, boolean isPrimaryAlive, boolean isBlocked) {
@@ -32,7 +33,8 @@ final class DecisionRule {
   }
 
   /**
-   * Checks that a decision is among the blocker's remedies. A forced promotion always passes this check.
+   * Checks that a decision is among the blocker's remedies. A forced promotion always passes this
+   * check.
    */
   static void checkOffered(OperatorDecision decision, Blocker blocker) {
     boolean isOffered =

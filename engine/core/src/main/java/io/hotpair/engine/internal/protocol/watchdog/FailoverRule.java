@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes dead members from the view, as long as at least one member is alive (P7). If all members are dead, {@link ColdStart} decides instead.
+ * Removes dead members from the view, as long as at least one member is alive (P7). If all members
+ * are dead, {@link ColdStart} decides instead.
  *
- * <p>A member counts as alive only if its latest heartbeat arrived after, or just before, the last failure was detected. That heartbeat may have waited in a socket, so the member may in fact be dead too. This is safe because {@link FormerMembers} keeps track of the removed members.
+ * <p>A member counts as alive only if its latest heartbeat arrived after, or just before, the last
+ * failure was detected. That heartbeat may have waited in a socket, so the member may in fact be
+ * dead too. This is safe because {@link FormerMembers} keeps track of the removed members.
  */
 final class FailoverRule {
   private final NodeTable nodes;
@@ -21,7 +24,9 @@ final class FailoverRule {
   /**
    * Creates the rule.
    *
-   * @param signOfLifeNs how long before the detection of a failure a heartbeat may have arrived, and still show that its sender has survived. Waiting for a later heartbeat would slow the failover, because cleaning up the dead process may keep the host's cores busy.
+   * @param signOfLifeNs how long before the detection of a failure a heartbeat may have arrived,
+   *     and still show that its sender has survived. Waiting for a later heartbeat would slow the
+   *     failover, because cleaning up the dead process may keep the host's cores busy.
    */
   FailoverRule(NodeTable nodes, ColdStart coldStart, long signOfLifeNs) {
     this.nodes = nodes;
@@ -85,14 +90,17 @@ final class FailoverRule {
   }
 
   /**
-   * Returns why a member must not be the target of a switchover, or an empty string if the switchover is allowed.
+   * Returns why a member must not be the target of a switchover, or an empty string if the
+   * switchover is allowed.
    */
   String objection(int nodeId) {
     return preference.objection(nodeId);
   }
 
   /**
-   * Returns whether {@code node} is a better choice for primary than {@code other}. The node with the more advanced journal wins, because it has less to catch up on. The {@link SuccessorPreference} breaks ties.
+   * Returns whether {@code node} is a better choice for primary than {@code other}. The node with
+   * the more advanced journal wins, because it has less to catch up on. The {@link
+   * SuccessorPreference} breaks ties.
    */
   boolean isBetter(NodeWatch node, NodeWatch other) {
     return isAhead(node, other)

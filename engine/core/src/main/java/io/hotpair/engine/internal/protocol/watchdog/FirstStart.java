@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Issues the first view of a new register, once every configured node is running (P9). All nodes' journals must be empty. A journal with records belongs to an existing cluster whose register was lost.
+ * Issues the first view of a new register, once every configured node is running (P9). All nodes'
+ * journals must be empty. A journal with records belongs to an existing cluster whose register was
+ * lost.
  */
 final class FirstStart {
   private final NodeTable nodes;
@@ -39,7 +41,8 @@ final class FirstStart {
   }
 
   /**
-   * Returns the reason to block the first start if a node has reported a non-empty journal. Returns null if all journals are empty.
+   * Returns the reason to block the first start if a node has reported a non-empty journal. Returns
+   * null if all journals are empty.
    */
   Reason findJournal() {
     for (NodeWatch node : nodes.all()) {

@@ -8,13 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks members that were dropped from the view, but that a cold start may still need (P7). The remaining members may have died after their last heartbeats, so a new view may contain only dead processes. In that case, a dropped member may have the latest data. A dropped member therefore stays on the list until a member has installed the new view.
+ * Tracks members that were dropped from the view, but that a cold start may still need (P7). The
+ * remaining members may have died after their last heartbeats, so a new view may contain only dead
+ * processes. In that case, a dropped member may have the latest data. A dropped member therefore
+ * stays on the list until a member has installed the new view.
  */
 final class FormerMembers {
   private FormerMembers() {}
 
   /**
-   * Returns the list of former members that applies after the view changes from {@code view} to {@code next}.
+   * Returns the list of former members that applies after the view changes from {@code view} to
+   * {@code next}.
    */
   static List<Member> after(View view, List<Member> former, View next) {
     Map<Integer, Member> left = new TreeMap<>();
@@ -31,15 +35,14 @@ final class FormerMembers {
         (one, other) -> one.incarnation() > other.incarnation() ? one : other);
   }
 
-  /**
-   * Returns whether a heartbeat shows that a member has installed the given view.
-   */
+  /** Returns whether a heartbeat shows that a member has installed the given view. */
   static boolean isInstalled(View view, NodeReport report) {
     return report.version() == view.version() && view.names(report.nodeId(), report.incarnation());
   }
 
   /**
-   * Returns the node's entry among the view's members or the former members, or null if the node is in neither list.
+   * Returns the node's entry among the view's members or the former members, or null if the node is
+   * in neither list.
    */
   static Member neededAs(int nodeId, View view, List<Member> former) {
     long incarnation = view.incarnationOf(nodeId);

@@ -13,21 +13,22 @@ public enum GrantReason {
   /** A node was added at the primary's request. */
   ADMITTED,
   /**
-   * The watchdog refused to add a node, because that node is silent or unknown. The members stay the same.
+   * The watchdog refused to add a node, because that node is silent or unknown. The members stay
+   * the same.
    */
   ADMISSION_REFUSED,
   /**
-   * All nodes that a cold start needs have restarted. Only the view's version changes, so that the watchdog can recognize heartbeats that were sent after this point.
+   * All nodes that a cold start needs have restarted. Only the view's version changes, so that the
+   * watchdog can recognize heartbeats that were sent after this point.
    */
   ROLL_CALL,
   /**
-   * All members have restarted, and the member with the most advanced journal becomes the primary and only member.
+   * All members have restarted, and the member with the most advanced journal becomes the primary
+   * and only member.
    */
   COLD_START,
   /** An operator forced a promotion. */
   FORCED,
-  /**
-   * A standby watchdog took over, and reissued the same view under its own ballot.
-   */
+  /** A standby watchdog took over, and reissued the same view under its own ballot. */
   TAKEN_OVER
 }

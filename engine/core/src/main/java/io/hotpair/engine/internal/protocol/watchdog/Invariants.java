@@ -1,7 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 /**
- * Assertions that are also enabled in production. Stopping the watchdog only suspends failover, whereas continuing from an invalid state can cause split brain.
+ * Assertions that are also enabled in production. Stopping the watchdog only suspends failover,
+ * whereas continuing from an invalid state can cause split brain.
  */
 final class Invariants {
   private Invariants() {}

@@ -10,7 +10,9 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Records the members' commit positions in the register once a second, so that a cold start can detect a directory that was rolled back (I2). Commits do not wait for these writes, so the recorded positions may be a second behind the journals.
+ * Records the members' commit positions in the register once a second, so that a cold start can
+ * detect a directory that was rolled back (I2). Commits do not wait for these writes, so the
+ * recorded positions may be a second behind the journals.
  */
 final class LastSeenRecorder {
   private final Register register;

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks running node processes whose directories do not belong to any cluster yet. These processes do not respond to a standby watchdog's polls, so the standby learns of them only from their registration requests. The standby uses this list to avoid telling an operator to start a node that is already running (L2).
+ * Tracks running node processes whose directories do not belong to any cluster yet. These processes
+ * do not respond to a standby watchdog's polls, so the standby learns of them only from their
+ * registration requests. The standby uses this list to avoid telling an operator to start a node
+ * that is already running (L2).
  */
 final class NewProcesses {
   private final Map<Integer, Entry> latest = new HashMap<>();
@@ -15,14 +18,16 @@ final class NewProcesses {
   private record Entry(RegistrationRequest request, long atNs) {}
 
   /**
-   * Creates an empty table. A process counts as running for {@code freshNs} after its last registration request.
+   * Creates an empty table. A process counts as running for {@code freshNs} after its last
+   * registration request.
    */
   NewProcesses(long freshNs) {
     this.freshNs = freshNs;
   }
 
   /**
-   * Records a registration request from a configured node, if the node's directory belongs to no cluster.
+   * Records a registration request from a configured node, if the node's directory belongs to no
+   * cluster.
    */
   void onClaim(RegistrationRequest request, long nowNs) {
     if (request.clusterId() == 0) {
@@ -31,7 +36,8 @@ final class NewProcesses {
   }
 
   /**
-   * Returns the latest registration request from a node that is running with a new directory, or null if there is no such process.
+   * Returns the latest registration request from a node that is running with a new directory, or
+   * null if there is no such process.
    */
   RegistrationRequest running(int nodeId, long nowNs) {
     Entry entry = latest.get(nodeId);
@@ -39,7 +45,8 @@ final class NewProcesses {
   }
 
   /**
-   * Returns the awaited nodes that an operator still has to start. This omits any node that is already running in the needed directory, even though that directory belongs to no cluster.
+   * Returns the awaited nodes that an operator still has to start. This omits any node that is
+   * already running in the needed directory, even though that directory belongs to no cluster.
    */
   List<AwaitedNode> notRunning(List<AwaitedNode> awaited, long nowNs) {
     return awaited.stream().filter(node -> !isRunning(node, nowNs)).toList();

@@ -60,7 +60,8 @@ final class NextView {
   }
 
   /**
-   * Returns a view that refuses to add a node. Only the version changes, which makes the primary stop repeating its request (P8c).
+   * Returns a view that refuses to add a node. Only the version changes, which makes the primary
+   * stop repeating its request (P8c).
    */
   static Verdict.Grant admissionRefused(View view, Member newcomer) {
     return same(view, GrantReason.ADMISSION_REFUSED, newcomer.nodeId());
@@ -75,7 +76,8 @@ final class NextView {
   }
 
   /**
-   * Returns the same view with a version from a new ballot, for a takeover (W5). If the cluster has never had a view, returns the empty view unchanged.
+   * Returns the same view with a version from a new ballot, for a takeover (W5). If the cluster has
+   * never had a view, returns the empty view unchanged.
    */
   static View takenOver(long base, View view) {
     return view.version() == 0

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Registers observers and sends views to them (P12). Observers cannot affect the nodes, because they are not stored in the register and have no part in view changes.
+ * Registers observers and sends views to them (P12). Observers cannot affect the nodes, because
+ * they are not stored in the register and have no part in view changes.
  */
 public final class Observers {
   private static final NodeReport NOTHING = new NodeReport();
@@ -37,7 +38,8 @@ public final class Observers {
     }
 
     /**
-     * Returns whether a registration request is from this observer's process, and has no conflicting incarnation. The request may carry an incarnation that another watchdog assigned.
+     * Returns whether a registration request is from this observer's process, and has no
+     * conflicting incarnation. The request may carry an incarnation that another watchdog assigned.
      */
     boolean isOf(RegistrationRequest other) {
       boolean isKnown = other.incarnation() == 0 || other.incarnation() == incarnation;
@@ -94,7 +96,8 @@ public final class Observers {
   }
 
   /**
-   * Returns a new incarnation for an observer, higher than any incarnation that its peers may know for it. The incarnation is not stored durably, because no commit depends on an observer.
+   * Returns a new incarnation for an observer, higher than any incarnation that its peers may know
+   * for it. The incarnation is not stored durably, because no commit depends on an observer.
    */
   private long next(RegistrationRequest request) {
     long last = Math.max(register.metadata().lastIncarnation(), request.opening());
@@ -113,7 +116,8 @@ public final class Observers {
   }
 
   /**
-   * Resends the view to each live observer at a regular interval. These messages also serve as the watchdog's heartbeat.
+   * Resends the view to each live observer at a regular interval. These messages also serve as the
+   * watchdog's heartbeat.
    */
   void onTick(View view, long nowNs) {
     for (int i = 0; i < observers.size(); i++) {
@@ -127,7 +131,8 @@ public final class Observers {
   }
 
   /**
-   * Returns the size and the limit of the table of observers. The table has at most one entry for each valid node id.
+   * Returns the size and the limit of the table of observers. The table has at most one entry for
+   * each valid node id.
    */
   TableSize tableSize() {
     return new TableSize("observers", observers.size(), NodeIds.MAX);
@@ -143,7 +148,8 @@ public final class Observers {
   }
 
   /**
-   * Returns an observer's last heartbeat. If there has been no heartbeat, the report has incarnation 0. The returned object is reused.
+   * Returns an observer's last heartbeat. If there has been no heartbeat, the report has
+   * incarnation 0. The returned object is reused.
    */
   public NodeReport report(int nodeId) {
     Watched observer = find(nodeId);

@@ -12,7 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Plans and executes operators' decisions, such as a forced promotion. Each decision is executed at most once (I5).
+ * Plans and executes operators' decisions, such as a forced promotion. Each decision is executed at
+ * most once (I5).
  */
 final class OperatorActions {
   private final SharedParts parts;
@@ -152,7 +153,8 @@ final class OperatorActions {
   }
 
   /**
-   * Lets a running process register even though the watchdog would normally refuse it. This is the first step in a forced promotion of such a process.
+   * Lets a running process register even though the watchdog would normally refuse it. This is the
+   * first step in a forced promotion of such a process.
    */
   private void allowRegistration(int nodeId, long nowNs) {
     RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);

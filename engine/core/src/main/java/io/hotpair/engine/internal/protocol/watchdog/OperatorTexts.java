@@ -8,9 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Builds the messages that operators see for the plans, results and errors of their commands.
- */
+/** Builds the messages that operators see for the plans, results and errors of their commands. */
 public final class OperatorTexts {
   static final String NOT_ACTIVE =
       "this watchdog is a standby. Run the command on the active watchdog's host";
@@ -18,7 +16,8 @@ public final class OperatorTexts {
   private OperatorTexts() {}
 
   /**
-   * Returns a multi-line description of why the watchdog is blocked, and of what a forced promotion would lose.
+   * Returns a multi-line description of why the watchdog is blocked, and of what a forced promotion
+   * would lose.
    */
   public static String describe(PromotionPlan plan) {
     List<String> lines = new ArrayList<>();
@@ -48,7 +47,8 @@ public final class OperatorTexts {
   }
 
   /**
-   * Describes the operations that a forced promotion loses, for the confirmation prompt and the event log.
+   * Describes the operations that a forced promotion loses, for the confirmation prompt and the
+   * event log.
    */
   static String loss(PromotionPlan plan) {
     Position end = plan.chosen().end();
@@ -79,7 +79,8 @@ public final class OperatorTexts {
   }
 
   /**
-   * Returns a multi-line description of the moved directories or register, and of the risks of accepting the move.
+   * Returns a multi-line description of the moved directories or register, and of the risks of
+   * accepting the move.
    */
   public static String describe(AcceptancePlan plan) {
     List<String> lines = new ArrayList<>();
@@ -98,9 +99,7 @@ public final class OperatorTexts {
     return String.join("\n", lines);
   }
 
-  /**
-   * Returns the message that confirms an executed decision. {@code view} is the resulting view.
-   */
+  /** Returns the message that confirms an executed decision. {@code view} is the resulting view. */
   public static String done(OperatorDecision decision, View view) {
     String version = ViewNumbers.format(view.version());
     return switch (decision.kind()) {
@@ -133,7 +132,8 @@ public final class OperatorTexts {
   }
 
   /**
-   * Returns the error message for a node that is not running. A node id of -1 means that no node is running.
+   * Returns the error message for a node that is not running. A node id of -1 means that no node is
+   * running.
    */
   static String notRunning(int nodeId) {
     return nodeId < 0
@@ -146,7 +146,8 @@ public final class OperatorTexts {
   }
 
   /**
-   * Returns the error message for an accept command that finds nothing to accept. The node id is -1 if the operator named no node.
+   * Returns the error message for an accept command that finds nothing to accept. The node id is -1
+   * if the operator named no node.
    */
   static String nothingToAccept(int nodeId, Blocker blocker) {
     String what =

@@ -6,7 +6,10 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Lets a standby watchdog detect an active watchdog that still sends views but no longer performs failovers. For example, the active watchdog may receive no messages, or may keep restarting before its timeouts expire. The symptom is a failed member that stays in the view for too long, although another member is alive (L1).
+ * Lets a standby watchdog detect an active watchdog that still sends views but no longer performs
+ * failovers. For example, the active watchdog may receive no messages, or may keep restarting
+ * before its timeouts expire. The symptom is a failed member that stays in the view for too long,
+ * although another member is alive (L1).
  */
 final class OverdueFailover {
   private final NodeTable nodes;

@@ -7,7 +7,10 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Decides whose heartbeats the watchdog accepts when two processes have the same node id. If the later process has locked the earlier process's directory, the earlier process is dead (I1). A later process in a different directory can only have registered while the member was silent. Its heartbeats are accepted only as long as the member stays silent.
+ * Decides whose heartbeats the watchdog accepts when two processes have the same node id. If the
+ * later process has locked the earlier process's directory, the earlier process is dead (I1). A
+ * later process in a different directory can only have registered while the member was silent. Its
+ * heartbeats are accepted only as long as the member stays silent.
  */
 final class ProcessPrecedence {
   private final Register register;
@@ -17,7 +20,8 @@ final class ProcessPrecedence {
   }
 
   /**
-   * Returns whether the watchdog accepts heartbeats from the given incarnation of a node. The result depends on which of the node's processes sent the last accepted heartbeat.
+   * Returns whether the watchdog accepts heartbeats from the given incarnation of a node. The
+   * result depends on which of the node's processes sent the last accepted heartbeat.
    */
   boolean counts(NodeWatch node, long incarnation, View view, long nowNs) {
     long present = node.report().incarnation();
@@ -40,7 +44,9 @@ final class ProcessPrecedence {
   }
 
   /**
-   * Returns whether the register has no record of a process's directory. This happens if another register assigned the incarnation, or if the registration was evicted. Without that record, a later process could not prove that this process is dead.
+   * Returns whether the register has no record of a process's directory. This happens if another
+   * register assigned the incarnation, or if the registration was evicted. Without that record, a
+   * later process could not prove that this process is dead.
    */
   private boolean isUnknown(Member process) {
     ClusterMetadata metadata = register.metadata();

@@ -13,11 +13,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Holds each node process's latest response to a standby watchdog's poll. The table keeps only a few processes per node, because nodes may restart any number of times. A running process responds several times a second, so an evicted entry soon returns.
+ * Holds each node process's latest response to a standby watchdog's poll. The table keeps only a
+ * few processes per node, because nodes may restart any number of times. A running process responds
+ * several times a second, so an evicted entry soon returns.
  */
 final class Promises {
   /**
-   * The maximum number of processes that are kept for one node. It allows for the running process, duplicates started by mistake, and their predecessors.
+   * The maximum number of processes that are kept for one node. It allows for the running process,
+   * duplicates started by mistake, and their predecessors.
    */
   static final int MAX_PER_NODE = 4;
 
@@ -43,7 +46,8 @@ final class Promises {
   }
 
   /**
-   * Creates an empty table. A process counts as running for {@code freshNs} after its last response.
+   * Creates an empty table. A process counts as running for {@code freshNs} after its last
+   * response.
    */
   Promises(long freshNs) {
     this.freshNs = freshNs;
@@ -66,7 +70,9 @@ final class Promises {
   }
 
   /**
-   * Returns whether a poll response can be evicted without changing which promises a takeover needs. The table must keep the highest stored view, and any node that is being added to that view (W3).
+   * Returns whether a poll response can be evicted without changing which promises a takeover
+   * needs. The table must keep the highest stored view, and any node that is being added to that
+   * view (W3).
    */
   private boolean isRedundant(Answer answer) {
     long version = answer.view().version();
@@ -95,9 +101,7 @@ final class Promises {
     return all().stream().anyMatch(answer -> isFresh(answer, nowNs) && condition.test(answer));
   }
 
-  /**
-   * Returns the registration requests of a node's running processes.
-   */
+  /** Returns the registration requests of a node's running processes. */
   Stream<RegistrationRequest> running(int nodeId, long nowNs) {
     return all().stream()
         .filter(answer -> answer.request().nodeId() == nodeId && isFresh(answer, nowNs))

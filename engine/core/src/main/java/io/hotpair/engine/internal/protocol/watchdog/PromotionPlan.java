@@ -17,15 +17,14 @@ public record PromotionPlan(Reason reason, Journal chosen, List<Journal> others,
    * What the watchdog knows about a node's journal.
    *
    * @param storage the host and directory of the node's running process, or null.
-   * @param end the last position in the journal at the node's last report, or null if the node has not reported.
+   * @param end the last position in the journal at the node's last report, or null if the node has
+   *     not reported.
    * @param committed the last position that the register recorded as committed on that node.
    */
   public record Journal(
       int nodeId, boolean isRunning, StorageIdentity storage, Position end, Position committed) {}
 
-  /**
-   * Returns the decision that executes this plan.
-   */
+  /** Returns the decision that executes this plan. */
   public OperatorDecision decision() {
     return new OperatorDecision(OperatorDecision.Kind.FORCE, chosen.nodeId(), version);
   }

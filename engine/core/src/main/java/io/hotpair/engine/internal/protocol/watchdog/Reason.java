@@ -10,20 +10,20 @@ import java.util.List;
  * The reason why a watchdog is blocked. {@link BlockerTexts} builds the message for each reason.
  */
 public sealed interface Reason {
-  /**
-   * Returns the stable notice code, by which an operator finds the runbook.
-   */
+  /** Returns the stable notice code, by which an operator finds the runbook. */
   String code();
 
   /**
-   * Returns the nodes that would unblock the watchdog by restarting. The list is empty if restarting nodes is not enough.
+   * Returns the nodes that would unblock the watchdog by restarting. The list is empty if
+   * restarting nodes is not enough.
    */
   default List<Integer> awaitedNodeIds() {
     return List.of();
   }
 
   /**
-   * Returns the remedies other than starting the awaited nodes. They apply if starting those nodes is impossible or does not help.
+   * Returns the remedies other than starting the awaited nodes. They apply if starting those nodes
+   * is impossible or does not help.
    */
   List<Remedy> otherRemedies();
 
@@ -69,7 +69,8 @@ public sealed interface Reason {
   }
 
   /**
-   * A standby watchdog cannot take over, because a member or a joining node has not promised to accept its ballot (W3).
+   * A standby watchdog cannot take over, because a member or a joining node has not promised to
+   * accept its ballot (W3).
    */
   record PromisesMissing(List<Integer> awaitedNodeIds) implements Reason {
     @Override
@@ -110,7 +111,8 @@ public sealed interface Reason {
   }
 
   /**
-   * The most advanced node's directory contains an older view than that node had stored before, so the directory is an old copy (I2).
+   * The most advanced node's directory contains an older view than that node had stored before, so
+   * the directory is an old copy (I2).
    */
   record DirectoryRolledBack(
       int nodeId, StorageIdentity storage, long version, long expectedVersion) implements Reason {
@@ -154,7 +156,8 @@ public sealed interface Reason {
   }
 
   /**
-   * The register has no view, and no running node has a stored view from which the register could be rebuilt.
+   * The register has no view, and no running node has a stored view from which the register could
+   * be rebuilt.
    */
   record NoStoredView() implements Reason {
     @Override

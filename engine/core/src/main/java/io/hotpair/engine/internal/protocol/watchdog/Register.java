@@ -23,55 +23,67 @@ public interface Register {
   View read();
 
   /**
-   * Returns the members of earlier views that a cold start still needs. The list is cleared once a member is known to have installed the current view. See {@link FormerMembers}.
+   * Returns the members of earlier views that a cold start still needs. The list is cleared once a
+   * member is known to have installed the current view. See {@link FormerMembers}.
    */
   List<Member> former();
 
   /**
-   * Replaces the view and the former members, if the stored view has the expected version. If the result is true, the change survives a power failure.
+   * Replaces the view and the former members, if the stored view has the expected version. If the
+   * result is true, the change survives a power failure.
    *
    * @throws IllegalArgumentException if the next view's version is not above the expected version.
-   * @throws RegisterException if it is unknown whether the view was stored. The watchdog must stop and read the register again.
+   * @throws RegisterException if it is unknown whether the view was stored. The watchdog must stop
+   *     and read the register again.
    */
   boolean compareAndSet(long expectedVersion, View next, List<Member> former);
 
   /**
-   * Clears the list of former members. The change need not be durable at once. If it is lost, a cold start merely waits for a node that it no longer needs.
+   * Clears the list of former members. The change need not be durable at once. If it is lost, a
+   * cold start merely waits for a node that it no longer needs.
    */
   void forgetFormer();
 
   /**
-   * Returns the cluster's random id, which every network frame carries. Returns 0 while the register is empty.
+   * Returns the cluster's random id, which every network frame carries. Returns 0 while the
+   * register is empty.
    */
   default long clusterId() {
     return 0;
   }
 
   /**
-   * Returns this register's id, which is its ballot, or 0 while the register is empty. The id increases with each {@link #takeOver}. A node accepts views only from the highest ballot that it has seen.
+   * Returns this register's id, which is its ballot, or 0 while the register is empty. The id
+   * increases with each {@link #takeOver}. A node accepts views only from the highest ballot that
+   * it has seen.
    */
   long id();
 
   /**
-   * Returns whether the register may be a copy, because its host or directory has changed since it was last opened. Also returns true for an empty register.
+   * Returns whether the register may be a copy, because its host or directory has changed since it
+   * was last opened. Also returns true for an empty register.
    */
   boolean isMoved();
 
   /**
-   * Atomically and durably replaces the register's whole content. The new id must be a higher ballot than all earlier ids.
+   * Atomically and durably replaces the register's whole content. The new id must be a higher
+   * ballot than all earlier ids.
    *
-   * @throws RegisterException if it is unknown whether the content was stored; see {@link #compareAndSet}.
+   * @throws RegisterException if it is unknown whether the content was stored; see {@link
+   *     #compareAndSet}.
    */
   void takeOver(
       long nextId, long clusterId, View view, List<Member> former, ClusterMetadata metadata);
 
   /**
-   * Returns a non-negative random number. This is the watchdog protocol's only source of randomness.
+   * Returns a non-negative random number. This is the watchdog protocol's only source of
+   * randomness.
    */
   int draw();
 
   /**
-   * Returns the host's wall-clock time, in milliseconds since 1970. The time may be wrong by any amount.
+   * Returns the host's wall-clock time, in milliseconds since 1970. The time may be wrong by any
+   * amount.
    */
   long wallClockMs();
 
@@ -81,13 +93,12 @@ public interface Register {
   /**
    * Durably replaces the cluster metadata.
    *
-   * @throws RegisterException if it is unknown whether the metadata was stored; see {@link #compareAndSet}.
+   * @throws RegisterException if it is unknown whether the metadata was stored; see {@link
+   *     #compareAndSet}.
    */
   void keep(ClusterMetadata next);
 
-  /**
-   * Combines a view with the metadata that the nodes store alongside it (W4).
-   */
+  /** Combines a view with the metadata that the nodes store alongside it (W4). */
   default StoredView kept(View view) {
     ClusterMetadata metadata = metadata();
     return new StoredView(
@@ -99,13 +110,9 @@ public interface Register {
         metadata.wireVersion());
   }
 
-  /**
-   * Returns the positions that were last recorded for a node with {@link #note}.
-   */
+  /** Returns the positions that were last recorded for a node with {@link #note}. */
   LastSeen lastSeen(int nodeId);
 
-  /**
-   * Records the positions that a node has reported. Returns without waiting for the disk.
-   */
+  /** Records the positions that a node has reported. Returns without waiting for the disk. */
   void note(int nodeId, LastSeen seen);
 }

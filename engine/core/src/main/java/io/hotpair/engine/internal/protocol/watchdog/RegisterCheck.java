@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Detects a register that is behind the nodes, because it is an old copy or was newly created for an existing cluster. Every view is written to the register before it is sent, so no node can be ahead of the genuine register. This check also uses heartbeats from nodes that the register does not list, although the watchdog otherwise ignores those nodes.
+ * Detects a register that is behind the nodes, because it is an old copy or was newly created for
+ * an existing cluster. Every view is written to the register before it is sent, so no node can be
+ * ahead of the genuine register. This check also uses heartbeats from nodes that the register does
+ * not list, although the watchdog otherwise ignores those nodes.
  */
 final class RegisterCheck {
   private static final int MAX_REPORTED = 64;
@@ -19,7 +22,8 @@ final class RegisterCheck {
   private final Set<Integer> reportedUnlisted = new HashSet<>();
 
   /**
-   * The heartbeat with the highest view version from any node that the register does not list. Its version is 0 if there has been no such heartbeat.
+   * The heartbeat with the highest view version from any node that the register does not list. Its
+   * version is 0 if there has been no such heartbeat.
    */
   private final NodeReport unlisted = new NodeReport();
 
@@ -35,7 +39,8 @@ final class RegisterCheck {
   }
 
   /**
-   * Records a heartbeat from a node that the register does not list. If the node follows a different register, its view version is ignored.
+   * Records a heartbeat from a node that the register does not list. If the node follows a
+   * different register, its view version is ignored.
    */
   void onUnlistedHeartbeat(NodeReport report, long registerId, long nowNs) {
     onUnlisted(report.nodeId(), report.incarnation(), nowNs);
@@ -51,7 +56,9 @@ final class RegisterCheck {
   }
 
   /**
-   * Returns whether the node's directory contains a later view than the given view, from the same ballot. This check is needed for a restarted node, which has no installed view. The epochs in its journal may not reveal an old register, because a cold start can jump to a higher epoch.
+   * Returns whether the node's directory contains a later view than the given view, from the same
+   * ballot. This check is needed for a restarted node, which has no installed view. The epochs in
+   * its journal may not reveal an old register, because a cold start can jump to a higher epoch.
    */
   private static boolean hasStoredLaterView(NodeReport report, View view) {
     return report.ownVersion() > view.version()
@@ -63,7 +70,8 @@ final class RegisterCheck {
   }
 
   /**
-   * Returns a node's heartbeat that reports a later version or epoch than the given view, or null if there is none.
+   * Returns a node's heartbeat that reports a later version or epoch than the given view, or null
+   * if there is none.
    */
   NodeReport findAhead(View view) {
     for (NodeWatch node : nodes.all()) {

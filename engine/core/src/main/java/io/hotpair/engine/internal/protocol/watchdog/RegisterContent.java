@@ -17,8 +17,10 @@ record RegisterContent(
    * Rebuilds the cluster metadata for a new ballot (W4).
    *
    * @param stored the highest view that a node has stored.
-   * @param registrations the known registrations, updated with the directories that an operator has accepted.
-   * @param answers the responses to the watchdog's poll, from processes that are running or are registered in {@code stored}.
+   * @param registrations the known registrations, updated with the directories that an operator has
+   *     accepted.
+   * @param answers the responses to the watchdog's poll, from processes that are running or are
+   *     registered in {@code stored}.
    */
   static ClusterMetadata rebuildMetadata(
       Register register,

@@ -18,11 +18,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Registers node processes and assigns their incarnations (I1, I3, I4). A process cannot take part in the protocol without an incarnation. The protocol treats a later incarnation as proof that the node's earlier process is dead. If the earlier process could still be serving, a new process therefore has to hold the lock on the same directory.
+ * Registers node processes and assigns their incarnations (I1, I3, I4). A process cannot take part
+ * in the protocol without an incarnation. The protocol treats a later incarnation as proof that the
+ * node's earlier process is dead. If the earlier process could still be serving, a new process
+ * therefore has to hold the lock on the same directory.
  */
 final class Registrar {
   /**
-   * The maximum number of registrations per node that are kept for processes that have not sent a heartbeat yet.
+   * The maximum number of registrations per node that are kept for processes that have not sent a
+   * heartbeat yet.
    */
   private static final int MAX_UNHEARD = 4;
 
@@ -36,9 +40,7 @@ final class Registrar {
   private final Map<Integer, Rejected> rejected = new HashMap<>();
   private final Map<Integer, Registered> registered = new HashMap<>();
 
-  /**
-   * A rejected registration request, and the time at which it was last received.
-   */
+  /** A rejected registration request, and the time at which it was last received. */
   private record Rejected(RegistrationRequest request, long atNs) {}
 
   /** The latest process of a node that this watchdog registered. */
@@ -61,7 +63,8 @@ final class Registrar {
   }
 
   /**
-   * Handles a registration request from a process that has no incarnation yet. A repeated request gets the same incarnation.
+   * Handles a registration request from a process that has no incarnation yet. A repeated request
+   * gets the same incarnation.
    */
   RegistrationResponse register(RegistrationRequest request, View view, long nowNs) {
     Registered latest = registered.get(request.nodeId());
@@ -81,7 +84,9 @@ final class Registrar {
   }
 
   /**
-   * Records a rejected registration request. If a node has rejected processes running in two directories, only the first process is recorded, so that the operator's status output is stable.
+   * Records a rejected registration request. If a node has rejected processes running in two
+   * directories, only the first process is recorded, so that the operator's status output is
+   * stable.
    */
   private void rememberRejected(RegistrationRequest request, long nowNs) {
     RegistrationRequest other = rejectedRequest(request.nodeId(), nowNs);
@@ -93,7 +98,8 @@ final class Registrar {
   }
 
   /**
-   * Returns whether the process that sent this request is its node's latest registered process. Do not reject such a process, because it would conclude that it has been replaced.
+   * Returns whether the process that sent this request is its node's latest registered process. Do
+   * not reject such a process, because it would conclude that it has been replaced.
    */
   boolean hasRegistered(RegistrationRequest request) {
     Registered latest = registered.get(request.nodeId());
@@ -110,7 +116,9 @@ final class Registrar {
   }
 
   /**
-   * Handles a repeated registration request from a process that already has an incarnation. If this register is a copy that lacks the process, the process is added. If a later process has replaced the sender, the request is rejected. Returns null if no response should be sent.
+   * Handles a repeated registration request from a process that already has an incarnation. If this
+   * register is a copy that lacks the process, the process is added. If a later process has
+   * replaced the sender, the request is rejected. Returns null if no response should be sent.
    */
   RegistrationResponse confirm(RegistrationRequest request, View view, long nowNs) {
     ClusterMetadata metadata = register.metadata();
@@ -137,7 +145,8 @@ final class Registrar {
   }
 
   /**
-   * Returns whether a request is stale, because a later process has since registered with the same directory.
+   * Returns whether a request is stale, because a later process has since registered with the same
+   * directory.
    */
   private static boolean isFromDeadProcess(
       RegistrationRequest request, RegistrationRequest latest) {
@@ -198,7 +207,8 @@ final class Registrar {
   }
 
   /**
-   * Returns the registrations without the obsolete entries of one node. An entry stays if its process is a member, a former member, running or starting.
+   * Returns the registrations without the obsolete entries of one node. An entry stays if its
+   * process is a member, a former member, running or starting.
    */
   private List<ProcessRegistration> withoutObsolete(
       List<ProcessRegistration> registrations, int nodeId, View view) {
@@ -220,9 +230,7 @@ final class Registrar {
     return view.names(member.nodeId(), member.incarnation()) || register.former().contains(member);
   }
 
-  /**
-   * Returns why a process cannot register now, or null if it can register.
-   */
+  /** Returns why a process cannot register now, or null if it can register. */
   private String objection(RegistrationRequest request, View view, long nowNs) {
     String objection = mismatch(request, view, nowNs);
     objection = objection != null ? objection : unknownToMembers(request.nodeId(), view);
@@ -230,7 +238,8 @@ final class Registrar {
   }
 
   /**
-   * Returns why a process is incompatible with this cluster, or null if it is compatible. The checks cover the cluster id, the register id, the wire version and the cluster configuration.
+   * Returns why a process is incompatible with this cluster, or null if it is compatible. The
+   * checks cover the cluster id, the register id, the wire version and the cluster configuration.
    */
   String mismatch(RegistrationRequest request, View view, long nowNs) {
     if (request.clusterId() != 0 && request.clusterId() != register.clusterId()) {
@@ -248,7 +257,8 @@ final class Registrar {
   }
 
   /**
-   * Returns why a node cannot register if a running member's settings do not list that node, or null otherwise. Such a member would ignore the node.
+   * Returns why a node cannot register if a running member's settings do not list that node, or
+   * null otherwise. Such a member would ignore the node.
    */
   private String unknownToMembers(int nodeId, View view) {
     for (Member member : view.members()) {
@@ -286,7 +296,8 @@ final class Registrar {
   }
 
   /**
-   * Returns the incarnation of the node's process that is sending heartbeats or has just registered. Returns 0 if there is no such process.
+   * Returns the incarnation of the node's process that is sending heartbeats or has just
+   * registered. Returns 0 if there is no such process.
    */
   private long runningIncarnation(NodeWatch node, long nowNs) {
     Registered latest = registered.get(node.nodeId());
@@ -317,7 +328,8 @@ final class Registrar {
   }
 
   /**
-   * Returns the recent request of a rejected process of the given node. Returns null if there is no such request, or if a registered process of that node is running.
+   * Returns the recent request of a rejected process of the given node. Returns null if there is no
+   * such request, or if a registered process of that node is running.
    */
   RegistrationRequest waitingRequest(int nodeId, long nowNs) {
     return nodes.get(nodeId).isPresent() ? null : rejectedRequest(nodeId, nowNs);
@@ -331,7 +343,8 @@ final class Registrar {
   }
 
   /**
-   * Describes members that the watchdog is waiting for. Each entry has the member's original directory, and any different directory in which the node is running now.
+   * Describes members that the watchdog is waiting for. Each entry has the member's original
+   * directory, and any different directory in which the node is running now.
    */
   List<AwaitedNode> awaited(List<Member> members, long nowNs) {
     List<AwaitedNode> awaited = new ArrayList<>();
@@ -347,7 +360,8 @@ final class Registrar {
   }
 
   /**
-   * Returns the directory of a running process that has the member's node id, but started later. That process may be unregistered. Returns null if there is no such process.
+   * Returns the directory of a running process that has the member's node id, but started later.
+   * That process may be unregistered. Returns null if there is no such process.
    */
   private StorageIdentity successorStorage(Member member, long nowNs) {
     NodeWatch node = nodes.get(member.nodeId());
@@ -359,7 +373,8 @@ final class Registrar {
   }
 
   /**
-   * Implements {@link Role#acceptDirectory}. A process that was rejected because of its directory is registered at its next request.
+   * Implements {@link Role#acceptDirectory}. A process that was rejected because of its directory
+   * is registered at its next request.
    */
   void acceptDirectory(int nodeId, View view, long nowNs) {
     Member needed = FormerMembers.neededAs(nodeId, view, register.former());

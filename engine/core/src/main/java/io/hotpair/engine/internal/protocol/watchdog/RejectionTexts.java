@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Builds the messages that explain why a process cannot register.
- */
+/** Builds the messages that explain why a process cannot register. */
 final class RejectionTexts {
   static final String STALE_REQUEST = "A later process has locked this directory.";
 

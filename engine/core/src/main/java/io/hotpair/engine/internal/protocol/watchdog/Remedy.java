@@ -3,7 +3,8 @@ package io.hotpair.engine.internal.protocol.watchdog;
 import java.util.List;
 
 /**
- * An operator action that unblocks the watchdog (L2). {@link BlockerTexts} builds the message for each action.
+ * An operator action that unblocks the watchdog (L2). {@link BlockerTexts} builds the message for
+ * each action.
  */
 public sealed interface Remedy {
   /** Whether the action can lose committed operations. */

@@ -8,7 +8,9 @@ import io.hotpair.engine.protocol.Member;
 import java.util.List;
 
 /**
- * Checks a restarted node before a cold start. It verifies that the node is in its original directory (I1), and that the directory has lost no data (I2). It also detects whether the host has rebooted (I7).
+ * Checks a restarted node before a cold start. It verifies that the node is in its original
+ * directory (I1), and that the directory has lost no data (I2). It also detects whether the host
+ * has rebooted (I7).
  */
 final class RestartCheck {
   private final Register register;
@@ -17,9 +19,7 @@ final class RestartCheck {
     this.register = register;
   }
 
-  /**
-   * Returns whether a member's node has restarted in the member's original directory.
-   */
+  /** Returns whether a member's node has restarted in the member's original directory. */
   boolean isBack(Member member, NodeWatch node) {
     if (!node.isGone(member)) {
       return false;
@@ -30,7 +30,8 @@ final class RestartCheck {
   }
 
   /**
-   * Returns whether a member has restarted with all of its records, including those that were not fsynced. This requires the original directory, and no reboot of the host.
+   * Returns whether a member has restarted with all of its records, including those that were not
+   * fsynced. This requires the original directory, and no reboot of the host.
    */
   boolean hasLostNothing(Member member, NodeWatch node) {
     StorageIdentity served = register.metadata().storage(member);
@@ -43,7 +44,8 @@ final class RestartCheck {
   /**
    * Checks whether the chosen node's directory was emptied or restored from an old copy.
    *
-   * @param witnesses the nodes whose recorded commit positions the chosen node's journal must reach.
+   * @param witnesses the nodes whose recorded commit positions the chosen node's journal must
+   *     reach.
    * @return the evidence of data loss, or null if there is none.
    */
   Reason findLoss(NodeWatch chosen, List<NodeWatch> witnesses) {
@@ -68,7 +70,8 @@ final class RestartCheck {
   }
 
   /**
-   * Returns whether the node's directory was emptied after the node last served. An emptied directory has a new volume id, although its lock file may have the same inode.
+   * Returns whether the node's directory was emptied after the node last served. An emptied
+   * directory has a new volume id, although its lock file may have the same inode.
    */
   private boolean isRecreated(NodeWatch node) {
     Member needed = FormerMembers.neededAs(node.nodeId(), register.read(), register.former());
@@ -78,7 +81,9 @@ final class RestartCheck {
   }
 
   /**
-   * Returns the last recorded position that a restarted node must still have. After a process restart, this is the node's commit position. After a reboot, it is the last committed position that was fsynced.
+   * Returns the last recorded position that a restarted node must still have. After a process
+   * restart, this is the node's commit position. After a reboot, it is the last committed position
+   * that was fsynced.
    */
   private Position mustHaveSurvived(NodeWatch node) {
     LastSeen seen = register.lastSeen(node.nodeId());

@@ -29,17 +29,20 @@ sealed interface Role permits ActiveRole, StandbyRole {
   int wireVersion();
 
   /**
-   * Returns the node that an operator last force-promoted without naming a view version, or -1 if there is none.
+   * Returns the node that an operator last force-promoted without naming a view version, or -1 if
+   * there is none.
    */
   int forcedNodeId();
 
   /**
-   * Returns the request of a running process of the given node that this watchdog has not registered, or null if there is none.
+   * Returns the request of a running process of the given node that this watchdog has not
+   * registered, or null if there is none.
    */
   RegistrationRequest waitingRequest(int nodeId, long nowNs);
 
   /**
-   * Throws an exception if this watchdog must not execute an operator's decision now. That is the case if another watchdog is active, or if the decision names a view that is not known yet.
+   * Throws an exception if this watchdog must not execute an operator's decision now. That is the
+   * case if another watchdog is active, or if the decision names a view that is not known yet.
    */
   void checkResponsible(OperatorDecision decision, long nowNs);
 

@@ -1,16 +1,12 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/**
- * Switches a watchdog between the active role and the standby role.
- */
+/** Switches a watchdog between the active role and the standby role. */
 final class Roles {
   private final SharedParts parts;
   private final ActiveRole active;
   private Role current;
 
-  /**
-   * Starts in the active role if the register is usable, and otherwise in the standby role.
-   */
+  /** Starts in the active role if the register is usable, and otherwise in the standby role. */
   Roles(SharedParts parts, long nowNs) {
     this.parts = parts;
     active = new ActiveRole(parts, this, nowNs);
@@ -33,9 +29,7 @@ final class Roles {
     return current;
   }
 
-  /**
-   * Returns the active role's object. It keeps its state even while the watchdog is a standby.
-   */
+  /** Returns the active role's object. It keeps its state even while the watchdog is a standby. */
   ActiveRole active() {
     return active;
   }
@@ -45,7 +39,8 @@ final class Roles {
   }
 
   /**
-   * Handles a ballot that a node has reported. If that ballot is higher than the register's ballot, an active watchdog becomes a standby (W5).
+   * Handles a ballot that a node has reported. If that ballot is higher than the register's ballot,
+   * an active watchdog becomes a standby (W5).
    */
   void onBallot(long ballot, long nowNs) {
     if (ballot > parts.register().id() && isActive()) {
@@ -54,7 +49,8 @@ final class Roles {
   }
 
   /**
-   * Switches to the standby role. If no node turns out to have a stored view, the standby reports {@code cause} as the reason why it is blocked.
+   * Switches to the standby role. If no node turns out to have a stored view, the standby reports
+   * {@code cause} as the reason why it is blocked.
    */
   void stepDown(Reason cause, long nowNs) {
     active.onStepDown();
@@ -63,7 +59,8 @@ final class Roles {
   }
 
   /**
-   * Writes new content to the register, and switches to the active role. The content's ballot supersedes every other register of the cluster.
+   * Writes new content to the register, and switches to the active role. The content's ballot
+   * supersedes every other register of the cluster.
    */
   void activate(RegisterContent content, GrantReason reason, long nowNs) {
     Register register = parts.register();

@@ -12,22 +12,19 @@ import java.util.Set;
  * @param wire the wire protocol versions that this watchdog supports.
  */
 public record Roster(Set<Integer> observerIds, int watchdogs, int number, WireVersions wire) {
-  /**
-   * Returns the roster for a cluster with one watchdog and no observers.
-   */
+  /** Returns the roster for a cluster with one watchdog and no observers. */
   public static Roster alone(WireVersions wire) {
     return new Roster(Set.of(), 1, 0, wire);
   }
 
-  /**
-   * Returns this watchdog's process id, as defined by {@link ProcessIds}.
-   */
+  /** Returns this watchdog's process id, as defined by {@link ProcessIds}. */
   public int speakerId() {
     return ProcessIds.watchdog(number);
   }
 
   /**
-   * Returns why this watchdog's build cannot serve a cluster with the given wire protocol version, or null if it can.
+   * Returns why this watchdog's build cannot serve a cluster with the given wire protocol version,
+   * or null if it can.
    */
   public String objection(int clusterVersion) {
     return wire.objection(ProcessIds.name(speakerId()), clusterVersion);

@@ -6,7 +6,8 @@ import io.hotpair.engine.internal.protocol.suspicion.Suspicion;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 
 /**
- * The state and collaborators that a watchdog's active role and standby role share. They are kept when the role changes.
+ * The state and collaborators that a watchdog's active role and standby role share. They are kept
+ * when the role changes.
  */
 record SharedParts(
     Register register,

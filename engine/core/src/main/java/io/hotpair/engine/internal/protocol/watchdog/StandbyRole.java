@@ -14,16 +14,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The behavior of a standby watchdog, including its takeover (W3, W6). The standby polls the nodes. Once every member has lost contact with the active watchdog, the standby chooses a new ballot. It collects the members' promises to accept that ballot, and continues from the highest view that they have stored. Like Raft's pre-vote, the initial poll keeps a standby from deposing a watchdog that still works.
+ * The behavior of a standby watchdog, including its takeover (W3, W6). The standby polls the nodes.
+ * Once every member has lost contact with the active watchdog, the standby chooses a new ballot. It
+ * collects the members' promises to accept that ballot, and continues from the highest view that
+ * they have stored. Like Raft's pre-vote, the initial poll keeps a standby from deposing a watchdog
+ * that still works.
  *
  * <p>A watchdog also runs as a standby if its register is empty, out of date or a copy.
  */
 final class StandbyRole implements Role {
   private static final int POLLS_PER_TIMEOUT = 4;
 
-  /**
-   * The number of poll intervals for which a process counts as running after its last response.
-   */
+  /** The number of poll intervals for which a process counts as running after its last response. */
   private static final int FRESH_POLLS = 3;
 
   /** The deadline of {@link WatchdogState#DISCOVERING}, in takeover timeouts. */
@@ -32,9 +34,7 @@ final class StandbyRole implements Role {
   /** How long the active watchdog may leave a failed member in the view, in takeover timeouts. */
   private static final int OVERDUE_TIMEOUTS = 2;
 
-  /**
-   * The ballot value for a poll that only asks for the nodes' state, and requests no promise.
-   */
+  /** The ballot value for a poll that only asks for the nodes' state, and requests no promise. */
   private static final long POLL_ONLY = 0;
 
   private final SharedParts parts;
@@ -53,7 +53,8 @@ final class StandbyRole implements Role {
   private boolean hasNews;
 
   /**
-   * The ballot for which this standby is collecting promises. Valid only while {@link #isPreparing} returns true.
+   * The ballot for which this standby is collecting promises. Valid only while {@link #isPreparing}
+   * returns true.
    */
   private long ballot;
 
@@ -111,7 +112,9 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Returns whether a node's response shows that this standby needs a higher ballot. Either another standby has a higher ballot, or a cold start has already used epochs from this ballot's range (W1).
+   * Returns whether a node's response shows that this standby needs a higher ballot. Either another
+   * standby has a higher ballot, or a cold start has already used epochs from this ballot's range
+   * (W1).
    */
   private boolean isBallotTooLow(Promise promise) {
     StoredView stored = promise.kept();
@@ -165,7 +168,8 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Returns whether the register has never had a view, and needs a takeover before it can issue its first view. A takeover is needed if the register has moved or has been superseded.
+   * Returns whether the register has never had a view, and needs a takeover before it can issue its
+   * first view. A takeover is needed if the register has moved or has been superseded.
    */
   private boolean isNewCluster() {
     return register.id() != 0
@@ -174,7 +178,8 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Runs the pre-vote of a takeover. The standby requests promises only when every needed node would give one, and the standbys earlier in the configured list have had their chance.
+   * Runs the pre-vote of a takeover. The standby requests promises only when every needed node
+   * would give one, and the standbys earlier in the configured list have had their chance.
    */
   private void preVote(StoredView stored, NodeReport ahead, long nowNs) {
     List<AwaitedNode> missing =
@@ -204,7 +209,9 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Returns whether another takeover would fail to catch up with a node that has a later epoch. A takeover does not change the epoch, so repeating it cannot help unless a node has stored a newer view.
+   * Returns whether another takeover would fail to catch up with a node that has a later epoch. A
+   * takeover does not change the epoch, so repeating it cannot help unless a node has stored a
+   * newer view.
    */
   private boolean isTakeoverFutile(StoredView stored, NodeReport ahead) {
     View own = register.read();
@@ -253,7 +260,8 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Abandons any takeover in progress, and reports the blocker. If another watchdog is active, this watchdog remains an ordinary standby instead.
+   * Abandons any takeover in progress, and reports the blocker. If another watchdog is active, this
+   * watchdog remains an ordinary standby instead.
    */
   private void block(Blocker blocker, long nowNs) {
     if (isPreparing()) {
@@ -267,7 +275,8 @@ final class StandbyRole implements Role {
   }
 
   /**
-   * Calls {@link #block}, but not before the deadline of {@link WatchdogState#DISCOVERING} has passed. Until then, responses from starting nodes may still resolve the blocker.
+   * Calls {@link #block}, but not before the deadline of {@link WatchdogState#DISCOVERING} has
+   * passed. Until then, responses from starting nodes may still resolve the blocker.
    */
   private void blockAfterDeadline(Blocker blocker, long nowNs) {
     boolean hasWaited =

@@ -15,7 +15,8 @@ final class StateMachine {
   }
 
   /**
-   * Enters a state that has neither a deadline nor a blocker. Does nothing if that state is already the current state.
+   * Enters a state that has neither a deadline nor a blocker. Does nothing if that state is already
+   * the current state.
    */
   void enter(WatchdogState next, long nowNs) {
     Invariants.check(!next.hasDeadline() && !next.isBlocked(), "the state is steady");
@@ -79,9 +80,7 @@ final class StateMachine {
     return state.hasDeadline() && nowNs - deadlineNs >= 0;
   }
 
-  /**
-   * Returns the last reported blocker, or empty if there is none or it has been resolved.
-   */
+  /** Returns the last reported blocker, or empty if there is none or it has been resolved. */
   Optional<Blocker> blocker() {
     return Optional.ofNullable(blocker);
   }

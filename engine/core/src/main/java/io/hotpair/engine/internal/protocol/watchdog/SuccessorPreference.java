@@ -7,12 +7,14 @@ public interface SuccessorPreference {
   SuccessorPreference NONE = (nodeId, otherId) -> false;
 
   /**
-   * Returns whether the member {@code nodeId} is a better choice for primary than the member {@code otherId}.
+   * Returns whether the member {@code nodeId} is a better choice for primary than the member {@code
+   * otherId}.
    */
   boolean isPreferred(int nodeId, int otherId);
 
   /**
-   * Returns why a member must not be the target of a switchover, or an empty string if the switchover is allowed.
+   * Returns why a member must not be the target of a switchover, or an empty string if the
+   * switchover is allowed.
    */
   default String objection(int nodeId) {
     return "";

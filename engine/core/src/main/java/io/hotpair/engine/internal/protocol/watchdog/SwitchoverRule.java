@@ -7,7 +7,9 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Makes another member the primary on request (P11). A switchover loses no committed record, whatever state the members are in. The set of members does not change, and every member has appended every committed record.
+ * Makes another member the primary on request (P11). A switchover loses no committed record,
+ * whatever state the members are in. The set of members does not change, and every member has
+ * appended every committed record.
  */
 final class SwitchoverRule {
   private SwitchoverRule() {}
@@ -45,7 +47,8 @@ final class SwitchoverRule {
   }
 
   /**
-   * Returns the hot standby with the most advanced journal. Standbys that the {@link SuccessorPreference} allows take priority over standbys that it rejects.
+   * Returns the hot standby with the most advanced journal. Standbys that the {@link
+   * SuccessorPreference} allows take priority over standbys that it rejects.
    */
   private static NodeWatch successor(View view, NodeTable nodes, FailoverRule failover) {
     NodeWatch best = null;

@@ -19,7 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Evaluates the nodes' responses to a standby watchdog. It determines the view from which a takeover continues, and the nodes whose promises the takeover needs. These are all members of that view, and any node that is being added to the view (W3).
+ * Evaluates the nodes' responses to a standby watchdog. It determines the view from which a
+ * takeover continues, and the nodes whose promises the takeover needs. These are all members of
+ * that view, and any node that is being added to the view (W3).
  */
 final class TakeoverQuorum {
   private final Register register;
@@ -43,15 +45,14 @@ final class TakeoverQuorum {
     promises.add(promise, nowNs);
   }
 
-  /**
-   * Records an operator's confirmation that no other watchdog is active.
-   */
+  /** Records an operator's confirmation that no other watchdog is active. */
   void acceptRegister() {
     isOperatorVouching = true;
   }
 
   /**
-   * Accepts a node's moved directory, and stores the acceptance in the register at once. The watchdog may restart before the operator has accepted the other nodes' directories.
+   * Accepts a node's moved directory, and stores the acceptance in the register at once. The
+   * watchdog may restart before the operator has accepted the other nodes' directories.
    */
   void acceptDirectory(int nodeId) {
     acceptRegister();
@@ -70,14 +71,16 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns the cluster's wire protocol version. This is the highest version that the register or any node has stored, because the version never decreases.
+   * Returns the cluster's wire protocol version. This is the highest version that the register or
+   * any node has stored, because the version never decreases.
    */
   int wireVersion() {
     return Math.max(register.metadata().wireVersion(), storedWireVersion);
   }
 
   /**
-   * Returns the highest view that any node has stored. The register's own view is also considered if an operator has confirmed that no other watchdog is active.
+   * Returns the highest view that any node has stored. The register's own view is also considered
+   * if an operator has confirmed that no other watchdog is active.
    */
   StoredView highestView() {
     StoredView highest = isOperatorVouching ? register.kept(register.read()) : StoredView.NONE;
@@ -90,7 +93,8 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns the nodes that a takeover needs, but that have sent no response that meets the condition.
+   * Returns the nodes that a takeover needs, but that have sent no response that meets the
+   * condition.
    */
   List<AwaitedNode> missing(StoredView stored, Predicate<Answer> condition, long nowNs) {
     Map<Integer, AwaitedNode> missing = new TreeMap<>();
@@ -111,7 +115,8 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns the processes whose promises a takeover needs. An entry's storage identity is null if it is unknown.
+   * Returns the processes whose promises a takeover needs. An entry's storage identity is null if
+   * it is unknown.
    */
   private List<ProcessRegistration> needed(StoredView stored) {
     List<ProcessRegistration> needed = new ArrayList<>();
@@ -134,7 +139,8 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns whether a request is from the needed process, or from a later process in the same directory. Holding that directory's lock proves that the needed process is dead (I1).
+   * Returns whether a request is from the needed process, or from a later process in the same
+   * directory. Holding that directory's lock proves that the needed process is dead (I1).
    */
   private boolean speaksFor(ProcessRegistration needed, RegistrationRequest request) {
     Member member = needed.member();
@@ -154,7 +160,9 @@ final class TakeoverQuorum {
   }
 
   /**
-   * Returns the unexpected directory in which a needed node is running. Returns null if the node is not running, or is running in its expected directory. Among several directories, the method prefers a directory with the original's volume id.
+   * Returns the unexpected directory in which a needed node is running. Returns null if the node is
+   * not running, or is running in its expected directory. Among several directories, the method
+   * prefers a directory with the original's volume id.
    */
   private StorageIdentity otherStorage(ProcessRegistration needed, long nowNs) {
     List<RegistrationRequest> running = promises.running(needed.member().nodeId(), nowNs).toList();
@@ -170,9 +178,7 @@ final class TakeoverQuorum {
         .orElse(null);
   }
 
-  /**
-   * Returns the content to write to the register for a new ballot (W4).
-   */
+  /** Returns the content to write to the register for a new ballot (W4). */
   RegisterContent content(long ballot, View view, List<Member> former, long nowNs) {
     StoredView stored = highestView();
     boolean isBehind = stored.view().version() > register.read().version();

@@ -4,9 +4,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 
-/**
- * The result of evaluating the failover rules against the latest heartbeats.
- */
+/** The result of evaluating the failover rules against the latest heartbeats. */
 sealed interface Verdict {
   Verdict KEEP = new Keep();
 
@@ -14,17 +12,17 @@ sealed interface Verdict {
   record Keep() implements Verdict {}
 
   /**
-   * The view must change, but the watchdog needs another heartbeat from the awaited members before it can choose the new view.
+   * The view must change, but the watchdog needs another heartbeat from the awaited members before
+   * it can choose the new view.
    */
   record Pending(List<Member> awaited) implements Verdict {}
 
   /**
-   * The watchdog should issue the view {@code next}. {@code nodeId} identifies the node that the change concerns.
+   * The watchdog should issue the view {@code next}. {@code nodeId} identifies the node that the
+   * change concerns.
    */
   record Grant(View next, GrantReason reason, int nodeId) implements Verdict {}
 
-  /**
-   * The watchdog cannot safely issue any view.
-   */
+  /** The watchdog cannot safely issue any view. */
   record Block(Blocker blocker) implements Verdict {}
 }

@@ -7,7 +7,9 @@ import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Sends the view to the latest known process of each node. A new view is sent at once, and is resent frequently until the node's heartbeat confirms its version. After that, the view is resent at a longer interval, as the watchdog's own heartbeat (P1, P2).
+ * Sends the view to the latest known process of each node. A new view is sent at once, and is
+ * resent frequently until the node's heartbeat confirms its version. After that, the view is resent
+ * at a longer interval, as the watchdog's own heartbeat (P1, P2).
  */
 final class ViewPublisher {
   private final NodeTable nodes;

@@ -16,13 +16,12 @@ public interface ViewSender {
    */
   void tell(View view, int nodeId, long incarnation);
 
-  /**
-   * Flushes the views that were passed to {@link #tell} to the network at once.
-   */
+  /** Flushes the views that were passed to {@link #tell} to the network at once. */
   default void flush() {}
 
   /**
-   * Asks all nodes for their stored view. If {@code registerId} is not 0, also asks them to promise to reject views from any lower ballot (W2).
+   * Asks all nodes for their stored view. If {@code registerId} is not 0, also asks them to promise
+   * to reject views from any lower ballot (W2).
    */
   default void ask(long registerId) {}
 

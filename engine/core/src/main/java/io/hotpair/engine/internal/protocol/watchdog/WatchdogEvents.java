@@ -29,9 +29,7 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** A process cannot register for now. Called for each of its requests. */
   default void registrationRefused(int nodeId, String why, long atNs) {}
 
-  /**
-   * Called for the first message from each node that the register does not list.
-   */
+  /** Called for the first message from each node that the register does not list. */
   default void unknownNode(int nodeId, long incarnation, long atNs) {}
 
   /** A node's liveness connection has closed. */
@@ -40,9 +38,7 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** A new view is in the register, and has been sent. */
   default void granted(View view, GrantReason why, int nodeId, long atNs) {}
 
-  /**
-   * Called when a node's heartbeat first shows that the node has installed the current view.
-   */
+  /** Called when a node's heartbeat first shows that the node has installed the current view. */
   default void adopted(int nodeId, long incarnation, long version, long atNs) {}
 
   /** A forced promotion is complete. */
@@ -52,7 +48,8 @@ public interface WatchdogEvents extends SuspicionEvents {
   default void registerMoved(View view, long atNs) {}
 
   /**
-   * Called when the cluster's wire protocol version has increased, or when a pending upgrade waits for a different set of processes.
+   * Called when the cluster's wire protocol version has increased, or when a pending upgrade waits
+   * for a different set of processes.
    */
   default void wire(WireAwaited awaited, long atNs) {}
 }

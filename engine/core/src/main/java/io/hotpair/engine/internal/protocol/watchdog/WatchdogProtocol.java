@@ -17,11 +17,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The logic of the watchdog, the arbiter that decides which nodes serve. Its inputs are heartbeats, requests and the time. Its outputs are views, register writes and events. Call all methods from one thread, with times from one monotonic clock.
+ * The logic of the watchdog, the arbiter that decides which nodes serve. Its inputs are heartbeats,
+ * requests and the time. Its outputs are views, register writes and events. Call all methods from
+ * one thread, with times from one monotonic clock.
  *
- * <p>This class only dispatches. {@link WatchdogState} lists the states, {@link ActiveRole} and {@link StandbyRole} contain the behavior, and {@link OperatorActions} handles operators' commands.
+ * <p>This class only dispatches. {@link WatchdogState} lists the states, {@link ActiveRole} and
+ * {@link StandbyRole} contain the behavior, and {@link OperatorActions} handles operators'
+ * commands.
  *
- * <p>After a {@link RegisterException}, the register's content is unknown. Discard this object, and create a new one from the reopened register.
+ * <p>After a {@link RegisterException}, the register's content is unknown. Discard this object, and
+ * create a new one from the reopened register.
  */
 public final class WatchdogProtocol {
   private final SharedParts parts;
@@ -31,9 +36,7 @@ public final class WatchdogProtocol {
   private final OperatorActions operator;
   private final LastSeenRecorder lastSeen;
 
-  /**
-   * Validates the timings, and initializes the watchdog from the register's content.
-   */
+  /** Validates the timings, and initializes the watchdog from the register's content. */
   public WatchdogProtocol(
       Register register,
       Roster roster,
@@ -80,14 +83,16 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Records the wire protocol versions that a process supports. The versions of standby watchdogs arrive indirectly, through the nodes.
+   * Records the wire protocol versions that a process supports. The versions of standby watchdogs
+   * arrive indirectly, through the nodes.
    */
   public void onSpeaks(int speakerId, long incarnation, int oldest, int newest, long nowNs) {
     roles.active().wire().onSpeaks(speakerId, incarnation, oldest, newest, nowNs);
   }
 
   /**
-   * Handles a node's response to a standby watchdog's poll. The response contains the node's stored view and the ballot that the node follows.
+   * Handles a node's response to a standby watchdog's poll. The response contains the node's stored
+   * view and the ballot that the node follows.
    */
   public void onPromise(Promise promise, long nowNs) {
     if (nodes.find(promise.request().nodeId()) != null) {
@@ -101,7 +106,9 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Handles the opening or closing of a node's liveness connection. A closed connection lets the watchdog suspect the node without waiting for the failure-detection timeout. This signal is only a hint, and may be wrong or missing.
+   * Handles the opening or closing of a node's liveness connection. A closed connection lets the
+   * watchdog suspect the node without waiting for the failure-detection timeout. This signal is
+   * only a hint, and may be wrong or missing.
    */
   public void onProcess(int nodeId, long incarnation, boolean hasEnded, long nowNs) {
     NodeWatch node = nodes.find(nodeId);
@@ -114,7 +121,8 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Checks the timeouts and sends the messages that are due. Call this method at least every {@link WatchdogTimings#ownStallNs()}, after passing in all received messages.
+   * Checks the timeouts and sends the messages that are due. Call this method at least every {@link
+   * WatchdogTimings#ownStallNs()}, after passing in all received messages.
    */
   public void onTick(long nowNs) {
     boolean hasNewSuspect = suspicion.onTick(view(), nowNs);
@@ -130,16 +138,19 @@ public final class WatchdogProtocol {
    * @param nodeId the node to promote, or -1 for the running node with the newest journal.
    * @throws SpentDecisionException if the watchdog is not blocked.
    * @throws IllegalArgumentException if the node is not configured.
-   * @throws IllegalStateException if the node is not running, or the watchdog's state is about to change.
+   * @throws IllegalStateException if the node is not running, or the watchdog's state is about to
+   *     change.
    */
   public PromotionPlan planPromotion(int nodeId, long nowNs) {
     return operator.planPromotion(nodeId, nowNs);
   }
 
   /**
-   * Describes the moved node directories, or the moved register, that an operator could accept. This method changes nothing.
+   * Describes the moved node directories, or the moved register, that an operator could accept.
+   * This method changes nothing.
    *
-   * @param nodeIds the nodes whose directories to accept, or an empty set for everything that has moved.
+   * @param nodeIds the nodes whose directories to accept, or an empty set for everything that has
+   *     moved.
    * @throws SpentDecisionException if there is nothing to accept.
    * @throws IllegalStateException if the watchdog's state is about to change.
    */
@@ -148,7 +159,8 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Executes a decision from a plan that an operator has confirmed. This method works like {@link #carryOut}, but also requires that the watchdog is still blocked.
+   * Executes a decision from a plan that an operator has confirmed. This method works like {@link
+   * #carryOut}, but also requires that the watchdog is still blocked.
    */
   public boolean confirm(OperatorDecision decision, long nowNs) {
     return operator.confirm(decision, nowNs);
@@ -167,9 +179,12 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Forces a promotion: makes a node the primary and only member, even if committed operations are lost (P9). This watchdog starts a new ballot and becomes the active watchdog (I8).
+   * Forces a promotion: makes a node the primary and only member, even if committed operations are
+   * lost (P9). This watchdog starts a new ballot and becomes the active watchdog (I8).
    *
-   * @return true if the promotion is complete. False means that the register now lets the node's process register, but the process has not done so yet. Call this method again until it returns true.
+   * @return true if the promotion is complete. False means that the register now lets the node's
+   *     process register, but the process has not done so yet. Call this method again until it
+   *     returns true.
    * @throws IllegalArgumentException if the node is not configured. Nothing was changed.
    * @throws IllegalStateException if the node is not running. Nothing was changed.
    */
@@ -182,7 +197,8 @@ public final class WatchdogProtocol {
    *
    * @param fromId the expected current primary, or -1 to skip this check.
    * @param toId the new primary, or -1 for the most advanced hot standby.
-   * @throws IllegalArgumentException if a node is not configured, {@code fromId} is not the primary, or {@code toId} is already the primary.
+   * @throws IllegalArgumentException if a node is not configured, {@code fromId} is not the
+   *     primary, or {@code toId} is already the primary.
    * @throws IllegalStateException if this watchdog cannot switch over now.
    */
   public void move(int fromId, int toId, long nowNs) {
@@ -226,15 +242,14 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Returns the deadline of the current state. Call this method only if {@link WatchdogState#hasDeadline} is true.
+   * Returns the deadline of the current state. Call this method only if {@link
+   * WatchdogState#hasDeadline} is true.
    */
   public long deadlineNs() {
     return parts.machine().deadlineNs();
   }
 
-  /**
-   * Returns why the watchdog is blocked and the remedies, or empty if it is not blocked.
-   */
+  /** Returns why the watchdog is blocked and the remedies, or empty if it is not blocked. */
   public Optional<Blocker> blocker() {
     return parts.machine().blocker();
   }
@@ -277,7 +292,8 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Returns a node's last heartbeat. If there has been no heartbeat, the report has incarnation 0. The returned object is reused.
+   * Returns a node's last heartbeat. If there has been no heartbeat, the report has incarnation 0.
+   * The returned object is reused.
    */
   public NodeReport report(int nodeId) {
     return nodes.get(nodeId).report();
@@ -289,9 +305,7 @@ public final class WatchdogProtocol {
     return node.isSuspected() || node.isStuck();
   }
 
-  /**
-   * Returns the failure detector's state for a node. The caller must not modify it.
-   */
+  /** Returns the failure detector's state for a node. The caller must not modify it. */
   public NodeWatch node(int nodeId) {
     return nodes.get(nodeId);
   }

@@ -4,7 +4,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The states of a watchdog, and the legal transitions between them. Every state in which the watchdog waits either has a deadline, or reports a reason and a remedy to the operator (L2). docs/protocol.md lists the same transitions.
+ * The states of a watchdog, and the legal transitions between them. Every state in which the
+ * watchdog waits either has a deadline, or reports a reason and a remedy to the operator (L2).
+ * docs/protocol.md lists the same transitions.
  */
 public enum WatchdogState {
   /** The watchdog has not yet looked at its register. It leaves this state in its constructor. */
@@ -13,14 +15,13 @@ public enum WatchdogState {
   /** The watchdog is active and has nothing to decide. */
   ACTIVE(Kind.STEADY),
   /**
-   * The view must change, but the watchdog is waiting for a recent heartbeat from a node before it chooses the new view.
+   * The view must change, but the watchdog is waiting for a recent heartbeat from a node before it
+   * chooses the new view.
    */
   CONFIRMING(Kind.TIMED),
   /** No node can serve until a missing node returns or an operator acts. */
   BLOCKED(Kind.BLOCKED),
-  /**
-   * A forced promotion has begun, and the watchdog is waiting for the chosen node to register.
-   */
+  /** A forced promotion has begun, and the watchdog is waiting for the chosen node to register. */
   FORCING(Kind.TIMED),
 
   /** The watchdog is a standby, and is asking the nodes which watchdog and view they follow. */
@@ -28,15 +29,18 @@ public enum WatchdogState {
   /** The nodes report that another watchdog is active. */
   STANDBY(Kind.STEADY),
   /**
-   * All members have lost contact with the active watchdog. This standby waits briefly, so that standbys earlier in the configured list can take over first (W6).
+   * All members have lost contact with the active watchdog. This standby waits briefly, so that
+   * standbys earlier in the configured list can take over first (W6).
    */
   CANDIDATE(Kind.TIMED),
   /**
-   * The standby has chosen a ballot for a takeover, and is collecting the members' promises to accept that ballot (W3).
+   * The standby has chosen a ballot for a takeover, and is collecting the members' promises to
+   * accept that ballot (W3).
    */
   PREPARING(Kind.TIMED),
   /**
-   * The takeover is blocked, because a node's promise has not arrived in time. The watchdog keeps requesting promises for the same ballot.
+   * The takeover is blocked, because a node's promise has not arrived in time. The watchdog keeps
+   * requesting promises for the same ballot.
    */
   PREPARE_BLOCKED(Kind.BLOCKED),
   /** No watchdog is active, and this one cannot begin a takeover. */

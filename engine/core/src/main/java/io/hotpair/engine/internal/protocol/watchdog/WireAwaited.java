@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The cluster's wire protocol version, and the processes that block its upgrade. Each set of processes is a bit mask of {@link ProcessIds}.
+ * The cluster's wire protocol version, and the processes that block its upgrade. Each set of
+ * processes is a bit mask of {@link ProcessIds}.
  *
  * @param next the pending version, or the same as {@code version} if no upgrade is pending.
  * @param away the processes that have not reported their supported versions recently.
@@ -13,7 +14,8 @@ import java.util.stream.IntStream;
  */
 public record WireAwaited(int version, int next, long away, long older) {
   /**
-   * Returns whether an upgrade is pending. While it is pending, any process can still be rolled back to its previous build.
+   * Returns whether an upgrade is pending. While it is pending, any process can still be rolled
+   * back to its previous build.
    */
   public boolean canRollBack() {
     return next > version;
@@ -26,9 +28,7 @@ public record WireAwaited(int version, int next, long away, long older) {
         .toList();
   }
 
-  /**
-   * Returns the text of the notice about the pending upgrade.
-   */
+  /** Returns the text of the notice about the pending upgrade. */
   public String text() {
     String without = String.join(",", speakers(away).mapToObj(ProcessIds::word).toList());
     String command = "hotpair wire " + next + " --without " + without;

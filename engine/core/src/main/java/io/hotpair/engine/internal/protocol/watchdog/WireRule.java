@@ -6,7 +6,10 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 
 /**
- * Manages the cluster's wire protocol version (I4). The version increases once every configured process supports a newer version. A process may register only if its build is compatible with the cluster's version. A restarted process that is accepted can therefore communicate with all other processes. This class does not allocate in the steady state.
+ * Manages the cluster's wire protocol version (I4). The version increases once every configured
+ * process supports a newer version. A process may register only if its build is compatible with the
+ * cluster's version. A restarted process that is accepted can therefore communicate with all other
+ * processes. This class does not allocate in the steady state.
  */
 final class WireRule {
   private final Register register;
@@ -63,7 +66,8 @@ final class WireRule {
   }
 
   /**
-   * Records the supported versions of a newly registered process. They replace the versions of the node's previous process.
+   * Records the supported versions of a newly registered process. They replace the versions of the
+   * node's previous process.
    */
   void onRegistered(RegistrationRequest request, long incarnation, long nowNs) {
     onSpeaks(
@@ -71,15 +75,15 @@ final class WireRule {
   }
 
   /**
-   * Returns the wire protocol version that the cluster has after this process registers. For the cluster's first process, this is the highest version that both the process and this watchdog support.
+   * Returns the wire protocol version that the cluster has after this process registers. For the
+   * cluster's first process, this is the highest version that both the process and this watchdog
+   * support.
    */
   int versionWith(RegistrationRequest request) {
     return version() != 0 ? version() : Math.min(request.wire().newest(), roster.wire().newest());
   }
 
-  /**
-   * Returns why a process's build is not allowed to register, or null if it is allowed.
-   */
+  /** Returns why a process's build is not allowed to register, or null if it is allowed. */
   String objection(RegistrationRequest request, long nowNs) {
     WireVersions own = request.wire();
     String name = ProcessIds.name(request.nodeId()) + " (" + request.storage().label() + ")";
@@ -113,7 +117,8 @@ final class WireRule {
   }
 
   /**
-   * Raises the wire protocol version on an operator's request, without waiting for the given absent processes. The request names the new version, so repeating it has no further effect (I5).
+   * Raises the wire protocol version on an operator's request, without waiting for the given absent
+   * processes. The request names the new version, so repeating it has no further effect (I5).
    *
    * @throws SpentDecisionException if the cluster already has that version.
    * @throws IllegalArgumentException if that version is not pending.
@@ -177,9 +182,7 @@ final class WireRule {
     }
   }
 
-  /**
-   * Ensures that the upgrade status is reported again when this watchdog next becomes active.
-   */
+  /** Ensures that the upgrade status is reported again when this watchdog next becomes active. */
   void onStepDown() {
     isReported = false;
   }
