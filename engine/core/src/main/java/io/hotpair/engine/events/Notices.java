@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The text gives the state, its impact, and the action to take. Listeners receive a notice once,
  * however often it is raised. They receive it again if it was cleared or if its text changes, so
- * leave out values that keep changing, such as a count. A notice about one node or file has that in
- * its key ({@code node.1}).
+ * leave out values that keep changing, such as a count. If a notice concerns one node or file, its
+ * key names that node or file, as in {@code node.1}.
  *
  * <p>The commands print each notice on standard error, and {@code hotpair status} lists the current
  * ones. An embedded replica writes them to its event log and passes them to its listeners. Any

@@ -10,8 +10,8 @@ import java.io.IOException;
  * <ul>
  *   <li>Type 1 becomes a new limit order, type 2 a reduce, and type 3 a cancel.
  *   <li>Type 4, the execution of a visible order, becomes an order on the opposite side that
- *       matches the executed order. It is skipped if the file never added the executed order,
- *       because it would match a different order.
+ *       matches the executed order. The trade is skipped if the file never added the executed
+ *       order. Otherwise the replayed trade would match a different order.
  *   <li>Types 5 (hidden executions) and 6 (auctions) are skipped.
  *   <li>Type 7 halts the symbol if the price is -1, and resumes it if the price is 1. Price 0 means
  *       that only quoting resumes, and is skipped.

@@ -27,7 +27,7 @@ final class SimRun {
   /** In one of this many runs, the cluster has an observer. */
   private static final int ONE_WITH_AN_OBSERVER = 4;
 
-  /** In one of this many runs, the processes run builds with different wire versions. */
+  /** One simulation run in nine mixes builds with different wire versions. */
   private static final int ONE_WITH_MIXED_WIRE = 9;
 
   /** In one of this many runs, the first client has a named session. */
