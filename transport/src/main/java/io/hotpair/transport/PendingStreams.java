@@ -27,7 +27,8 @@ final class PendingStreams {
   private static final long CHALLENGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A sender repeats its setup frame at most ten times a second. If two setup frames are closer together than this interval, the second one is ignored.
+   * A sender repeats its setup frame at most ten times a second. If two setup frames are closer
+   * together than this interval, the second one is ignored.
    */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 

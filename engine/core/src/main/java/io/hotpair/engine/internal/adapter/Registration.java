@@ -210,6 +210,9 @@ public final class Registration {
       return;
     }
     RegistrationResponse answer = open.values().iterator().next();
+    if (membership.clusterId() == ClusterId.UNKNOWN) {
+      kept.clear();
+    }
     // The directory's cluster id must be on disk before the node takes part.
     keeper.join(answer.clusterId(), answer.registerId());
     cluster.set(answer.clusterId());

@@ -146,6 +146,20 @@ public final class StoredRegister implements AutoCloseable {
     return taken;
   }
 
+  /**
+   * Durably discards the stored view before a directory joins a cluster. A directory that never
+   * served leaves its cluster at a restart, but may have stored a view. That view's version could
+   * exceed those of the next cluster, whose views would then never be stored.
+   */
+  public void clear() {
+    if (kept.view().version() != 0) {
+      kept = StoredView.NONE;
+      newcomer = null;
+      store.write(kept, null);
+      store.force();
+    }
+  }
+
   /** Fsyncs any pending write. Call this only on a thread that may block. */
   public void flush() {
     if (!store.isForced()) {

@@ -53,6 +53,13 @@ class StoredRegisterTest implements StoredRegister.Store {
     assertTrue(register.isOutdated(3, 0), "the register has the last word on what is beside it");
   }
 
+  @Test
+  void shouldStoreTheFirstViewOfAnotherClusterAfterItIsCleared() {
+    register.clear();
+    register.onView(told(1));
+    assertEquals(told(1), register.kept());
+  }
+
   @Override
   public void write(StoredView view, Member asked) {}
 
