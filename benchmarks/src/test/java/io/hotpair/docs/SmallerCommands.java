@@ -63,6 +63,8 @@ final class SmallerCommands {
     NAMES.put("report a.json", "report json");
     NAMES.put("my\\.Engine", SampleEngine.class.getName());
     NAMES.put("--create-for ID", "--create-for 0123456789abcdef");
+    // The journal is the order book's, whose service version takes effect in record 2.
+    NAMES.put("--to-sequence N --query", "--to-sequence 1 --query");
     NAMES.put("--to-sequence N", "--to-sequence 10");
     NAMES.put("\\bDIR-B\\b", JOURNALS + "/node-1");
     NAMES.put("\\bDIR(-A)?\\b", JOURNALS + "/node-0");

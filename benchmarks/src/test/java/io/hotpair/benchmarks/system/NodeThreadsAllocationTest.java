@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class NodeThreadsAllocationTest {
   private static final int SIZE = 100;
   private static final int WINDOW = 30_000;
-  private static final int MOST_WINDOWS = 6;
+  private static final int MOST_WINDOWS = 40;
   private static final int NODES = 2;
   private static final List<String> THREADS = List.of("hotpair-sequencing", "hotpair-apply");
   // Aeron's client and driver periodically check files and timers, regardless of the load.
@@ -60,7 +60,8 @@ final class NodeThreadsAllocationTest {
       PairHarness.await(
           "the pair is fully redundant", client, () -> pair.isWhole() && client.isOpen());
       double least = Double.MAX_VALUE;
-      // Repeat until the code is compiled, because uncompiled code may allocate.
+      // Repeat until a window is undisturbed. Uncompiled code may allocate, and so do the catch-up
+      // requests of a standby that had no core for a while.
       for (int i = 1; i <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; i++) {
         long before = allocated();
         drive(client, WINDOW);
