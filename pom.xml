@@ -364,14 +364,15 @@
         <version>3.5.4</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
-          <!-- The processes that these tests start have it from here. They live for seconds, of which C2
-               would take the half. -->
+          <!-- The processes that these tests start inherit these options. They live for seconds, and
+               the C2 compiler would take half of their CPU time. -->
           <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
           <groups>${it.tags}</groups>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
+            <HOTPAIR_CLASS_ARCHIVE>${project.build.directory}/test-classes.jsa</HOTPAIR_CLASS_ARCHIVE>
           </environmentVariables>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>

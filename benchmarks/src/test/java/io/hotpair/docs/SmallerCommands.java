@@ -21,6 +21,7 @@ final class SmallerCommands {
           "(git|mvn|export) .*", // the build that this test is part of, and docs/tally/run
           "(java|keytool) .*", // docs/tally/run, FixGatewayIT, FixAccessIT
           "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
+          "\\./hotpair cache", // needs the real script: ArchiveIT
           "(perf|jfr) .*", // third-party tools
           // Drill variants: DrillIT
           ".* drill .*(--kill (?!none)|--fault|--orders|--service|--jar|--system|--set|--netns).*",

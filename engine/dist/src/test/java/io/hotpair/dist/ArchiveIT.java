@@ -2,6 +2,7 @@ package io.hotpair.dist;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.lang.module.ModuleFinder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -115,6 +118,31 @@ class ArchiveIT {
     assertTrue(
         simulated.startsWith("transient, 2 nodes, 1 watchdog, seeds 1 to 10: 10 runs, 0 failed"),
         simulated);
+  }
+
+  @Test
+  void shouldLoadClassesFromTheClassDataArchiveUntilAJarChanges()
+      throws IOException, InterruptedException {
+    String fromArchive = "io.hotpair.engine.cli.Hotpair source: shared objects file";
+    assertFalse(runWith("--version", "-Xlog:class+load").contains(fromArchive));
+
+    assertTrue(runWith("cache", "").startsWith("created " + archive.toRealPath().resolve("lib")));
+    assertTrue(runWith("--version", "-Xlog:class+load").contains(fromArchive));
+    assertTrue(runWith("--version", "-XX:-UseCompressedOops").matches("hotpair \\S+\\R"));
+
+    Path jar = only(archive.resolve("lib"), "hotpair-core-*.jar");
+    Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
+    String loaded = runWith("--version", "-Xlog:class+load");
+    assertFalse(loaded.contains(fromArchive));
+    assertTrue(loaded.contains("java.lang.Object source: shared objects file"), "the JDK's own");
+  }
+
+  private static String runWith(String command, String jvmOptions)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(archive.resolve("hotpair").toString(), command);
+    builder.environment().put("JAVA_HOME", JAVA.getParent().getParent().toString());
+    builder.environment().put("HOTPAIR_JAVA_OPTIONS", jvmOptions);
+    return run(builder);
   }
 
   @Test

@@ -43,7 +43,8 @@ import picocli.CommandLine.Command;
       JournalCommand.class,
       SimulateCommand.class,
       KeyCommand.class,
-      SettingsCommand.class
+      SettingsCommand.class,
+      CacheCommand.class
     })
 public final class Hotpair {
   private static final Set<String> SERVING = Set.of("node", "watchdog", "trial");

@@ -2,6 +2,7 @@ package io.hotpair.engine.harness;
 
 import io.hotpair.engine.JvmOptions;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -79,6 +80,14 @@ public final class JavaCommand {
       if (NOT_INHERITED.stream().noneMatch(option::startsWith)) {
         command.add(option);
       }
+    }
+    if (javaHome.equals(Path.of(System.getProperty("java.home")))) {
+      ClassArchive.ofEnvironment()
+          .filter(Files::exists)
+          .ifPresent(
+              archive -> command.addAll(List.of(ClassArchive.OPTION + archive, "-Xlog:cds=off")));
+    } else {
+      command.removeIf(option -> option.startsWith(ClassArchive.OPTION));
     }
     command.addAll(OF_NODES);
     command.addAll(jvmOptions);
