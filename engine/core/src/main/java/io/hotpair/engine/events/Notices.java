@@ -105,11 +105,16 @@ public final class Notices {
    * @param lastingNs how long the condition must last, such as {@link #SETTLING_NS}.
    */
   public synchronized void raise(String key, String text, long lastingNs) {
-    Notice notice = new Notice(key, text.replaceAll("\\s*[\\r\\n]+\\s*", " "));
+    Notice notice = new Notice(key, inOneLine(text));
     Condition condition = conditions.get(key);
     if (condition == null || !condition.notice.equals(notice)) {
       conditions.put(key, new Condition(notice, System.nanoTime() + lastingNs));
     }
+  }
+
+  private static String inOneLine(String text) {
+    boolean hasLineBreak = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
+    return hasLineBreak ? text.replaceAll("\\s*[\\r\\n]+\\s*", " ") : text;
   }
 
   /**

@@ -11,6 +11,9 @@ final class Texts {
 
   /** Returns the longest prefix of the text that takes at most {@code maxBytes} bytes in UTF-8. */
   static String cut(String text, int maxBytes) {
+    if (length(text) <= maxBytes) {
+      return text;
+    }
     CharBuffer characters = CharBuffer.wrap(text);
     StandardCharsets.UTF_8
         .newEncoder()

@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.protocol.identity;
 
+import java.util.HexFormat;
+
 /**
  * Replaces a string with a short form that contains only its hash. This lets the storage identities
  * of all nodes fit in one datagram. It works because those strings are only compared for equality,
@@ -22,7 +24,7 @@ public final class Digest {
       return 0;
     }
     if (isShort(text)) {
-      return Long.parseUnsignedLong(text, 1, LENGTH, 16);
+      return HexFormat.fromHexDigitsToLong(text, 1, LENGTH);
     }
     long digest = FNV_OFFSET; // FNV-1a, over UTF-16 units
     for (int i = 0; i < text.length(); i++) {
@@ -33,8 +35,7 @@ public final class Digest {
 
   /** Returns the short form for a hash, or an empty string for 0. */
   public static String text(long digest) {
-    String digits = Long.toHexString(digest);
-    return digest == 0 ? "" : MARK + "0".repeat(LENGTH - 1 - digits.length()) + digits;
+    return digest == 0 ? "" : MARK + HexFormat.of().toHexDigits(digest);
   }
 
   static boolean isSame(String one, String other) {

@@ -14,8 +14,9 @@ import org.HdrHistogram.Histogram;
  * pp. 66-78. This class uses an empirical quantile instead of their normal distribution, because
  * gaps on a shared machine have a long tail.
  *
- * <p>Two histograms alternate, so a gap counts for one to two windows. The ceiling applies until
- * there are enough samples, because the longest of a few gaps is a poor predictor.
+ * <p>The quantile covers the current and the previous window, so a gap counts for one to two
+ * windows. The ceiling applies until there are enough samples, because the longest of a few gaps is
+ * a poor predictor.
  *
  * <p>Gaps are not added to the histograms while another node is starting or catching up, or shortly
  * afterwards. If nodes share a machine, disk or network, those gaps reflect that start and not
@@ -28,9 +29,13 @@ final class TimeoutEstimator {
 
   private final WatchdogTimings timings;
   private final long refreshNs;
+
+  /** The samples of the current window. */
+  private final Histogram current;
+
+  /** The samples of the current and the previous window. */
   private final Histogram sum;
-  private Histogram current;
-  private Histogram previous;
+
   private long windowNs;
   private long learnedNs;
   private long refreshedNs;
@@ -44,7 +49,6 @@ final class TimeoutEstimator {
     refreshNs = timings.patienceWindowNs() / REFRESHES_PER_WINDOW;
     long greatestNs = Math.max(2 * LEAST_NS, timings.patienceCeilingNs());
     current = new Histogram(LEAST_NS, greatestNs, 2);
-    previous = new Histogram(LEAST_NS, greatestNs, 2);
     sum = new Histogram(LEAST_NS, greatestNs, 2);
     restart(0);
   }
@@ -52,7 +56,7 @@ final class TimeoutEstimator {
   /** Discards all samples, because the node has a new process. */
   void restart(long nowNs) {
     current.reset();
-    previous.reset();
+    sum.reset();
     spanStartNs = nowNs;
     longestOfSpanNs = 0;
     longestBeforeNs = 0;
@@ -101,20 +105,16 @@ final class TimeoutEstimator {
     learnedNs += gapNs;
     windowNs += gapNs;
     if (windowNs >= timings.patienceWindowNs()) {
-      Histogram oldest = previous;
-      previous = current;
-      current = oldest;
+      current.copyInto(sum);
       current.reset();
       windowNs = 0;
     }
     current.recordValue(gapNs);
+    sum.recordValue(gapNs);
   }
 
   private void refresh(long nowNs) {
     refreshedNs = nowNs;
-    sum.reset();
-    sum.add(current);
-    sum.add(previous);
     long ordinaryNs = sum.getValueAtPercentile(100.0 * timings.patienceQuantile());
     long learnedNs = interval(Math.max(ordinaryNs, Math.max(longestOfSpanNs, longestBeforeNs)));
     patienceNs =
