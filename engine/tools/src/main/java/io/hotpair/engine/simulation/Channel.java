@@ -6,13 +6,16 @@ import java.util.Deque;
 /** One ordered stream from one incarnation of a process to one endpoint. */
 final class Channel {
   private final SimInterface from;
+  private final Inbox inbox;
   private final Deque<Envelope> envelopes = new ArrayDeque<>();
+  private long nextArrivalNs = Long.MAX_VALUE;
   private long lastArrivalNs;
 
   private record Envelope(Frame frame, long arrivalNs) {}
 
-  Channel(SimInterface from) {
+  Channel(SimInterface from, Inbox inbox) {
     this.from = from;
+    this.inbox = inbox;
   }
 
   SimInterface from() {
@@ -22,21 +25,28 @@ final class Channel {
   void add(Frame frame, long arrivalNs) {
     lastArrivalNs = Math.max(lastArrivalNs, arrivalNs);
     envelopes.addLast(new Envelope(frame, lastArrivalNs));
+    nextArrivalNs = Math.min(nextArrivalNs, lastArrivalNs);
+    inbox.wakeAt(nextArrivalNs);
   }
 
-  /** Returns the next frame that has arrived, or null if there is none. */
-  Frame peek(long nowNs) {
-    Envelope first = envelopes.peekFirst();
-    return first == null || first.arrivalNs() > nowNs ? null : first.frame();
+  /** Returns when the next frame arrives, or {@link Long#MAX_VALUE} if there is none. */
+  long nextArrivalNs() {
+    return nextArrivalNs;
+  }
+
+  /** Returns the next frame, which must exist. */
+  Frame peek() {
+    return envelopes.getFirst().frame();
   }
 
   void remove() {
     envelopes.pollFirst();
+    onRemoved();
   }
 
   void loseUpTo(long arrivalNs) {
-    while (!envelopes.isEmpty() && envelopes.peekFirst().arrivalNs() <= arrivalNs) {
-      envelopes.pollFirst();
+    while (!envelopes.isEmpty() && nextArrivalNs <= arrivalNs) {
+      remove();
     }
   }
 
@@ -45,6 +55,16 @@ final class Channel {
     while (lost-- > 0 && envelopes.peekLast().arrivalNs() > nowNs) {
       envelopes.pollLast();
     }
+    onRemoved();
+  }
+
+  private void onRemoved() {
+    nextArrivalNs = envelopes.isEmpty() ? Long.MAX_VALUE : envelopes.getFirst().arrivalNs();
+  }
+
+  /** Lets the inbox discard this channel as soon as it is empty. */
+  void onSenderDied(long nowNs) {
+    inbox.wakeAt(nowNs);
   }
 
   boolean isOver() {

@@ -28,6 +28,7 @@ final class FaultPlan {
   private final OperatorMistakes mistakes;
   private final int wrongClock;
   private final List<Repair> postponed = new ArrayList<>();
+  private long nextNs;
   private boolean isInjecting = true;
   private boolean isHealed;
 
@@ -58,9 +59,15 @@ final class FaultPlan {
     for (int i = 0; i < faults.length; i++) {
       dueNs[i] = randoms[i].about(parameters.meanIntervalNs(faults[i]));
     }
+    nextNs = earliestNs();
   }
 
+  /** Returns when the next fault or repair is due. */
   long nextNs() {
+    return nextNs;
+  }
+
+  private long earliestNs() {
     long next = Long.MAX_VALUE;
     for (long due : dueNs) {
       next = Math.min(next, due);
@@ -89,6 +96,7 @@ final class FaultPlan {
         }
       }
     }
+    nextNs = earliestNs();
   }
 
   private void happen(Fault fault) {
@@ -213,6 +221,7 @@ final class FaultPlan {
    */
   void later(long afterNs, Runnable action) {
     repairs.add(new Repair(sim.nowNs() + afterNs, action));
+    nextNs = earliestNs();
   }
 
   private void crash(SimNode node) {
@@ -335,6 +344,7 @@ final class FaultPlan {
     Arrays.fill(dueNs, Long.MAX_VALUE);
     postponed.addAll(repairs);
     repairs.clear();
+    nextNs = earliestNs();
   }
 
   /** Returns whether new faults may still begin. */

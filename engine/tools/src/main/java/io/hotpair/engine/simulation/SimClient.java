@@ -69,6 +69,7 @@ final class SimClient {
   private boolean isStopped;
   private boolean isDelayingFrames;
   private int starts;
+  private String channel = "";
   private long sessionId;
   private long oldest = 1;
   private long next = 1;
@@ -122,7 +123,7 @@ final class SimClient {
   }
 
   private void begin() {
-    starts++;
+    nextChannel();
     sessionId = index * 1_000_000L + starts;
     first.clear();
     isOpen = false;
@@ -458,7 +459,7 @@ final class SimClient {
     isUp = false;
     isOpen = false;
     nic.die(random, sim.nowNs());
-    starts++;
+    nextChannel();
     nextNs = sim.nowNs() + downNs;
     sim.event(name, "crashes");
   }
@@ -493,7 +494,12 @@ final class SimClient {
   }
 
   String channel() {
-    return index + ":" + starts;
+    return channel;
+  }
+
+  private void nextChannel() {
+    starts++;
+    channel = index + ":" + starts;
   }
 
   int endpoint() {

@@ -33,9 +33,13 @@ final class SimInterface {
     boolean isCut = random.happens(0.5);
     for (Channel[] ofType : channels) {
       for (Channel channel : ofType) {
-        if (isCut && channel != null) {
+        if (channel == null) {
+          continue;
+        }
+        if (isCut) {
           channel.loseTail(random, nowNs);
         }
+        channel.onSenderDied(nowNs);
       }
     }
   }

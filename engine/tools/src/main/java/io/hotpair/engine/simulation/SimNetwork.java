@@ -23,9 +23,12 @@ final class SimNetwork {
   private final RunParameters.Links links;
   private final long meanFaultNs;
   private final SimRandom random;
-  private final List<List<List<Channel>>> inboxes = new ArrayList<>();
+  private final Inbox[][] inboxes;
   private final boolean[][] isLosing;
-  private final boolean[][] isHolding;
+
+  /** Indexed by receiver and then by sender, unlike the other tables. */
+  private final boolean[][] isHeldAt;
+
   private final double[][] slowness;
   private final List<List<Frame>> sentViews = new ArrayList<>();
   private final boolean[][] isReliable;
@@ -36,15 +39,14 @@ final class SimNetwork {
     meanFaultNs = parameters.meanFaultNs();
     this.random = random;
     isLosing = new boolean[endpoints][endpoints];
-    isHolding = new boolean[endpoints][endpoints];
+    isHeldAt = new boolean[endpoints][endpoints];
     isReliable = new boolean[endpoints][endpoints];
     slowness = new double[endpoints][endpoints];
+    inboxes = new Inbox[endpoints][StreamType.values().length];
     for (int i = 0; i < endpoints; i++) {
-      List<List<Channel>> ofEndpoint = new ArrayList<>();
-      for (int type = 0; type < StreamType.values().length; type++) {
-        ofEndpoint.add(new ArrayList<>());
+      for (int type = 0; type < inboxes[i].length; type++) {
+        inboxes[i][type] = new Inbox(random, isHeldAt[i]);
       }
-      inboxes.add(ofEndpoint);
       sentViews.add(new ArrayList<>());
     }
   }
@@ -62,9 +64,8 @@ final class SimNetwork {
     }
     Channel channel = from.channel(type, to);
     if (channel == null) {
-      channel = new Channel(from);
+      channel = inboxes[to][type.ordinal()].open(from);
       from.channel(type, to, channel);
-      inboxes.get(to).get(type.ordinal()).add(channel);
     }
     long latencyNs = links.leastLatencyNs() + random.about(links.moreLatencyNs());
     if (!isHealed) {
@@ -92,10 +93,9 @@ final class SimNetwork {
    * Delivers frames late and in order, outside their stream, as if they had taken a slower route.
    */
   void stray(int from, StreamType type, int to, List<Frame> frames, long arrivalNs) {
-    Channel channel = new Channel(new SimInterface(from, 0));
+    Channel channel = inboxes[to][type.ordinal()].open(new SimInterface(from, 0));
     channel.from().die(random, arrivalNs);
     frames.forEach(frame -> channel.add(frame, arrivalNs));
-    inboxes.get(to).get(type.ordinal()).add(channel);
   }
 
   /**
@@ -103,29 +103,7 @@ final class SimNetwork {
    * refuses one.
    */
   int poll(int endpoint, StreamType type, int limit, long nowNs, Predicate<Frame> taker) {
-    List<Channel> channels = inboxes.get(endpoint).get(type.ordinal());
-    int size = channels.size();
-    if (size == 0) {
-      return 0;
-    }
-    int left = limit;
-    int first = size == 1 ? 0 : random.below(size);
-    boolean isOver = false;
-    for (int i = 0; i < size; i++) {
-      Channel channel = channels.get((first + i) % size);
-      boolean isHeld = isHolding[channel.from().endpoint()][endpoint];
-      for (Frame frame; left > 0 && !isHeld && (frame = channel.peek(nowNs)) != null; left--) {
-        if (!taker.test(frame)) {
-          break;
-        }
-        channel.remove();
-      }
-      isOver |= channel.isOver();
-    }
-    if (isOver) {
-      channels.removeIf(Channel::isOver);
-    }
-    return limit - left;
+    return inboxes[endpoint][type.ordinal()].poll(limit, nowNs, taker);
   }
 
   /** Sometimes delivers an old view to a process that has just started. */
@@ -148,18 +126,17 @@ final class SimNetwork {
    */
   void restart(int endpoint, long nowNs) {
     strayViews(endpoint, nowNs);
-    for (List<Channel> channels : inboxes.get(endpoint)) {
-      for (Channel channel : channels) {
-        if (isHolding[channel.from().endpoint()][endpoint]) {
-          continue;
-        }
-        channel.loseUpTo(random.happens(0.7) ? nowNs : Long.MAX_VALUE);
-      }
+    for (Inbox inbox : inboxes[endpoint]) {
+      inbox.onRestart(nowNs);
     }
   }
 
   void cut(int from, int to, boolean isLost) {
-    (isLost ? isLosing : isHolding)[from][to] = true;
+    if (isLost) {
+      isLosing[from][to] = true;
+    } else {
+      isHeldAt[to][from] = true;
+    }
   }
 
   void slow(int from, int to, double factor) {
@@ -168,7 +145,7 @@ final class SimNetwork {
 
   void reconnect(int from, int to) {
     isLosing[from][to] = false;
-    isHolding[from][to] = false;
+    isHeldAt[to][from] = false;
     slowness[from][to] = 0;
   }
 
@@ -179,7 +156,7 @@ final class SimNetwork {
   }
 
   boolean isBroken(int from, int to) {
-    return isLosing[from][to] || isHolding[from][to];
+    return isLosing[from][to] || isHeldAt[to][from];
   }
 
   /**
