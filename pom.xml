@@ -349,6 +349,7 @@
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
+            <HOTPAIR_WARM_UP>failover</HOTPAIR_WARM_UP>
           </environmentVariables>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -372,6 +373,7 @@
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
+            <HOTPAIR_WARM_UP>failover</HOTPAIR_WARM_UP>
             <HOTPAIR_CLASS_ARCHIVE>${project.build.directory}/test-classes.jsa</HOTPAIR_CLASS_ARCHIVE>
           </environmentVariables>
           <systemPropertyVariables>

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeStorage {
   static final String OUTPUTS_NAME = "outputs";
+  private static final int SCRATCH_BLOCK_BYTES = 4 << 20;
 
   final ChronicleJournal journal;
   final NodeSnapshots snapshots;
@@ -35,10 +36,13 @@ final class NodeStorage {
   NodeStorage(ReplicaContext context, StorageHealth health, ReplicaResources resources) {
     settings = context.checked;
     this.health = health;
+    int blockBytes =
+        context.isScratch ? SCRATCH_BLOCK_BYTES : ChronicleJournal.Context.DEFAULT_BLOCK_BYTES;
     journal =
         ChronicleJournal.open(
             settings
                 .journalIn(settings.directory)
+                .blockBytes(blockBytes)
                 .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS))
                 .archiveDirectory(settings.snapshots.archive()));
     NodeSnapshots opened = null;

@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings, the service and the listeners for launching a {@link Replica}. Do not change a
@@ -29,6 +32,7 @@ public final class ReplicaContext {
   Settings settings = Settings.defaults();
   ReplicatedService service;
   CheckedServiceFactory serviceFactory;
+  Supplier<OperationGenerator> warmUpGenerator;
   EventLog eventLog;
   private NoticeListener noticeListener;
   RoleListener roleListener;
@@ -51,6 +55,12 @@ public final class ReplicaContext {
    * clients a few milliseconds.
    */
   boolean isInTest;
+
+  /**
+   * Whether the replica belongs to a {@link ScratchCluster}. It is then small, and hidden from
+   * tools.
+   */
+  boolean isScratch;
 
   /** The validated settings. Null until {@link #conclude} has run. */
   ReplicaSettings checked;
@@ -94,7 +104,8 @@ public final class ReplicaContext {
 
   /**
    * Sets a factory for the service. The replica runs one instance, and replays its journal into a
-   * second instance to take snapshots. Without a factory, the replica takes no snapshots.
+   * second instance to take snapshots. The warm-up runs two more instances for a while. Without a
+   * factory, the replica takes no snapshots and does not warm up the service.
    *
    * @param value returns a new, empty instance on every call. Instances must not share mutable
    *     state. The launch calls the factory twice, and fails if it gets the same instance both
@@ -102,6 +113,20 @@ public final class ReplicaContext {
    */
   public ReplicaContext serviceFactory(Supplier<ReplicatedService> value) {
     serviceFactory = value == null ? null : new CheckedServiceFactory(value);
+    return this;
+  }
+
+  /**
+   * Sets the source of the operations with which the replica warms up scratch instances of the
+   * service. The serving instance never receives these operations. This needs a {@link
+   * #serviceFactory}.
+   *
+   * @param value creates the generator, on a background thread. With null, the default, the warm-up
+   *     repeats the last operations in the journal.
+   */
+  @NullMarked
+  public ReplicaContext warmUpGenerator(@Nullable Supplier<OperationGenerator> value) {
+    warmUpGenerator = value;
     return this;
   }
 

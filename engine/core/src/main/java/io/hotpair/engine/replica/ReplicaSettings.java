@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
@@ -43,6 +44,9 @@ final class ReplicaSettings {
 
   private static final int LEAST_SLOTS = 64;
 
+  /** Unlike a system property, this variable also reaches the nodes that a test starts. */
+  private static final String WARM_UP_VARIABLE = "HOTPAIR_WARM_UP";
+
   /** The raw settings, for values that only one component reads. */
   final Settings all;
 
@@ -54,6 +58,7 @@ final class ReplicaSettings {
   /** Whether this node is an observer, which is never a member (P12). */
   final boolean isObserver;
 
+  final WarmUpMode warmUp;
   final PipelineSettings pipeline;
   final SnapshotSettings snapshots;
   final int sequencingCore;
@@ -95,8 +100,28 @@ final class ReplicaSettings {
     forceRecords = readForce(Setting.FORCE_RECORDS);
     forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
     writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;
+    warmUp = readWarmUp(settings, System.getenv().getOrDefault(WARM_UP_VARIABLE, ""));
     clusterName = settings.get(Setting.CLUSTER);
     directory = Path.of(settings.get(Setting.DIR));
+  }
+
+  static WarmUpMode readWarmUp(Settings settings, String variable) {
+    if (settings.isGiven(Setting.WARM_UP) || variable.isBlank()) {
+      return settings.getEnum(Setting.WARM_UP, WarmUpMode.class);
+    }
+    try {
+      return settings
+          .with(Setting.WARM_UP, variable.strip())
+          .getEnum(Setting.WARM_UP, WarmUpMode.class);
+    } catch (SettingsException e) {
+      throw new SettingsException(
+          WARM_UP_VARIABLE
+              + "='"
+              + variable
+              + "' must be "
+              + Setting.WARM_UP.allowedValues()
+              + ". Correct the environment variable, or unset it.");
+    }
   }
 
   private PipelineSettings readPipeline() {

@@ -114,9 +114,10 @@ public final class ReplicaStatus {
   }
 
   /**
-   * Returns whether the warm-up has finished. Until then, a failover to this node takes longer,
-   * because it runs code that is not compiled yet. If the warm-up fails, it raises a notice and the
-   * result stays false. Observers and test nodes have no warm-up, and always return true.
+   * Returns whether the warm-up has finished. Until then, operations and a failover to this node
+   * take longer, because they run code that is not compiled yet. If the warm-up fails, it raises a
+   * notice and the result stays false. Observers, test nodes and nodes with {@code hotpair.warm.up
+   * = off} have no warm-up, and always return true.
    */
   public boolean isWarm() {
     return isWarm;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterParts;
@@ -11,6 +12,7 @@ import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.host.ClockNotices;
+import io.hotpair.engine.internal.host.DriverFactory;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.OtherClusters;
@@ -95,7 +97,11 @@ final class ReplicaWiring {
 
   private MediaDriverLauncher openDriver() {
     if (context.process == null) {
-      return opened(settings.host.driver().forNode(settings.nodeId, failure::onError));
+      DriverFactory drivers = settings.host.driver();
+      return opened(
+          context.isScratch
+              ? drivers.forScratchNode(failure::onError)
+              : drivers.forNode(settings.nodeId, failure::onError));
     }
     opened(context.process.listen(failure::onError));
     return context.process.driver();
@@ -105,7 +111,10 @@ final class ReplicaWiring {
     ProtocolSettings protocol =
         context.isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
     // For measurements, a service can implement StageObserver to observe the pipeline's stages.
-    StageObserver stages = context.service instanceof StageObserver own ? own : StageObserver.NONE;
+    StageObserver stages =
+        !context.isScratch && context.service instanceof StageObserver own
+            ? own
+            : StageObserver.NONE;
     return new Node(
         new NodeSettings(settings.nodeId, protocol, settings.pipeline),
         journal,
@@ -125,6 +134,9 @@ final class ReplicaWiring {
   void start(StorageHealth storage, StorageRepair repair, Consumer<ReplicaThreads> onThreads) {
     if (settings.isObserver) {
       node.observe();
+    }
+    if (context.isScratch) {
+      node.markAllAsPossibleRepeats();
     }
     NodeOutputs outputs = NodeOutputs.open(context, files, node, driver::wake, storage);
     restoreSnapshot();
@@ -152,6 +164,7 @@ final class ReplicaWiring {
             repair.trigger(node, files),
             new RoleNotices(log.notices(), topology.watchdogs()),
             failure);
+    Agent warmUp = newWarmUp();
     // These three run at close, after the threads have stopped and before the earlier resources are
     // closed.
     opened(this::logStop);
@@ -162,7 +175,27 @@ final class ReplicaWiring {
     onThreads.accept(threads);
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
     startBackground(threads, outputs, cluster, directory, keeper, upkeep, counters);
-    opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
+    if (warmUp != null) {
+      threads.startInBackground(warmUp, ReplicaThreads.UPKEEP_IDLE_NS);
+    }
+    if (!context.isScratch) {
+      opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
+    }
+  }
+
+  /**
+   * Returns the agent that warms up this node, or null if the node is in a test or has no warm-up.
+   */
+  private Agent newWarmUp() {
+    if (context.isInTest) {
+      node.sharedRole().onWarm();
+      return null;
+    }
+    Path stage = settings.directory.resolve("rehearsal");
+    WarmUpMode mode = settings.isObserver ? WarmUpMode.OFF : settings.warmUp;
+    // This closes after the node's threads, so waiting for it does not delay a failover.
+    DataPathWarmUp dataPath = opened(new DataPathWarmUp(context, node, journal, stage));
+    return new WarmUpAgent(stage, epochClock, node.sharedRole(), log, mode, dataPath::run);
   }
 
   private void restoreSnapshot() {
@@ -249,13 +282,6 @@ final class ReplicaWiring {
     threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     if (roles != null) {
       threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
-    }
-    if (!context.isInTest && !settings.isObserver) {
-      Path stage = settings.directory.resolve("rehearsal");
-      Agent rehearsal = new WarmUpAgent(stage, epochClock, node.sharedRole(), log);
-      threads.startInBackground(rehearsal, ReplicaThreads.UPKEEP_IDLE_NS);
-    } else {
-      node.sharedRole().onWarm();
     }
     threads.startJournalTasks(journal);
     Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());

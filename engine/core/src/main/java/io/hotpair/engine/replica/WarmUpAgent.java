@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.PeerAdapter;
 import io.hotpair.engine.internal.host.HostClocks;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.Agent;
@@ -32,38 +34,67 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs the warm-up, which simulates failovers to load and compile the failover code. The first real
- * failover may come months later, and would otherwise run uncompiled code.
+ * Runs the warm-up, which loads and compiles first the failover code and then the data path. The
+ * first real failover and the first real burst would otherwise run uncompiled code.
  *
  * <p>The warm-up starts only after the node has its role, so that it does not delay waiting
  * clients. If the warm-up fails, the node keeps serving.
  */
 final class WarmUpAgent implements Agent {
   private static final int CPU_PERCENT = 25;
+  private static final String NO_SERVICE = "not warmed up";
 
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final SharedRole sharedRole;
   private final EventLog log;
+  private final WarmUpMode mode;
+  private final Supplier<DataPathWarmUp.Result> dataPath;
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
-  WarmUpAgent(Path directory, EpochNanoClock epochClock, SharedRole sharedRole, EventLog log) {
+  WarmUpAgent(
+      Path directory,
+      EpochNanoClock epochClock,
+      SharedRole sharedRole,
+      EventLog log,
+      WarmUpMode mode,
+      Supplier<DataPathWarmUp.Result> dataPath) {
     this.directory = directory;
     this.epochClock = epochClock;
     this.sharedRole = sharedRole;
     this.log = log;
+    this.mode = mode;
+    this.dataPath = dataPath;
+    if (mode == WarmUpMode.OFF) {
+      onWarm(new DataPathWarmUp.Result(0, "off", NO_SERVICE), System.nanoTime());
+    }
+  }
+
+  /** Deletes the files of a process that was killed during its warm-up. */
+  @Override
+  public void onStart() {
+    IoUtil.delete(directory.toFile(), true);
   }
 
   @Override
   public int doWork() {
+    if (mode == WarmUpMode.OFF) {
+      throw new AgentTerminationException("there is no warm-up");
+    }
     if (!sharedRole.isAnswering()) {
       return 0;
     }
     try {
+      long fromNs = System.nanoTime();
       rehearse();
-      sharedRole.onWarm();
+      DataPathWarmUp.Result result =
+          mode == WarmUpMode.FULL
+              ? dataPath.get()
+              : new DataPathWarmUp.Result(0, "failover only", NO_SERVICE);
+      IoUtil.delete(directory.toFile(), true);
+      onWarm(result, fromNs);
     } catch (IOException | RuntimeException | Error e) {
       // Stopping the node cancels the warm-up, which is not a failure.
       if (!Thread.currentThread().isInterrupted() && !sharedRole.isStopped()) {
@@ -76,8 +107,22 @@ final class WarmUpAgent implements Agent {
     throw new AgentTerminationException("the warm-up has finished or failed");
   }
 
+  private void onWarm(DataPathWarmUp.Result result, long fromNs) {
+    long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
+    log.event(
+        "warm",
+        "operations",
+        result.operations(),
+        "tookMs",
+        tookMs,
+        "why",
+        result.why(),
+        "service",
+        result.service());
+    sharedRole.onWarm();
+  }
+
   private void rehearse() throws IOException {
-    IoUtil.delete(directory.toFile(), true);
     long fromNs = System.nanoTime();
     try (EventLog rehearsedLog = EventLog.open(directory.resolve("events"), "rehearsal")) {
       LoggedNodeEvents events =

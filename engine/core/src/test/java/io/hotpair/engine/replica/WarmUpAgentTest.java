@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.node.SharedRole;
@@ -71,6 +73,12 @@ class WarmUpAgentTest {
   }
 
   private WarmUpAgent agent(Path at, EventLog log) {
-    return new WarmUpAgent(at, new HostClocks(0), sharedRole, log);
+    return new WarmUpAgent(
+        at,
+        new HostClocks(0),
+        sharedRole,
+        log,
+        WarmUpMode.FAILOVER,
+        () -> fail("the data path was warmed up"));
   }
 }

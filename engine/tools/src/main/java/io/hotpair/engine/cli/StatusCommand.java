@@ -142,7 +142,7 @@ final class StatusCommand extends Subcommand {
   private void printNode(NodeStatus own) {
     printf(
         ": %s in view %s, epoch %s (%s, rules version %d.%d); appended %s, committed %s, applied"
-            + " %s, lag %s; watchdog %s%n",
+            + " %s, lag %s; watchdog %s%s%n",
         own.role(),
         shortForm(own, "version"),
         shortForm(own, "epoch"),
@@ -155,7 +155,16 @@ final class StatusCommand extends Subcommand {
         grouped(own, "lag"),
         own.known("watchdog silent ns").isEmpty()
             ? "never seen"
-            : "seen " + ms(own, "watchdog silent ns") + " ms ago");
+            : "seen " + ms(own, "watchdog silent ns") + " ms ago",
+        warmth(own));
+  }
+
+  /** Returns an empty string for a node whose build does not report whether it is warm. */
+  private static String warmth(NodeStatus own) {
+    if (own.known("warm").isEmpty()) {
+      return "";
+    }
+    return own.value("warm") == 1 ? "; warm" : "; not warm yet";
   }
 
   private static String plain(NodeStatus node, String name) {

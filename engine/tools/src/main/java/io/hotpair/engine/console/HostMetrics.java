@@ -78,6 +78,7 @@ final class HostMetrics {
     number(Metric.NODE_LAG, of, own, "lag");
     number(Metric.NODE_MEMBERS, of, own, "members of the view");
     number(Metric.NODE_EXPECTED_MEMBERS, of, own, "nodes of the pair");
+    number(Metric.NODE_WARM, of, own, "warm");
     number(Metric.NODE_SESSIONS, of, own, "sessions");
     number(Metric.NODE_OUTPUTS, of, own, "outputs");
     number(Metric.NODE_SUBSCRIBERS, of, own, "followers");

@@ -98,6 +98,12 @@ public enum Metric {
       Type.GAUGE, "hotpair_node_members", "Nodes in the node's view.", "cluster", "process"),
   NODE_EXPECTED_MEMBERS(
       Type.GAUGE, "hotpair_node_expected_members", "Nodes in hotpair.nodes.", "cluster", "process"),
+  NODE_WARM(
+      Type.GAUGE,
+      "hotpair_node_warm",
+      "1 once the node's warm-up has finished, and 0 before.",
+      "cluster",
+      "process"),
   NODE_SESSIONS(Type.GAUGE, "hotpair_node_sessions", "Open client sessions.", "cluster", "process"),
   NODE_OUTPUTS(
       Type.COUNTER,

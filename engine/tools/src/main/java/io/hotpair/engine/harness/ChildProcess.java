@@ -25,6 +25,8 @@ public final class ChildProcess implements AutoCloseable {
   public static ChildProcess start(String name, List<String> command, Path output)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
+    // A test starts many nodes on few cores. A run that needs warm nodes sets hotpair.warm.up.
+    builder.environment().putIfAbsent("HOTPAIR_WARM_UP", "failover");
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     return new ChildProcess(name, builder.start(), output);

@@ -133,6 +133,11 @@ final class ServiceClass {
         .getPath();
   }
 
+  /** Returns whether any generator is declared, without loading it. */
+  boolean hasGenerator() {
+    return loader.getResource("META-INF/services/" + OperationGenerator.class.getName()) != null;
+  }
+
   /** Returns whether the user's jars declare a generator. */
   boolean hasOwnGenerator() {
     return loader instanceof ServiceJarLoader own && own.declares(OperationGenerator.class);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** A service that the commands can run. It is either a built-in service or a user's class. */
 public final class ServiceKind {
@@ -178,6 +179,24 @@ public final class ServiceKind {
     return given != null || type == null
         ? Optional.ofNullable(given)
         : type.newGenerator().map(ServiceKind::generate);
+  }
+
+  /** Returns the source of the operations that warm up the service, or null if there is none. */
+  public Supplier<OperationGenerator> warmUpGenerator() {
+    if (type != null) {
+      return type.hasGenerator() ? () -> type.newGenerator().orElseThrow() : null;
+    }
+    return flow == FlowKind.RECORDED ? null : this::newSampleGenerator;
+  }
+
+  private OperationGenerator newSampleGenerator() {
+    OperationSource source = open(Optional.empty(), 1, Long.MAX_VALUE);
+    UnsafeBuffer next = new UnsafeBuffer(new byte[source.longest()]);
+    return (random, operation) -> {
+      int length = source.next(next, 0);
+      operation.putBytes(0, next, 0, length);
+      return length;
+    };
   }
 
   /**

@@ -34,6 +34,7 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter snapshotFailing;
   private final Counter failingStorageTasks;
   private final Counter primarySilentNs;
+  private final Counter warm;
 
   /**
    * Opens the counters.
@@ -68,6 +69,7 @@ public final class NodeCounters implements AutoCloseable {
     snapshotFailing = counters.add(type + 22, "snapshot failing (1: the last attempt failed)");
     failingStorageTasks = counters.add(type + 23, "failing storage tasks");
     primarySilentNs = counters.add(type + 24, "primary silent ns");
+    warm = counters.add(type + 25, "warm (1: the warm-up has finished)");
   }
 
   /** Publishes the node's role and view. */
@@ -87,6 +89,7 @@ public final class NodeCounters implements AutoCloseable {
     hotpairRules.setRelease(node.rulesInForce().hotpair());
     serviceRules.setRelease(node.rulesInForce().service());
     sessions.setRelease(node.sessions());
+    warm.setRelease(node.sharedRole().isWarm() ? 1 : 0);
     outputs.setRelease(node.outputs().said());
     followers.setRelease(node.outputs().following());
   }

@@ -39,6 +39,11 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
         serving("node-" + nodeId, onError, CLIENTS).bufferNeed(BufferNeed.ofNode(topology)));
   }
 
+  /** Launches the driver for a node of the warm-up, with room for only a few clients. */
+  public MediaDriverLauncher forScratchNode(ErrorHandler onError) {
+    return launch(serving("warm-up", onError, 2 * settings.getInt(Setting.CLIENTS_MAX)));
+  }
+
   /** Launches the driver for a process that hosts replicas of several components. */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);

@@ -53,7 +53,8 @@ public final class TopologySettings {
     return !settings.get(Setting.KEY_FILE).isEmpty();
   }
 
-  private static int mtuOf(Settings settings) {
+  /** Returns the MTU, whose default depends on the hosts. */
+  public static int mtuOf(Settings settings) {
     if (!settings.isGiven(Setting.MTU) && isOnLoopback(settings)) {
       return LOOPBACK_MTU;
     }

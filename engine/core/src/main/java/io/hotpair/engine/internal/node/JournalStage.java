@@ -26,6 +26,7 @@ final class JournalStage {
   private final AdmitDecoder admit = new AdmitDecoder();
   private long position;
   private boolean isBehind;
+  private boolean areAllRepeats;
 
   JournalStage(
       StageTools tools,
@@ -142,7 +143,7 @@ final class JournalStage {
   private void append(RingSlot slot) {
     journal.append(slot.buffer(), 0, slot.recordLength());
     slot.state(SlotState.JOURNALED);
-    slot.possibleRepeat(slot.epoch() != protocol.view().epoch());
+    slot.possibleRepeat(areAllRepeats || slot.epoch() != protocol.view().epoch());
     observer.on(
         StageObserver.Stage.JOURNALED, slot.sessionId(), slot.clientSequence(), slot.sequence());
     onJournaled(slot);
@@ -166,5 +167,9 @@ final class JournalStage {
   private void wrapAdmit(RingSlot slot) {
     admit.wrap(
         slot.buffer(), slot.offset(), AdmitDecoder.BLOCK_LENGTH, AdmitDecoder.SCHEMA_VERSION);
+  }
+
+  void markAllAsPossibleRepeats() {
+    areAllRepeats = true;
   }
 }

@@ -142,6 +142,14 @@ public final class Node implements AutoCloseable {
     protocol.observe();
   }
 
+  /**
+   * Marks every operation as a possible repeat, for a node that runs operations a second time to
+   * warm up. Call this before the node's threads start.
+   */
+  public void markAllAsPossibleRepeats() {
+    journalStage.markAllAsPossibleRepeats();
+  }
+
   /** Sets the node's copy of the register, which a standby watchdog needs to take over. */
   public void keep(StoredRegister kept) {
     register = kept;

@@ -1,9 +1,8 @@
 /**
- * Warms up the failover code before the first real failover. Two complete pipelines with their own
- * journals run on one thread, connected by method calls. A process may be a hot standby for months
- * before its first promotion. Without a warm-up, the JIT compiler would have omitted the paths that
- * only a primary takes.
+ * The parts of the warm-up, which loads and compiles code before clients wait for it.
  *
- * <p>No class in this package may touch the real node or the network.
+ * <p>{@link io.hotpair.engine.internal.warmup.NodeWarmUp} simulates failovers on miniature nodes.
+ * The other public classes supply the settings, the operations and the load for a scratch cluster,
+ * which runs the real data path inside this process. Nothing here sends to the real cluster.
  */
 package io.hotpair.engine.internal.warmup;

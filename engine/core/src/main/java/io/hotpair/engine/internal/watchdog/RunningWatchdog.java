@@ -125,6 +125,26 @@ public final class RunningWatchdog implements AutoCloseable {
   }
 
   /**
+   * Launches the watchdog of a scratch cluster. It has no warm-up and no background tasks, and
+   * tools do not see it.
+   */
+  public static RunningWatchdog launchScratch(
+      WatchdogSettings settings, EventLog log, ErrorHandler errors) {
+    FileRegister register = openRegister(settings);
+    MediaDriverLauncher driver = null;
+    try {
+      driver = settings.host().driver().forWatchdog(errors);
+      WatchdogAgent agent =
+          new WatchdogAgent(settings, log, errors, driver, register, "", SuccessorPreference.NONE);
+      AgentThread turns = new AgentThread(agent, settings.idle().newStrategy(driver), errors);
+      return new RunningWatchdog(agent, driver, turns, driver);
+    } catch (RuntimeException e) {
+      CloseHelper.quietCloseAll(driver, register);
+      throw e;
+    }
+  }
+
+  /**
    * Runs a background task on its own thread. An exception from the task only raises a notice,
    * because failover does not depend on background tasks.
    */

@@ -1,0 +1,54 @@
+package io.hotpair.engine.internal.warmup;
+
+import java.util.concurrent.TimeUnit;
+
+/** Measures the real node's load, to which the warm-up yields. Not thread-safe. */
+public final class RealLoad {
+  /** A node that applies more records a second than this is busy. */
+  static final long BUSY_RATE = 500;
+
+  /** A node stays busy for this long after its load has dropped, because bursts come in groups. */
+  static final long HOLD_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** After this many records, the real load has run the data path as often as the warm-up would. */
+  static final long ENOUGH_RECORDS = 20_000;
+
+  private static final long NS_PER_RECORD = TimeUnit.SECONDS.toNanos(1) / BUSY_RATE;
+
+  private long lastApplied;
+  private long lastNs;
+  private long busyUntilNs;
+  private long served;
+
+  /** Starts to measure at the given applied position. */
+  public RealLoad(long applied, long nowNs) {
+    lastApplied = applied;
+    lastNs = nowNs;
+    busyUntilNs = nowNs;
+  }
+
+  /**
+   * Takes a sample. Call this every few tens of milliseconds.
+   *
+   * @param isCatchingUp whether the node is catching up, or is helping another node to catch up.
+   */
+  public void sample(long applied, boolean isCatchingUp, long nowNs) {
+    long records = Math.max(0, applied - lastApplied);
+    if (isCatchingUp || records > (nowNs - lastNs) / NS_PER_RECORD) {
+      busyUntilNs = nowNs + HOLD_NS;
+    }
+    served += isCatchingUp ? 0 : records;
+    lastApplied = applied;
+    lastNs = nowNs;
+  }
+
+  /** Returns whether the warm-up must pause. */
+  public boolean isBusy() {
+    return lastNs - busyUntilNs < 0;
+  }
+
+  /** Returns whether the real load has made the warm-up unnecessary. */
+  public boolean isEnough() {
+    return served >= ENOUGH_RECORDS;
+  }
+}

@@ -1,0 +1,189 @@
+package io.hotpair.engine.internal.warmup;
+
+import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.client.OutputListener;
+import io.hotpair.engine.client.StreamFollower;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.ThreadingMode;
+import io.hotpair.engine.service.OperationGenerator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The clients and subscribers that load a scratch cluster. They send one batch of operations at a
+ * time. Not thread-safe.
+ */
+public final class ScratchClients implements AutoCloseable {
+  /** A network error in a scratch cluster matters only if it stalls the warm-up. */
+  private static final ErrorHandler IGNORE = error -> {};
+
+  private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
+
+  private final Settings settings;
+  private final OperationGenerator generator;
+  private final int maxLength;
+  private final SplittableRandom random = new SplittableRandom(1);
+  private final ExpandableArrayBuffer generated = new ExpandableArrayBuffer();
+  private final UnsafeBuffer wrapped = new UnsafeBuffer(0, 0);
+  private final List<HotpairClient> clients = new ArrayList<>();
+  private final List<StreamFollower> subscribers = new ArrayList<>();
+  private AsyncClient asyncClient;
+  private CompletableFuture<?> lastFuture = CompletableFuture.completedFuture(null);
+  private int turn;
+  private int unsent;
+
+  /** The length of the generated operation that has not been sent yet, or 0. */
+  private int length;
+
+  private long operations;
+  private long bytes;
+
+  /** Prepares the clients without connecting them. */
+  public ScratchClients(Settings settings, OperationGenerator generator) {
+    this.settings = settings.with(Setting.THREADS, ThreadingMode.SHARED);
+    this.generator = generator;
+    maxLength = settings.getInt(Setting.OPERATION_MAX_LENGTH);
+  }
+
+  /**
+   * Connects what it takes to warm up a node: one client, and a subscriber if there are streams.
+   */
+  public void connectForNode(List<String> streams) {
+    connect(new Answers());
+    if (!streams.isEmpty()) {
+      // The warm-up cannot know which stream is the busiest, but one stream runs all the code.
+      subscribe(streams.get(streams.size() - 1), output -> {});
+    }
+  }
+
+  /**
+   * Connects what it takes to warm up a client program. Each kind of listener has three classes,
+   * because the compiler specializes a call for up to two classes. The program's own listener would
+   * then invalidate the compiled code.
+   */
+  public void connectForClient(String stream) {
+    connect(new Answers());
+    connect(new Answers() {});
+    asyncClient =
+        AsyncClient.connect(new AsyncClientContext().settings(settings).errorHandler(IGNORE));
+    subscribe(stream, output -> output.buffer().getByte(output.offset()));
+    subscribe(stream, output -> output.length());
+    subscribe(stream, output -> output.number());
+  }
+
+  private void connect(AnswerListener listener) {
+    clients.add(
+        HotpairClient.connect(
+            new ClientContext().settings(settings).listener(listener).errorHandler(IGNORE)));
+  }
+
+  private void subscribe(String stream, OutputListener listener) {
+    subscribers.add(
+        StreamFollower.follow(
+            new FollowerContext()
+                .settings(settings)
+                .streamName(stream)
+                .listener(listener)
+                .errorHandler(IGNORE)));
+  }
+
+  /** Starts a batch of operations on the next client. */
+  public void startBatch(int count) {
+    turn = (turn + 1) % (clients.size() + (asyncClient == null ? 0 : 1));
+    unsent = count;
+  }
+
+  /**
+   * Sends what it can of the batch, and receives answers and outputs.
+   *
+   * @return whether the whole batch has been answered.
+   * @throws RuntimeException if the generator fails, or a session is lost.
+   */
+  public boolean poll() {
+    while (unsent > 0 && trySend()) {
+      operations++;
+      bytes += length;
+      length = 0;
+      unsent--;
+    }
+    boolean isAnswered = unsent == 0 && lastFuture.isDone();
+    for (int i = 0; i < clients.size(); i++) {
+      clients.get(i).poll();
+      isAnswered &= clients.get(i).unanswered() == 0;
+    }
+    for (int i = 0; i < subscribers.size(); i++) {
+      subscribers.get(i).poll();
+    }
+    return isAnswered;
+  }
+
+  private boolean trySend() {
+    if (length == 0) {
+      length = generate();
+    }
+    if (turn == clients.size()) {
+      lastFuture = asyncClient.submit(Arrays.copyOf(generated.byteArray(), length), ANSWER_TIMEOUT);
+      return true;
+    }
+    // Programs pass buffers of both classes.
+    wrapped.wrap(generated.byteArray());
+    return clients.get(turn).offer(turn == 0 ? generated : wrapped, 0, length) > 0;
+  }
+
+  private int generate() {
+    int next = generator.next(random, generated);
+    if (next < 1 || next > maxLength || next > generated.capacity()) {
+      throw new IllegalArgumentException(
+          "the generator returned a length of " + next + ", but must return 1 to " + maxLength);
+    }
+    return next;
+  }
+
+  /** Returns the number of operations sent. */
+  public long operations() {
+    return operations;
+  }
+
+  /** Returns the total length of the operations sent. */
+  public long bytes() {
+    return bytes;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietCloseAll(subscribers);
+    CloseHelper.quietCloseAll(clients);
+    CloseHelper.quietClose(asyncClient);
+  }
+
+  private static class Answers implements AnswerListener {
+    @Override
+    public void onAnswer(
+        long clientSequence,
+        long sequence,
+        int nodeId,
+        DirectBuffer buffer,
+        int offset,
+        int length) {}
+
+    @Override
+    public void onSessionLost(String reason) {
+      throw new IllegalStateException("the scratch session has ended: " + reason);
+    }
+  }
+}

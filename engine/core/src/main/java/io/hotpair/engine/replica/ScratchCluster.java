@@ -1,0 +1,107 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.watchdog.RunningWatchdog;
+import io.hotpair.engine.internal.watchdog.WatchdogErrors;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
+import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.service.ReplicatedService;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.CloseHelper;
+
+/**
+ * A watchdog and two replicas that exist only for the warm-up. They are instances of the production
+ * classes, because the JIT compiler specializes code for the classes that it has seen. Not
+ * thread-safe.
+ */
+final class ScratchCluster implements AutoCloseable {
+  static final int NODES = 2;
+
+  /** Tells the scratch threads from the real ones in a thread dump. */
+  private static final ThreadFactory THREADS =
+      task ->
+          new Thread(
+              () -> {
+                Thread thread = Thread.currentThread();
+                thread.setName("warm-up-" + thread.getName());
+                task.run();
+              });
+
+  private final Settings settings;
+  private final Path directory;
+  private final List<Replica> replicas = new ArrayList<>();
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
+  private EventLog log;
+  private RunningWatchdog watchdog;
+
+  ScratchCluster(Settings settings, Path directory) {
+    this.settings = settings;
+    this.directory = directory;
+  }
+
+  void startWatchdog() throws IOException {
+    log = EventLog.open(directory.resolve("events.jsonl"), "warm-up");
+    Settings own =
+        settings
+            .with(Setting.DIR, directory.resolve("watchdog"))
+            .with(Setting.REGISTER_CREATE, true);
+    watchdog =
+        RunningWatchdog.launchScratch(
+            WatchdogSettings.read(own), log, new WatchdogErrors(log, this::onFailure));
+  }
+
+  void startNode(ReplicatedService service) {
+    int id = replicas.size();
+    ReplicaContext context =
+        new ReplicaContext()
+            .settings(settings)
+            .set(Setting.NODE_ID, id)
+            .set(Setting.DIR, directory.resolve("node-" + id))
+            .service(service)
+            .eventLog(log)
+            .threadFactory(THREADS)
+            .failureHandler(this::onFailure);
+    context.isInTest = true;
+    context.isScratch = true;
+    replicas.add(Replica.launch(context));
+  }
+
+  private void onFailure(Throwable error) {
+    failure.compareAndSet(null, error);
+  }
+
+  /** Throws if the watchdog or a node has failed, for example because the service threw. */
+  void check() {
+    Throwable error = failure.get();
+    if (error != null) {
+      throw new IllegalStateException("the scratch cluster stopped: " + error, error);
+    }
+  }
+
+  boolean isRedundant() {
+    return watchdog.view().members().size() == NODES
+        && replicas.stream().anyMatch(replica -> replica.role() == ReplicaRole.HOT);
+  }
+
+  /** Stops the primary as a crash would, so that the standby takes over and serves alone. */
+  void failOver() {
+    Replica primary = replicas.get(watchdog.view().primaryId());
+    primary.simulateCrash();
+    CloseHelper.quietClose(primary);
+  }
+
+  @Override
+  public void close() {
+    replicas.forEach(Replica::simulateCrash);
+    CloseHelper.quietClose(watchdog);
+    CloseHelper.quietCloseAll(replicas);
+    CloseHelper.quietClose(log);
+  }
+}

@@ -1,0 +1,197 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.warmup.CompilerWatch;
+import io.hotpair.engine.internal.warmup.ScratchClients;
+import io.hotpair.engine.internal.warmup.ScratchSettings;
+import io.hotpair.engine.service.OperationGenerator;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.IoUtil;
+
+/**
+ * Starts a scratch cluster, loads it until the JIT compiler is quiet, and removes it.
+ *
+ * <p>A run has its own daemon thread, so that its owner can abandon it if the user's code hangs.
+ * The owner never interrupts that thread. All methods are thread-safe.
+ */
+final class ScratchRun {
+  /** The JVM checks a method's call count against its threshold only this often. */
+  private static final int CALLS_PER_CHECK = 1024;
+
+  /** These two limits bound the scratch journals and the state of the scratch services. */
+  private static final long MAX_OPERATIONS = 200_000;
+
+  private static final long MAX_BYTES = 32 << 20;
+
+  /** The pause between two polls, which leaves the cores to the compiler and the real node. */
+  private static final long POLL_NS = TimeUnit.MICROSECONDS.toNanos(50);
+
+  private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** Why a run ended. */
+  enum End {
+    COMPILED,
+    SIZE_LIMIT,
+    CANCELLED
+  }
+
+  /**
+   * What a run executes. The run calls all three on its own thread.
+   *
+   * @param connector connects the clients that suit the purpose of the run.
+   */
+  record Workload(
+      Supplier<ReplicatedService> services,
+      Supplier<OperationGenerator> generator,
+      Consumer<ScratchClients> connector) {}
+
+  private final Settings real;
+  private final Path directory;
+  private final Workload workload;
+  private final CompletableFuture<End> end = new CompletableFuture<>();
+  private volatile boolean isPaused;
+  private volatile boolean isCancelled;
+  private volatile long progressNs = System.nanoTime();
+  private volatile long operations;
+
+  private ScratchRun(Settings real, Path directory, Workload workload) {
+    this.real = real;
+    this.directory = directory;
+    this.workload = workload;
+  }
+
+  /** Starts a run, which creates the directory and deletes it at the end. */
+  static ScratchRun start(Settings real, Path directory, Workload workload) {
+    ScratchRun run = new ScratchRun(real, directory, workload);
+    Thread thread = new Thread(run::complete, "warm-up-load");
+    thread.setDaemon(true); // the scratch cluster's threads inherit this
+    thread.start();
+    return run;
+  }
+
+  /** Returns the future that completes once the scratch cluster and its files are gone. */
+  CompletableFuture<End> end() {
+    return end;
+  }
+
+  void pause(boolean value) {
+    isPaused = value;
+  }
+
+  void cancel() {
+    isCancelled = true;
+  }
+
+  long operations() {
+    return operations;
+  }
+
+  /** Returns for how long the run has been waiting for one step, unless it is paused. */
+  long stalledNs(long nowNs) {
+    return nowNs - progressNs;
+  }
+
+  private void complete() {
+    try {
+      end.complete(runAndRemove());
+    } catch (Throwable e) { // whatever the user's code throws ends only this run
+      end.completeExceptionally(e);
+    }
+  }
+
+  private End runAndRemove() throws IOException {
+    try {
+      DurableFiles.createDirectories(directory);
+      return run(ScratchSettings.of(real, directory));
+    } catch (CancellationException e) {
+      return End.CANCELLED;
+    } finally {
+      IoUtil.delete(directory.toFile(), true);
+    }
+  }
+
+  private End run(Settings settings) throws IOException {
+    try (ScratchCluster cluster = new ScratchCluster(settings, directory);
+        ScratchClients clients = new ScratchClients(settings, workload.generator().get())) {
+      nextStep(clients);
+      cluster.startWatchdog();
+      for (int i = 0; i < ScratchCluster.NODES; i++) {
+        nextStep(clients);
+        cluster.startNode(workload.services().get());
+      }
+      await(cluster, cluster::isRedundant, WAIT_NS);
+      nextStep(clients);
+      workload.connector().accept(clients);
+      // Much of the data path runs only once per batch.
+      if (!load(cluster, clients, CompilerWatch.callsToCompile() + CALLS_PER_CHECK)) {
+        return End.SIZE_LIMIT;
+      }
+      cluster.failOver();
+      return load(cluster, clients, CALLS_PER_CHECK) ? End.COMPILED : End.SIZE_LIMIT;
+    }
+  }
+
+  /** Sends batches until the compiler is quiet. Returns false if a size limit came first. */
+  private boolean load(ScratchCluster cluster, ScratchClients clients, int minBatches) {
+    CompilerWatch compiler = new CompilerWatch();
+    BooleanSupplier isAnswered = clients::poll;
+    for (int batch = 0; !compiler.isQuiet(System.nanoTime()) || batch < minBatches; batch++) {
+      if (clients.operations() >= MAX_OPERATIONS || clients.bytes() >= MAX_BYTES) {
+        return false;
+      }
+      if (nextStep(clients)) {
+        compiler = new CompilerWatch(); // the compiler was quiet only because of the pause
+      }
+      clients.startBatch(sizeOf(batch));
+      await(cluster, isAnswered, POLL_NS);
+      operations = clients.operations();
+    }
+    return true;
+  }
+
+  /** Mixes single operations with small and large bursts, because they take different paths. */
+  private static int sizeOf(int batch) {
+    if (batch % 1024 == 1023) {
+      return 512;
+    }
+    return batch % 16 == 15 ? 12 : 1;
+  }
+
+  /** Waits while the run is paused, and returns whether it was. */
+  private boolean nextStep(ScratchClients clients) {
+    boolean wasPaused = false;
+    progressNs = System.nanoTime();
+    while (isPaused && !isCancelled) {
+      wasPaused = true;
+      clients.poll();
+      LockSupport.parkNanos(WAIT_NS);
+      progressNs = System.nanoTime();
+    }
+    checkCancelled();
+    return wasPaused;
+  }
+
+  private void await(ScratchCluster cluster, BooleanSupplier condition, long idleNs) {
+    while (!condition.getAsBoolean()) {
+      cluster.check();
+      checkCancelled();
+      LockSupport.parkNanos(idleNs);
+    }
+  }
+
+  private void checkCancelled() {
+    if (isCancelled) {
+      throw new CancellationException();
+    }
+  }
+}
