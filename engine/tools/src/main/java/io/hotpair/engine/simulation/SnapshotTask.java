@@ -21,6 +21,18 @@ import java.util.List;
  * SnapshotTransfers}. Work that is slow in production completes a few steps after it is requested.
  */
 final class SnapshotTask implements SnapshotTransfers {
+  /**
+   * The transfers of a run in which no node takes a snapshot. As in production, a replica that
+   * needs a snapshot still asks for one.
+   */
+  static final SnapshotTransfers NO_SNAPSHOTS =
+      new SnapshotTransfers() {
+        @Override
+        public boolean isAcceptingChunks() {
+          return true;
+        }
+      };
+
   private static final long NO_GOAL = 0;
   private static final long NOT_WANTED = -1;
 

@@ -45,6 +45,11 @@ final class CatchUpServer {
    */
   private long unreadable;
 
+  /** The unreadable record that was last reported. Failed retries are reported once per view. */
+  private long reported;
+
+  private long reportedInVersion;
+
   private static final class Follower {
     private final int nodeId;
     private long incarnation;
@@ -217,7 +222,11 @@ final class CatchUpServer {
       throw error;
     }
     unreadable = Math.max(unreadable, follower.next);
-    onUnreadable.accept(error.getMessage());
+    if (follower.next != reported || protocol.view().version() != reportedInVersion) {
+      reported = follower.next;
+      reportedInVersion = protocol.view().version();
+      onUnreadable.accept(error.getMessage());
+    }
   }
 
   private int close(Follower follower) {

@@ -28,6 +28,12 @@ final class SnapshotServer {
    */
   private static final int MAX_FAILED_REQUESTS = 200;
 
+  /**
+   * The number of failed snapshot requests after which an unreadable record is tried again, because
+   * the read error may have been temporary. That many requests take about a second.
+   */
+  private static final int FAILED_REQUESTS_PER_RETRY = 50;
+
   private final CatchUpServer records;
   private final CatchUpHolds holds;
   private final AdoptedView protocol;
@@ -74,7 +80,11 @@ final class SnapshotServer {
     Transfer transfer = transferTo(followerId);
     transfer.shortcut = isMember ? 0 : snapshotTransfers.shortcut(request.lastSequence());
     transfer.failedRequests = 0;
-    return Math.max(records.firstFor(request.from()), transfer.shortcut + 1);
+    return firstRecord(transfer, request.from());
+  }
+
+  private long firstRecord(Transfer transfer, Member replica) {
+    return Math.max(records.firstFor(replica), transfer.shortcut + 1);
   }
 
   private Transfer transferTo(int followerId) {
@@ -96,7 +106,7 @@ final class SnapshotServer {
     }
     long sequence = request.snapshotSequence();
     Transfer transfer = transferTo(followerId);
-    long least = Math.max(records.firstFor(request.from()) - 1, transfer.shortcut);
+    long least = firstRecord(transfer, request.from()) - 1;
     SnapshotTransfers.Served snapshot = transfer.snapshot;
     boolean isSame =
         snapshot != null
@@ -106,7 +116,10 @@ final class SnapshotServer {
       end(transfer);
       snapshot = snapshotTransfers.served(least, sequence < least ? 0 : sequence);
       if (snapshot == null) {
-        fallBackToRecords(transfer, request);
+        onFailedRequest(transfer);
+      }
+      sendFirstRecord(transfer, request);
+      if (snapshot == null) {
         return;
       }
     }
@@ -122,21 +135,25 @@ final class SnapshotServer {
     transfer.end = Math.min(snapshot.length(), transfer.next + length);
   }
 
-  private void fallBackToRecords(Transfer transfer, PeerMessage.SnapshotRequest request) {
-    if (transfer.shortcut > 0 && ++transfer.failedRequests > MAX_FAILED_REQUESTS) {
+  private void onFailedRequest(Transfer transfer) {
+    transfer.failedRequests++;
+    if (transfer.failedRequests > MAX_FAILED_REQUESTS) {
       transfer.shortcut = 0;
-      int nodeId = protocol.self().nodeId();
-      output.send(
-          new PeerMessage.AlignReply(
-              nodeId,
-              request.from(),
-              request.epoch(),
-              0,
-              0,
-              0,
-              0,
-              records.firstFor(request.from())));
     }
+    if (transfer.failedRequests % FAILED_REQUESTS_PER_RETRY == 0) {
+      records.retryUnreadable();
+    }
+  }
+
+  /**
+   * Sends the sequence of the first available record, because the replica may no longer need a
+   * snapshot. The message can be lost, so every request outside a running transfer gets it.
+   */
+  private void sendFirstRecord(Transfer transfer, PeerMessage.SnapshotRequest request) {
+    int nodeId = protocol.self().nodeId();
+    long first = firstRecord(transfer, request.from());
+    output.send(
+        new PeerMessage.AlignReply(nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first));
   }
 
   /** Sends requested chunks, as far as flow control allows. Returns the number of chunks sent. */

@@ -37,6 +37,7 @@ class PrimaryCatchUpTest {
       new CatchUp(new FakeJournal(), around, around, around, () -> false, unreadable::add, () -> 0);
   private View view = new View(1, 1, 0, List.of(PRIMARY));
   private long damaged;
+  private boolean hasSnapshot = true;
   private int snapshotUsers;
   private long nowNs = SECOND_NS;
 
@@ -99,6 +100,41 @@ class PrimaryCatchUpTest {
   }
 
   @Test
+  void shouldRetryAnUnreadableRecordWhileThereIsNoSnapshot() {
+    hasSnapshot = false;
+    damaged = 7;
+    requestRecords(1, 20);
+    for (int i = 0; i < 49; i++) {
+      requestSnapshot();
+      assertEquals(8, lastFirstSequence());
+    }
+    requestSnapshot();
+    assertEquals(1, lastFirstSequence());
+
+    sent.clear(); // the reply is lost
+    requestSnapshot();
+    assertEquals(1, lastFirstSequence());
+
+    requestRecords(7, 20);
+    requestRecords(7, 20);
+    assertEquals(8, lastFirstSequence());
+    assertEquals(List.of("record 7 is damaged"), unreadable);
+  }
+
+  @Test
+  void shouldSendTheFirstRecordWithASnapshotThatTheReplicaNoLongerNeeds() {
+    damaged = 70;
+    requestRecords(61, 80);
+    catchUp.firstRecordFor(new PeerMessage.AlignRequest(new Member(2, 1), 0, 1, 1, LAST));
+    requestSnapshot();
+    assertEquals(1, lastFirstSequence());
+  }
+
+  private long lastFirstSequence() {
+    return ((PeerMessage.AlignReply) sent.get(sent.size() - 1)).firstSequence();
+  }
+
+  @Test
   void shouldFailOnADamagedRecordIfAMemberCanTakeOver() {
     view = new View(2, 1, 0, List.of(PRIMARY, JOINER));
     damaged = 7;
@@ -144,6 +180,9 @@ class PrimaryCatchUpTest {
 
     @Override
     public Served served(long leastSequence, long preferredSequence) {
+      if (!hasSnapshot) {
+        return null;
+      }
       snapshotUsers++;
       return this;
     }
