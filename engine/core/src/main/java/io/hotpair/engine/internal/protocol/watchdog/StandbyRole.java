@@ -316,9 +316,10 @@ final class StandbyRole implements Role {
 
   @Override
   public RegistrationRequest waitingRequest(int nodeId, long nowNs) {
-    // An empty directory is a candidate only if the cluster is known and no node has stored a view.
+    // An empty directory is a candidate only if the cluster is known and no running node has stored
+    // a view. Stopped processes do not count, because none of them can be promoted instead.
     boolean isUnused =
-        register.id() != 0 && promises.all().stream().allMatch(each -> each.view().version() == 0);
+        quorum.clusterId() != 0 && !promises.anyFresh(each -> each.view().version() > 0, nowNs);
     return promises
         .running(nodeId, nowNs)
         .max(Comparator.comparing(RegistrationRequest::journal))

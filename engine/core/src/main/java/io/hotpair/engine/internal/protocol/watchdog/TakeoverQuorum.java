@@ -199,7 +199,8 @@ final class TakeoverQuorum {
     return new RegisterContent(ballot, clusterId(), view, former, metadata);
   }
 
-  private long clusterId() {
+  /** Returns the cluster's id, or 0 if neither the register nor a node's response contains it. */
+  long clusterId() {
     long clusterId = register.clusterId();
     for (Answer answer : promises.all()) {
       clusterId = clusterId == 0 ? answer.request().clusterId() : clusterId;

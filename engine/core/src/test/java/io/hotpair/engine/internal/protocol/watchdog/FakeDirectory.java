@@ -29,6 +29,8 @@ final class FakeDirectory {
   /** Whether writes hang, so that no promise can be stored. */
   boolean isHung;
 
+  private boolean wasEmptied;
+
   FakeDirectory(FakeHost host, String path) {
     this.host = host;
     this.path = path;
@@ -52,6 +54,17 @@ final class FakeDirectory {
     lastIncarnation = copy.lastIncarnation;
     journal = copy.journal;
     kept = copy.kept;
+  }
+
+  /** Deletes the content. The directory then belongs to no cluster. */
+  void empty() {
+    putBack(new FakeDirectory(host, path + "-emptied"));
+    wasEmptied = true;
+  }
+
+  /** Returns whether the directory was emptied, and has not joined a cluster since. */
+  boolean ignoresPolls() {
+    return wasEmptied && clusterId == 0;
   }
 
   StorageIdentity storage(long processId) {

@@ -153,7 +153,7 @@ final class FakeSite {
       nowNs += BEAT_NS;
       for (long registerId : List.copyOf(questions)) {
         processes.stream()
-            .filter(process -> process.isRunning)
+            .filter(process -> process.isRunning && !process.directory.ignoresPolls())
             .forEach(process -> watchdog.onPromise(process.onQuestion(registerId, nowNs), nowNs));
       }
       questions.clear();

@@ -95,6 +95,7 @@ final class Scenario {
       case "reboot" -> directory.host.boot();
       case "hang-disk" -> directory.isHung = true;
       case "repair-disk" -> directory.isHung = false;
+      case "empty" -> directory.empty();
       case "forget-view" -> directory.kept = StoredView.NONE;
       case "unsynced" -> directory.unsynced = parseInt(words[2]);
       case "set-journal" ->
