@@ -19,7 +19,6 @@ import io.hotpair.engine.internal.output.LaggingFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.internal.repair.RepairTrigger;
-import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
@@ -185,6 +184,11 @@ final class SimNode {
     repair.corrupt(ofFault);
   }
 
+  /** See {@link SimRepair#isRefusingToStart}. */
+  boolean isRefusingToStart() {
+    return repair.isRefusingToStart();
+  }
+
   private RuntimeException corruption() {
     return journal.corruption() != null ? journal.corruption() : outputLog.corruption();
   }
@@ -212,7 +216,7 @@ final class SimNode {
             new NodeSettings(
                 id, sim.parameters().protocolSettings(), sim.parameters().pipelineSettings()),
             journal,
-            snapshots == null ? SnapshotTransfers.NONE : snapshots,
+            snapshots == null ? SnapshotTask.NO_SNAPSHOTS : snapshots,
             newService(),
             output,
             new NodeTrace(sim, this, snapshots),

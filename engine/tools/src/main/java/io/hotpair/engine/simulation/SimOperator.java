@@ -100,7 +100,7 @@ final class SimOperator {
 
   /**
    * Starts each awaited node whose directory still exists. Returns false if a directory is missing
-   * and there was nothing else to start.
+   * or its node refuses to start, and there was nothing else to start.
    */
   private boolean startNodes(List<AwaitedNode> nodes) {
     boolean isComplete = true;
@@ -111,10 +111,15 @@ final class SimOperator {
       }
       Optional<SimDisk> directory =
           sim.disks().stream().filter(disk -> disk.isAt(awaited.served())).findFirst();
-      isComplete &= directory.isPresent();
+      isComplete &= directory.isPresent() && !isRefusingToStart(directory.get());
       hasActed |= directory.isPresent() && runOnly(awaited.nodeId(), directory.get());
     }
     return isComplete || hasActed;
+  }
+
+  private boolean isRefusingToStart(SimDisk directory) {
+    return sim.processes().stream()
+        .anyMatch(process -> process.disk() == directory && process.isRefusingToStart());
   }
 
   /**

@@ -23,6 +23,7 @@ final class SimRepair {
   private SimDisk requested;
 
   private boolean isFatal;
+  private boolean isRefusingToStart;
   private Search search;
 
   private record Search(SimDisk disk, RepairProbe probe, FrameReceiver receiver, long endNs) {}
@@ -92,7 +93,13 @@ final class SimRepair {
     }
     sim.event(node.name(), "finds no peer to repair from");
     restoreIfOnlyCopy();
+    isRefusingToStart = !canRun;
     return canRun;
+  }
+
+  /** Returns whether the node's last launch ended with STORAGE_CORRUPT, and the next one would. */
+  boolean isRefusingToStart() {
+    return isRefusingToStart && node.disk().isCorrupt();
   }
 
   private void begin(SimDisk disk) {
@@ -119,6 +126,7 @@ final class SimRepair {
     sim.event(node.name(), "sets its corrupt files aside");
     sim.count("repairs from the peer");
     disk.setAside();
+    isRefusingToStart = false;
   }
 
   /**
