@@ -20,6 +20,8 @@ public final class Progress {
   /** A node that has received no view for this long is considered partitioned from the watchdog. */
   private final long cutOffNs;
 
+  private long epoch;
+
   public Progress(NodeTable nodes, WatchdogTimings timings, SuspicionEvents events) {
     this.nodes = nodes;
     this.events = events;
@@ -27,7 +29,29 @@ public final class Progress {
     cutOffNs = Math.max(timeoutNs / 2, MISSED_KEEP_ALIVES * timings.keepAliveIntervalNs());
   }
 
-  /** Restarts all timers. Call this when the view changes. */
+  /**
+   * Gives the members time to catch up under a new view. A new primary, or the removal of a stuck
+   * member, may end a stall, and restarts all timers. Other view changes extend a stall only once.
+   * Otherwise a node that keeps joining and crashing would hide a stuck member forever (L1).
+   */
+  public void onView(View view, long audibleNs, long nowNs) {
+    boolean mayEndStalls = view.epoch() != epoch || view.members().size() <= 1;
+    epoch = view.epoch();
+    for (NodeWatch node : nodes.all()) {
+      mayEndStalls |= node.isStuck();
+    }
+    if (mayEndStalls) {
+      restart(audibleNs, nowNs);
+      return;
+    }
+    for (NodeWatch node : nodes.all()) {
+      node.journalStall.extend(audibleNs);
+      node.applyStall.extend(audibleNs);
+      node.adoptionStall.extend(audibleNs);
+    }
+  }
+
+  /** Restarts all timers. */
   public void restart(long audibleNs, long nowNs) {
     for (NodeWatch node : nodes.all()) {
       node.stuck(false, nowNs);

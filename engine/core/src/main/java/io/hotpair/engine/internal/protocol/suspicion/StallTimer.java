@@ -5,6 +5,7 @@ final class StallTimer {
   private long high;
   private long low;
   private long sinceNs;
+  private boolean isExtended;
 
   /**
    * Records the current position, and returns how long the position has been lagging without any
@@ -18,12 +19,21 @@ final class StallTimer {
     if (!isBehind || newHigh != high || newLow != low) {
       high = newHigh;
       low = newLow;
-      sinceNs = nowNs;
+      restart(nowNs);
     }
     return nowNs - sinceNs;
   }
 
   void restart(long nowNs) {
     sinceNs = nowNs;
+    isExtended = false;
+  }
+
+  /** Restarts the timer, but only once for each stall. */
+  void extend(long nowNs) {
+    if (!isExtended) {
+      sinceNs = nowNs;
+      isExtended = true;
+    }
   }
 }

@@ -332,7 +332,7 @@ final class ActiveRole implements Role {
     needsReview = true;
     publisher.sendToAll(view.get(), nowNs);
     parts.sender().flush();
-    parts.progress().restart(parts.suspicion().audibleNs(nowNs), nowNs);
+    parts.progress().onView(view.get(), parts.suspicion().audibleNs(nowNs), nowNs);
   }
 
   /**

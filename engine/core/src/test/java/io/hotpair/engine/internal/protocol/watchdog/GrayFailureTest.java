@@ -108,6 +108,21 @@ class GrayFailureTest {
   }
 
   @Test
+  void shouldDropAStuckMemberWhileAnotherNodeKeepsJoiningAndCrashing() {
+    FakeCluster three = FakeCluster.allHot(3);
+    three.node(0).held += 10;
+    for (int i = 0; i < 4; i++) {
+      three.node(2).restart();
+      three.run(300 * MS);
+      three.admit(2);
+      three.run(100 * MS);
+    }
+
+    assertEquals(FakeCluster.members(three.node(0), three.node(2)), three.view().members());
+    assertTrue(three.hasEvent("stuck 1 JOURNAL"), three.events.toString());
+  }
+
+  @Test
   void shouldRestartTheTimeoutWhenTheViewChanges() {
     runMoving(900, primary);
     cluster.watchdog.onAdmitRequest(
