@@ -9,12 +9,17 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 
 /**
  * An immutable set of values for the {@link Setting}s. In order of precedence, a value comes from
  * explicit code, a system property, a settings file, or the setting's default.
  */
 public final class Settings {
+  /** The settings whose value is chosen automatically unless it is given, even as the default. */
+  private static final Set<Setting> AUTOMATIC =
+      Set.of(Setting.MTU, Setting.RING_SIZE, Setting.HEARTBEAT_INTERVAL_US, Setting.WARM_UP);
+
   private static final String PREFIX = "hotpair.";
 
   private final Map<Setting, String> values;
@@ -174,7 +179,8 @@ public final class Settings {
   public void store(Path file) throws IOException {
     Properties properties = new Properties();
     for (Setting setting : Setting.values()) {
-      if (!get(setting).equals(setting.defaultValue())) {
+      boolean isChosen = isGiven(setting) && AUTOMATIC.contains(setting);
+      if (isChosen || !get(setting).equals(setting.defaultValue())) {
         properties.setProperty(setting.key(), WrittenValue.of(get(setting)));
       }
     }

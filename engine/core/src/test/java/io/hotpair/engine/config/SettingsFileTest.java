@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests settings as people write and save them. A misread directory would start an empty node. */
@@ -145,6 +146,14 @@ class SettingsFileTest {
     assertEquals("8192", Settings.load(file).get(Setting.MTU));
     assertEquals(
         name.strip(), Settings.defaults().with("hotpair.dir", name).get(Setting.DIR), "embedded");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MTU", "RING_SIZE", "HEARTBEAT_INTERVAL_US", "WARM_UP"})
+  void shouldStoreAGivenDefaultThatOverridesAnAutomaticValue(Setting setting) throws IOException {
+    Path file = directory.resolve("stored.properties");
+    Settings.defaults().with(setting, setting.defaultValue()).store(file);
+    assertTrue(Settings.load(file).isGiven(setting));
   }
 
   private String refuse(String line, String... parts) throws IOException {
