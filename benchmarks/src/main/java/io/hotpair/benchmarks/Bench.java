@@ -21,6 +21,8 @@ import picocli.CommandLine.Command;
       RateCommand.Embedded.class,
       RateCommand.Futures.class,
       RigCommand.Failover.class,
+      RigCommand.Burst.class,
+      RigCommand.Idle.class,
       CompareCommand.class,
       RateCommand.Cost.class,
       RigCommand.Stages.class,

@@ -2,10 +2,12 @@ package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.LoadOptions;
 import io.hotpair.benchmarks.system.AeronClusterSystem;
+import io.hotpair.benchmarks.system.AeronClusterTuning;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.CorePlacement;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RatisSystem;
+import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.transport.DriverSettings;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Options that the rigs share. */
@@ -47,6 +50,21 @@ final class LoadArguments {
       defaultValue = "0")
   private int size;
 
+  @Option(
+      names = "--headline",
+      description =
+          "Run the headline workload: the order book with its outputs and a subscriber, at an"
+              + " Ethernet MTU.")
+  private boolean isHeadline;
+
+  @Option(
+      names = "--orders",
+      paramLabel = "FILE",
+      description =
+          "Run the headline workload with the orders of this LOBSTER or ITCH 5.0 file, instead of"
+              + " generated orders.")
+  private Path orders;
+
   @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
   private long seed;
 
@@ -69,7 +87,8 @@ final class LoadArguments {
   @Option(
       names = "--warm-up",
       description =
-          "Warm-up seconds per run. Default: 40, or with --quick what fits in two minutes.")
+          "Maximum seconds of warm-up load per run. 0 measures cold processes. Default: 40, or"
+              + " with --quick what fits in two minutes.")
   private Double warmUp;
 
   @Option(
@@ -84,8 +103,8 @@ final class LoadArguments {
       names = "--mtu",
       paramLabel = "BYTES",
       description =
-          "Maximum datagram size in bytes. Default: Hotpair's default, or 1408 for both systems in"
-              + " a comparison with Aeron Cluster.")
+          "Maximum datagram size in bytes. Default: Hotpair's default, or 1408 for the headline"
+              + " workload and in a comparison with Aeron Cluster.")
   private Integer mtu;
 
   @Option(
@@ -103,9 +122,18 @@ final class LoadArguments {
 
   @Option(
       names = "--peer-idle",
-      description = "Aeron Cluster's idle strategy: yield or backoff. Default: ${DEFAULT-VALUE}.",
+      description =
+          "Aeron Cluster's idle strategy: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "yield")
-  private String peerIdle;
+  private AeronClusterTuning.Idle peerIdle;
+
+  @Option(
+      names = "--peer-threads",
+      description =
+          "Threading mode of Aeron Cluster's media drivers: ${COMPLETION-CANDIDATES}. Default:"
+              + " ${DEFAULT-VALUE}.",
+      defaultValue = "shared")
+  private AeronClusterTuning.Threads peerThreads;
 
   @Option(
       names = "--dir",
@@ -117,6 +145,20 @@ final class LoadArguments {
       names = "--quick",
       description = "Finish in two minutes. The result is only a rough estimate.")
   private boolean isQuick;
+
+  private TradingDay day;
+
+  boolean isHeadline() {
+    return isHeadline || orders != null;
+  }
+
+  /** Returns the operations of the headline workload, if it was chosen. */
+  Optional<TradingDay> headline() {
+    if (day == null && isHeadline()) {
+      day = orders == null ? TradingDay.generate(seed) : TradingDay.read(orders);
+    }
+    return Optional.ofNullable(day);
+  }
 
   int runs() {
     return runs != null ? runs : isQuick ? 1 : 5;
@@ -135,6 +177,7 @@ final class LoadArguments {
   LoadOptions options(int loads) {
     return new LoadOptions(
         size,
+        headline(),
         seed,
         clients,
         runs(),
@@ -154,7 +197,7 @@ final class LoadArguments {
   }
 
   HotpairSystem hotpair() {
-    return hotpair(mtu);
+    return mtu == null && isHeadline() ? hotpair(DriverSettings.MTU_LENGTH) : hotpair(mtu);
   }
 
   private HotpairSystem hotpair(Integer mtuLength) {
@@ -171,7 +214,9 @@ final class LoadArguments {
     return switch (peer) {
       case AERON_CLUSTER ->
           List.of(
-              hotpair(both), new AeronClusterSystem(size, peerTimeoutMs, peerIdle, both, cores));
+              hotpair(both),
+              new AeronClusterSystem(
+                  size, peerTimeoutMs, new AeronClusterTuning(peerIdle, peerThreads), both, cores));
       case RATIS -> List.of(hotpair(), new RatisSystem(size));
       case FLOOR -> List.of(hotpair(), hotpair().floor(3), hotpair().floor(4));
     };

@@ -43,6 +43,11 @@ abstract class RateCommand extends RigCommand {
           "Measures a client's round-trip latency at given rates, from the intended send time.")
   static final class Latency extends RateCommand {
     @Override
+    boolean supportsHeadline() {
+      return true;
+    }
+
+    @Override
     public void run() {
       latency(List.of(load.hotpair()), false);
     }
@@ -54,6 +59,11 @@ abstract class RateCommand extends RigCommand {
           "Measures CPU time, memory, network bytes and disk bytes per operation, over all"
               + " processes.")
   static final class Cost extends RateCommand {
+    @Override
+    boolean supportsHeadline() {
+      return true;
+    }
+
     @Override
     public void run() {
       latency(List.of(load.hotpair()), true);
@@ -79,6 +89,11 @@ abstract class RateCommand extends RigCommand {
               + " disk that you plan to use.")
   static final class Durability extends RateCommand {
     private static final String DURABILITY = Setting.DURABILITY.key();
+
+    @Override
+    boolean supportsHeadline() {
+      return true;
+    }
 
     @Override
     public void run() {

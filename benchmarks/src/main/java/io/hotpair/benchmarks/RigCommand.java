@@ -5,6 +5,7 @@ import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.result.Terminal;
 import io.hotpair.benchmarks.rig.CrowdRig;
+import io.hotpair.benchmarks.rig.IdleRig;
 import io.hotpair.benchmarks.rig.ResultCollector;
 import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.system.BenchSystem;
@@ -36,15 +37,26 @@ abstract class RigCommand implements Runnable {
       description = "Write all results to this file as JSON.")
   private Path json;
 
+  /** Returns whether this command can run the headline workload. */
+  boolean supportsHeadline() {
+    return false;
+  }
+
   /** Runs the rig, and compares the first system with each of the others. */
   final void measure(List<BenchSystem> systems, Rig rig) {
+    if (load.isHeadline() && !supportsHeadline()) {
+      throw new IllegalArgumentException(
+          "this benchmark cannot run the headline workload. Omit --headline and --orders");
+    }
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     Machine machine = Machine.here();
     out.println(Terminal.wrap("machine: " + machine.line()));
     Map<String, Map<String, String>> settings = new LinkedHashMap<>();
     for (BenchSystem system : systems) {
-      settings.put(system.name(), system.settings());
-      out.println(Terminal.wrap(system.name() + ": " + system.settings()));
+      Map<String, String> shown = new LinkedHashMap<>(system.settings());
+      load.headline().ifPresent(day -> shown.put("workload", "headline: " + day));
+      settings.put(system.name(), shown);
+      out.println(Terminal.wrap(system.name() + ": " + shown));
     }
     ResultCollector findings = new ResultCollector(out);
     findings.gather(rig, systems, load.runs());
@@ -64,6 +76,11 @@ abstract class RigCommand implements Runnable {
           "Finds the highest rate that a cluster sustains for --seconds with p99 under a bound.")
   static final class Throughput extends RigCommand {
     @Mixin private SearchArguments search;
+
+    @Override
+    boolean supportsHeadline() {
+      return true;
+    }
 
     @Override
     public void run() {
@@ -87,9 +104,60 @@ abstract class RigCommand implements Runnable {
     private long rate;
 
     @Override
+    boolean supportsHeadline() {
+      return true;
+    }
+
+    @Override
     public void run() {
       HotpairSystem hotpair = failover.needsLab() ? load.hotpair().inLab() : load.hotpair();
       measure(List.of(hotpair), failover.rig(load, 1, rate));
+    }
+  }
+
+  @Command(
+      name = "burst",
+      description =
+          "Compares the first second of a burst on an idle cluster, and the first second after a"
+              + " failover, with the steady state.")
+  static final class Burst extends RigCommand {
+    @Mixin private BurstArguments burst;
+
+    @Option(
+        names = "--rate",
+        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
+        defaultValue = "10000")
+    private long rate;
+
+    @Override
+    boolean supportsHeadline() {
+      return true;
+    }
+
+    @Override
+    public void run() {
+      measure(List.of(load.hotpair()), burst.rig(load, 1, rate));
+    }
+  }
+
+  @Command(
+      name = "idle",
+      description = "Measures the CPU time and memory of a warm cluster that has no load.")
+  static final class Idle extends RigCommand {
+    @Option(
+        names = "--rate",
+        description = "Operations per second during the warm-up. Default: ${DEFAULT-VALUE}.",
+        defaultValue = "10000")
+    private long rate;
+
+    @Override
+    boolean supportsHeadline() {
+      return true;
+    }
+
+    @Override
+    public void run() {
+      measure(List.of(load.hotpair()), new IdleRig(load.options(2), rate));
     }
   }
 

@@ -28,11 +28,21 @@ final class SearchArguments {
       defaultValue = "20000")
   private double boundUs;
 
+  @Option(
+      names = "--precision",
+      paramLabel = "PERCENT",
+      description = "How closely to find the highest rate. Default: 5, or 20 with --quick.")
+  private Double percent;
+
   ThroughputRig rig(LoadArguments load, int systems) {
+    if (percent != null && !(percent > 0)) {
+      throw new IllegalArgumentException("--precision must be above 0");
+    }
+    double usual = load.isQuick() ? QUICK_PRECISION : PRECISION;
     return new ThroughputRig(
         load.options(systems * QUICK_LOADS),
         start,
         boundUs,
-        load.isQuick() ? QUICK_PRECISION : PRECISION);
+        percent == null ? usual : 1 + percent / 100);
   }
 }

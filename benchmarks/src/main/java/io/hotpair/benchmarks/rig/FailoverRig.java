@@ -1,5 +1,10 @@
 package io.hotpair.benchmarks.rig;
 
+import static io.hotpair.benchmarks.rig.Tasks.await;
+import static io.hotpair.benchmarks.rig.Tasks.pause;
+import static io.hotpair.benchmarks.rig.Tasks.result;
+import static io.hotpair.benchmarks.rig.Tasks.start;
+
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
@@ -10,7 +15,6 @@ import io.hotpair.engine.harness.load.LoadPlan;
 import io.hotpair.engine.harness.load.LoadResult;
 import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.harness.runqueue.RunQueueSampler;
-import io.hotpair.engine.process.CommandException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
@@ -32,7 +33,6 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * the client. One thread injects the faults, and another generates the load.
  */
 public final class FailoverRig implements Rig {
-  private static final long TIMEOUT_S = 90;
   private static final long LEAST_AFTER_MS = 300;
 
   /**
@@ -49,7 +49,7 @@ public final class FailoverRig implements Rig {
    */
   private static final long LEAST_PAUSE_MS = 7_000;
 
-  private static final int PAUSE_MS = 10_000;
+  private static final int PAUSE_MS = 2_000;
   private static final long LONGEST_S = TimeUnit.HOURS.toSeconds(4);
   private static final double NS_PER_US = 1_000.0;
   private static final double NS_PER_MS = 1_000_000.0;
@@ -139,33 +139,15 @@ public final class FailoverRig implements Rig {
     findings.attempt(system.name() + " run " + run, () -> result(start("bench-failover", work)));
   }
 
-  private static <T> Future<T> start(String name, Callable<T> work) {
-    FutureTask<T> task = new FutureTask<>(work);
-    new Thread(task, name).start();
-    return task;
-  }
-
-  /** Waits for a task, and returns its result or rethrows its failure. */
-  private static <T> T result(Future<T> task) {
-    try {
-      return task.get();
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandException("interrupted", e);
-    }
-  }
-
   private void injectUnderLoad(BenchSystem system, int run, ResultCollector findings) {
     Histogram gaps = new Histogram(LONGEST_GAP_NS, DIGITS);
     try (Trial trial = new Trial(system, options, new SleepingIdleStrategy(CLIENT_SLEEP_NS))) {
+      trial.warmUp(rate);
       LoadPlan load = LoadPlan.ofSeconds(rate, 0, LONGEST_S);
       Future<LoadResult> figures = start("bench-load", () -> trial.load(load));
       List<Long> faultsNs = new ArrayList<>();
       RuntimeException trouble = null;
       try {
-        pause((long) (options.warmUpSeconds() * 1000));
         for (int kill = 1; kill <= repeat; kill++) {
           faultsNs.add(hit(system, trial, (run - 1) * repeat + kill, figures, gaps, findings));
         }
@@ -250,6 +232,9 @@ public final class FailoverRig implements Rig {
       await("all nodes getting their roles", load, running::isFullyRedundant);
       // A switchover needs no failure detection, so the watchdog's timeouts do not matter.
       pause((fault == Fault.MOVE ? 0 : LEAST_PAUSE_MS) + random.nextInt(PAUSE_MS));
+      if (options.warmUpSeconds() > 0) {
+        await("the end of the nodes' warm-up", load, running::isWarm);
+      }
     } while (!running.isFullyRedundant());
     return running.leader();
   }
@@ -300,8 +285,9 @@ public final class FailoverRig implements Rig {
     figures.put("never answered", (double) (load.lost() - load.givenUp()));
     long kept = trial.system().operationsKept();
     if (kept >= 0) {
-      figures.put("answered and lost", (double) Math.max(0, load.answered() - kept));
+      figures.put("answered and lost", (double) Math.max(0, trial.answered() - kept));
     }
+    figures.putAll(trial.checkOutputsAfterFailover());
     return new RunResult(
         system.name(), label() + ", all", run, figures, List.of(), trial.series().rows());
   }
@@ -309,27 +295,5 @@ public final class FailoverRig implements Rig {
   private String label() {
     String role = target == Victim.PRIMARY ? "leader" : "follower";
     return String.format(Locale.ROOT, "%s %s at %,d/s", fault.label, role, rate);
-  }
-
-  private static void await(String what, Future<LoadResult> load, BooleanSupplier condition) {
-    RunningSystem.await(
-        what,
-        TIMEOUT_S,
-        () -> {
-          if (load.isDone()) {
-            result(load); // Rethrows the load's failure, if any.
-          }
-          return condition.getAsBoolean();
-        },
-        () -> {});
-  }
-
-  private static void pause(long millis) {
-    try {
-      Thread.sleep(millis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandException("interrupted", e);
-    }
   }
 }

@@ -29,20 +29,26 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
    */
   private static final double MOST_SECONDS_AT_HIGHEST = 5;
 
+  /** The longest warm-up of the client for each system, before a comparison of cold nodes. */
+  private static final double MAX_CLIENT_WARM_UP_S = 5;
+
+  @Override
+  public void prepare(List<BenchSystem> systems, ResultCollector findings) {
+    if (options.warmUpSeconds() == 0 && systems.size() > 1) {
+      double seconds = Math.min(options.seconds(), MAX_CLIENT_WARM_UP_S);
+      ClientWarmUp.run(systems, options, seconds, findings);
+    }
+  }
+
   @Override
   public void run(BenchSystem system, int run, ResultCollector findings) {
     try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
       for (long rate : rates) {
-        LoadPlan plan = rate == HIGHEST ? highest() : options.plan(rate);
-        ResourceUse before = null;
-        if (measuresCost) {
-          // Warm up separately, so that JIT compilation is not counted in the cost per operation.
-          trial.load(LoadPlan.ofSeconds(rate, options.warmUpSeconds(), 1));
-          plan = LoadPlan.ofSeconds(rate, 0, options.seconds());
-          before = trial.resources();
-        }
+        boolean isCold = options.warmUpSeconds() == 0 && trial.answered() == 0;
+        double warmUpSeconds = rate == HIGHEST ? 0 : trial.warmUp(rate);
+        ResourceUse before = measuresCost ? trial.resources() : null;
         long heapBytes = trial.system().allocatedBytes().orElse(0);
-        Measurement measured = trial.measure(plan);
+        Measurement measured = trial.measure(rate == HIGHEST ? highest() : options.measured(rate));
         long count = Math.max(1, measured.load().offered());
         Map<String, Double> figures = measured.figures();
         if (rate == HIGHEST) {
@@ -54,6 +60,14 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
         }
         if (before != null) {
           figures.putAll(trial.resources().costSince(before, count));
+        }
+        figures.putAll(trial.checkOutputs());
+        if (isCold) {
+          trial
+              .launchToFirstAnswerMs()
+              .ifPresent(ms -> figures.put("launch to first answer ms", ms));
+        } else if (warmUpSeconds > 0) {
+          figures.put("warm-up s", warmUpSeconds);
         }
         String label = rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate);
         findings.add(

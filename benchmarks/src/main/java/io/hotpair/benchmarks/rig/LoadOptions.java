@@ -1,16 +1,29 @@
 package io.hotpair.benchmarks.rig;
 
+import io.hotpair.benchmarks.system.TradingDay;
+import io.hotpair.benchmarks.system.Workload;
+import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.harness.load.LoadPlan;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The load options that all rigs share. Each run starts new processes.
  *
  * @param size the operation length in bytes, or 0 for generated orders
+ * @param headline the operations of the headline workload, or empty for a load without subscriber
+ * @param warmUpSeconds the longest warm-up under load, or 0 to measure cold processes
  * @param parent the directory in which each run creates its own directory
  */
 public record LoadOptions(
-    int size, long seed, int clients, int runs, double warmUpSeconds, double seconds, Path parent) {
+    int size,
+    Optional<TradingDay> headline,
+    long seed,
+    int clients,
+    int runs,
+    double warmUpSeconds,
+    double seconds,
+    Path parent) {
   private static final int MOST_CLIENTS = 64;
 
   public LoadOptions {
@@ -18,6 +31,26 @@ public record LoadOptions(
       throw new IllegalArgumentException(
           "clients must be 1 to " + MOST_CLIENTS + ", runs 1 or more, seconds above 0");
     }
+    if (headline.isPresent() && (size != Workload.ORDERS || clients != 1)) {
+      // The order of several clients' operations is unknown, so their fills cannot be checked.
+      throw new IllegalArgumentException(
+          "the headline workload sends orders from one client. Omit --size and --clients");
+    }
+  }
+
+  /** Returns a new source of the load's operations. */
+  public OperationSource operations() {
+    return headline.map(TradingDay::repeated).orElseGet(() -> Workload.of(size, seed));
+  }
+
+  /** Returns a copy without any warm-up. */
+  LoadOptions cold() {
+    return new LoadOptions(size, headline, seed, clients, runs, 0, seconds, parent);
+  }
+
+  /** Returns a plan for the given rate that has only the measured period. */
+  LoadPlan measured(long rate) {
+    return LoadPlan.ofSeconds(rate, 0, seconds);
   }
 
   /** Returns a plan for the given rate, with these options' warm-up and measurement times. */

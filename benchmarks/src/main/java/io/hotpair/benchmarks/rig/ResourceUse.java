@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Resource usage as reported by Linux.
@@ -78,6 +79,15 @@ public record ResourceUse(
     figures.put("interrupts/op", (interrupts - before.interrupts) / (double) operations);
     figures.put(
         "context switches/op", (contextSwitches - before.contextSwitches) / (double) operations);
+    return figures;
+  }
+
+  /** Returns the nodes' usage during an idle period since an earlier reading. */
+  Map<String, Double> idleSince(ResourceUse before, long periodNs) {
+    long cpuNs = TimeUnit.MILLISECONDS.toNanos(nodesCpuMs - before.nodesCpuMs);
+    Map<String, Double> figures = new LinkedHashMap<>();
+    figures.put("idle CPU % of a core", 100.0 * cpuNs / periodNs);
+    figures.put("nodes RSS MiB", residentKb / KB_PER_MB);
     return figures;
   }
 

@@ -30,6 +30,7 @@ public final class ResultCollector {
    * machine affects all systems equally.
    */
   public void gather(Rig rig, List<BenchSystem> systems, int runs) {
+    rig.prepare(systems, this);
     List<BenchSystem> order = new ArrayList<>(systems);
     for (int run = 1; run <= runs; run++) {
       for (BenchSystem system : order) {

@@ -1,10 +1,14 @@
 package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.system.BenchSystem;
+import java.util.List;
 
 /** A measurement procedure that treats all systems alike. */
 @FunctionalInterface
 public interface Rig {
+  /** Prepares this process, once before the first run. */
+  default void prepare(List<BenchSystem> systems, ResultCollector findings) {}
+
   /**
    * Performs one run with new processes of a system.
    *

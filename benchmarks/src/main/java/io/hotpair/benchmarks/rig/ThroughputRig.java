@@ -12,8 +12,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Finds the highest rate that a system sustains with its p99 latency under a bound. A failed rate
- * leaves a backlog, so the next attempt uses new processes. Not thread-safe.
+ * Finds the highest rate that a system sustains with its p99 latency under a bound. If a failed
+ * rate leaves a backlog or evicts a node, the next attempt uses new processes. Not thread-safe.
  *
  * <p>New processes are warmed up at a rate that they can handle before JIT compilation. On a
  * machine with few cores, an initial overload would starve the compiler threads and persist. The
@@ -33,27 +33,34 @@ public record ThroughputRig(
   /** The fraction of the warm-up time that warm processes get to adapt to a new rate. */
   private static final double SHARE_WHEN_WARM = 0.25;
 
+  private static final double MAX_SETTLING_S = 2;
+
   @Override
   public void run(BenchSystem system, int run, ResultCollector findings) {
     RateSearch search = new RateSearch(startRate, MOST, precision);
-    Measurement best = null;
+    Map<String, Double> bestFigures = Map.of();
+    List<double[]> bestCurve = List.of();
     Trial trial = null;
     try {
       while (!search.isDone()) {
         long rate = search.next();
         if (trial == null) {
           trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE);
-          warmUp(trial, Math.min(rate, WARM_UP_RATE));
+          trial.warmUp(Math.min(rate, WARM_UP_RATE));
         }
-        double settlingSeconds = SHARE_WHEN_WARM * options.warmUpSeconds();
+        double settlingSeconds =
+            Math.min(MAX_SETTLING_S, SHARE_WHEN_WARM * options.warmUpSeconds());
         Measurement measured =
-            trial.measure(LoadPlan.ofSeconds(rate, settlingSeconds, options.seconds()));
+            trial.measure(LoadPlan.ofSeconds(rate, settlingSeconds, options.seconds()).inTime());
         LoadResult load = measured.load();
-        double p99Us = load.latencyMicros(99);
+        Map<String, Double> figures = measured.figures();
+        figures.putAll(trial.checkOutputs());
+        // A subscriber that falls behind does not slow every system down, so its latency counts
+        // too.
+        double p99Us = Math.max(load.latencyMicros(99), figures.getOrDefault(OutputCheck.P99, 0.0));
+        boolean isHealthy = trial.isAllAnswered() && trial.system().isFullyRedundant();
         boolean isSustained =
-            load.lost() == 0
-                && load.answersPerSecond() >= LEAST_SHARE * rate
-                && p99Us <= p99BoundUs;
+            isHealthy && load.answersPerSecond() >= LEAST_SHARE * rate && p99Us <= p99BoundUs;
         findings.note(
             String.format(
                 Locale.ROOT,
@@ -66,8 +73,9 @@ public record ThroughputRig(
                 isSustained ? "sustained" : "not sustained"));
         search.onResult(isSustained);
         if (isSustained) {
-          best = measured;
-        } else {
+          bestFigures = figures;
+          bestCurve = measured.curve();
+        } else if (!isHealthy) {
           trial.close();
           trial = null;
         }
@@ -75,21 +83,14 @@ public record ThroughputRig(
     } finally {
       CloseHelper.close(trial);
     }
-    findings.add(result(system, run, search.best(), best));
+    findings.add(result(system, run, search.best(), bestFigures, bestCurve));
   }
 
-  private void warmUp(Trial trial, long rate) {
-    if (options.warmUpSeconds() > 0) {
-      trial.load(LoadPlan.ofSeconds(rate, 0, options.warmUpSeconds()));
-    }
-  }
-
-  private RunResult result(BenchSystem system, int run, long rate, Measurement best) {
+  private RunResult result(
+      BenchSystem system, int run, long rate, Map<String, Double> best, List<double[]> curve) {
     Map<String, Double> figures = new LinkedHashMap<>();
     figures.put("highest sustained/s", (double) rate);
-    if (best != null) {
-      figures.putAll(best.figures());
-    }
+    figures.putAll(best);
     return new RunResult(
         system.name(),
         String.format(
@@ -100,7 +101,7 @@ public record ThroughputRig(
             p99BoundUs),
         run,
         figures,
-        best == null ? List.of() : best.curve(),
+        curve,
         List.of());
   }
 }

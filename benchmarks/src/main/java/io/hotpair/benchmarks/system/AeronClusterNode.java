@@ -6,23 +6,22 @@ import io.aeron.Counter;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.MinMulticastFlowControlSupplier;
-import io.aeron.driver.ThreadingMode;
-import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
@@ -40,8 +39,8 @@ public final class AeronClusterNode {
    * Runs until standard input closes or a signal arrives.
    *
    * @param arguments the node id, base port, data directory, shared-memory directory, service,
-   *     heartbeat timeout in ms (0 for the default), idle strategy, MTU and core (negative for any
-   *     core)
+   *     heartbeat timeout in ms (0 for the default), idle strategy, MTU, core (negative for any
+   *     core) and threading mode
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -84,8 +83,11 @@ public final class AeronClusterNode {
     String aeron = Path.of(arguments[3]).resolve("node-" + nodeId).toString();
     ServiceKind service = ServiceKind.of(arguments[4], "");
     long heartbeatTimeoutMs = Long.parseLong(arguments[5]);
-    Supplier<IdleStrategy> idle =
-        IdleMode.valueOf(arguments[6].toUpperCase(Locale.ROOT))::newStrategy;
+    AeronClusterTuning tuning =
+        new AeronClusterTuning(
+            AeronClusterTuning.Idle.valueOf(arguments[6]),
+            AeronClusterTuning.Threads.valueOf(arguments[9]));
+    Supplier<IdleStrategy> idle = tuning.idle()::newStrategy;
     Path home = directory.resolve("node-" + nodeId);
     // Threads started after this call inherit the affinity.
     PinnedAgent.pin(Integer.parseInt(arguments[8]));
@@ -95,11 +97,11 @@ public final class AeronClusterNode {
       if (heartbeatTimeoutMs != AeronClusterSystem.DEFAULT_TIMEOUT) {
         new AeronClusterTimeouts(heartbeatTimeoutMs).apply(consensus);
       }
-      try (ClusteredMediaDriver node =
-              ClusteredMediaDriver.launch(
-                  driver(aeron, idle, Integer.parseInt(arguments[7])),
-                  archive(ports.archive(nodeId), home, idle),
-                  consensus);
+      try (MediaDriver driver =
+              MediaDriver.launch(driver(aeron, tuning, Integer.parseInt(arguments[7])));
+          Archive recorder = Archive.launch(archive(driver, ports.archive(nodeId), home, idle));
+          AgentRunner invoker = invokeIfNeeded(recorder, idle.get());
+          ConsensusModule module = ConsensusModule.launch(consensus.aeronDirectoryName(aeron));
           ClusteredServiceContainer container =
               ClusteredServiceContainer.launch(
                   new ClusteredServiceContainer.Context()
@@ -109,7 +111,7 @@ public final class AeronClusterNode {
                       .idleStrategySupplier(idle)
                       .clusteredService(new AeronClusterService(service.newService(), events))
                       .errorHandler(errors("service")))) {
-        watch(node.consensusModule().context().electionStateCounter(), events, lifetime);
+        watch(module.context().electionStateCounter(), events, lifetime);
       }
     }
   }
@@ -129,30 +131,55 @@ public final class AeronClusterNode {
   }
 
   private static MediaDriver.Context driver(
-      String aeron, Supplier<IdleStrategy> idle, int mtuLength) {
-    return new MediaDriver.Context()
-        .mtuLength(mtuLength)
-        .ipcMtuLength(mtuLength)
+      String aeron, AeronClusterTuning tuning, int mtuLength) {
+    return tuning
+        .nodeDriver(mtuLength)
         .aeronDirectoryName(aeron)
-        .dirDeleteOnStart(true)
-        .threadingMode(ThreadingMode.SHARED)
-        .sharedIdleStrategy(idle.get())
-        .termBufferSparseFile(true)
         .multicastFlowControlSupplier(new MinMulticastFlowControlSupplier())
         .errorHandler(errors("driver"));
   }
 
-  private static Archive.Context archive(String endpoint, Path home, Supplier<IdleStrategy> idle) {
+  private static Archive.Context archive(
+      MediaDriver driver, String endpoint, Path home, Supplier<IdleStrategy> idle) {
+    AgentInvoker invoker = driver.sharedAgentInvoker();
     return new Archive.Context()
+        .aeronDirectoryName(driver.aeronDirectoryName())
+        .mediaDriverAgentInvoker(invoker)
         .archiveDir(home.resolve("archive").toFile())
         .controlChannel(UDP + endpoint)
         .localControlChannel("aeron:ipc?term-length=64k")
         .replicationChannel(UDP + "127.0.0.1:0")
         .recordingEventsEnabled(false)
-        .threadingMode(ArchiveThreadingMode.SHARED)
+        .threadingMode(invoker == null ? ArchiveThreadingMode.SHARED : ArchiveThreadingMode.INVOKER)
         .idleStrategySupplier(idle)
         .fileSyncLevel(0)
         .errorHandler(errors("archive"));
+  }
+
+  /**
+   * Starts one thread for an archive in invoker mode, which also runs the media driver. Returns
+   * null if both have their own threads.
+   */
+  private static AgentRunner invokeIfNeeded(Archive archive, IdleStrategy idle) {
+    AgentInvoker invoker = archive.invoker();
+    if (invoker == null) {
+      return null;
+    }
+    Agent agent =
+        new Agent() {
+          @Override
+          public int doWork() {
+            return invoker.invoke();
+          }
+
+          @Override
+          public String roleName() {
+            return "archive-and-driver";
+          }
+        };
+    AgentRunner runner = new AgentRunner(idle, errors("archive"), null, agent);
+    AgentRunner.startOnThread(runner);
+    return runner;
   }
 
   private static AeronArchive.Context archiveClient(String aeron) {

@@ -17,8 +17,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Runs Hotpair's reference service in Aeron Cluster. The first 8 bytes of a message hold its
  * number. The response is that number, followed by the service's answer. Runs on the cluster's
  * service thread.
+ *
+ * <p>A message with the number {@link #AS_OWNER} or {@link #AS_SUBSCRIBER} subscribes its session
+ * to the service's outputs, and is echoed as a confirmation. Each output then follows that number.
  */
-final class AeronClusterService implements ClusteredService {
+final class AeronClusterService implements ClusteredService, Recipients {
+  static final long AS_OWNER = -1;
+  static final long AS_SUBSCRIBER = -2;
+
   /** The length of the message number that precedes each message and response. */
   static final int PREFIX_LENGTH = Long.BYTES;
 
@@ -30,9 +36,11 @@ final class AeronClusterService implements ClusteredService {
   private final PeerEvents events;
   private final UnsafeBuffer out = new UnsafeBuffer(new byte[PREFIX_LENGTH + LONGEST_ANSWER]);
   private IdleStrategy idle;
+  private ClientSession owner;
+  private ClientSession subscriber;
 
   AeronClusterService(ReplicatedService service, PeerEvents events) {
-    call = new ServiceCall(service);
+    call = new ServiceCall(service, this);
     this.events = events;
   }
 
@@ -50,16 +58,46 @@ final class AeronClusterService implements ClusteredService {
       int offset,
       int length,
       Header header) {
+    long number = buffer.getLong(offset);
+    if (number < 0) {
+      subscribe(session, number);
+      send(session, number, buffer, offset, 0);
+      return;
+    }
     int answerLength =
         call.apply(buffer, offset + PREFIX_LENGTH, length - PREFIX_LENGTH, timestamp * NS_PER_MS);
+    send(session, number, call.answer(), 0, answerLength);
+  }
+
+  private void subscribe(ClientSession session, long recipient) {
+    call.activateLatestVersion();
+    if (recipient == AS_OWNER) {
+      owner = session;
+    } else {
+      subscriber = session;
+    }
+  }
+
+  @Override
+  public void toOwner(DirectBuffer buffer, int offset, int length) {
+    send(owner, AS_OWNER, buffer, offset, length);
+  }
+
+  @Override
+  public void toSubscriber(DirectBuffer buffer, int offset, int length) {
+    send(subscriber, AS_SUBSCRIBER, buffer, offset, length);
+  }
+
+  private void send(
+      ClientSession session, long number, DirectBuffer buffer, int offset, int length) {
     if (session == null) {
       return;
     }
-    out.putLong(0, buffer.getLong(offset));
-    out.putBytes(PREFIX_LENGTH, call.answer(), 0, answerLength);
+    out.putLong(0, number);
+    out.putBytes(PREFIX_LENGTH, buffer, offset, length);
     idle.reset();
     for (int i = 0; i < MOST_TRIES; i++) {
-      long result = session.offer(out, 0, PREFIX_LENGTH + answerLength);
+      long result = session.offer(out, 0, PREFIX_LENGTH + length);
       boolean isToRepeat =
           result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION;
       if (!isToRepeat) {
@@ -81,7 +119,12 @@ final class AeronClusterService implements ClusteredService {
 
   @Override
   public void onSessionClose(ClientSession session, long timestamp, CloseReason closeReason) {
-    // The benchmark services keep no session state.
+    if (session.equals(owner)) {
+      owner = null;
+    }
+    if (session.equals(subscriber)) {
+      subscriber = null;
+    }
   }
 
   @Override

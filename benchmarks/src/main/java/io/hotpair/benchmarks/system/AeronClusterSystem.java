@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.agrona.CloseHelper;
 
 /**
  * A three-node Aeron Cluster, configured as in Aeron's samples. Each node is one process with a
@@ -15,10 +16,13 @@ import java.util.function.IntFunction;
  * @param size the operation length, which determines the service
  * @param heartbeatTimeoutMs the leader heartbeat timeout, from which the other timeouts are
  *     derived, or {@link #DEFAULT_TIMEOUT}
- * @param idle the idle strategy: yield or backoff
  */
 public record AeronClusterSystem(
-    int size, long heartbeatTimeoutMs, String idle, int mtuLength, CorePlacement cores)
+    int size,
+    long heartbeatTimeoutMs,
+    AeronClusterTuning tuning,
+    int mtuLength,
+    CorePlacement cores)
     implements BenchSystem {
   /** The timeout value that selects Aeron Cluster's default timeouts. */
   public static final long DEFAULT_TIMEOUT = 0;
@@ -37,11 +41,10 @@ public record AeronClusterSystem(
         "version", io.aeron.cluster.ConsensusModule.class.getPackage().getImplementationVersion());
     shown.put("processes", "3 nodes, client");
     shown.put("cores", cores.toString());
-    shown.put("jvm", ChildJava.options());
+    shown.put("jvm", PeerJava.options());
     shown.put("service", Workload.service(size).name());
-    shown.put("idle strategy", idle);
-    shown.put(
-        "threads", "driver SHARED, archive SHARED, consensus module, service; client INVOKER");
+    shown.put("idle strategy", tuning.idle().toString());
+    shown.put("threads", tuning.describeThreads());
     shown.put("channels", "udp on loopback, log by multi-destination-cast");
     shown.put("mtu", Integer.toString(mtuLength));
     shown.put("file sync level", "0");
@@ -58,7 +61,7 @@ public record AeronClusterSystem(
     AeronClusterPorts ports = new AeronClusterPorts(FreePorts.findBase());
     IntFunction<List<String>> commands =
         nodeId ->
-            ChildJava.command(
+            PeerJava.command(
                 AeronClusterNode.class,
                 nodeId,
                 ports.base(),
@@ -66,11 +69,34 @@ public record AeronClusterSystem(
                 scratch.memory(),
                 Workload.service(size).name(),
                 heartbeatTimeoutMs,
-                idle,
+                tuning.idle().name(),
                 mtuLength,
-                cores.coreOf(nodeId));
-    Function<LoadTarget.AnswerSink, LoadTarget> connector =
-        sink -> new AeronClusterTarget(ports, scratch.memory(), idle, mtuLength, sink);
-    return new RaftProcesses(scratch, commands, connector).launch();
+                cores.coreOf(nodeId),
+                tuning.threads().name());
+    Function<LoadTarget.AnswerSink, AeronClusterTarget> connector =
+        sink -> new AeronClusterTarget(ports, scratch.memory(), mtuLength, sink);
+    return new RaftProcesses(scratch, commands, connector::apply) {
+      @Override
+      public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
+        return connectWithSubscriber(connector, sink, recipients);
+      }
+    }.launch();
+  }
+
+  private static LoadTarget connectWithSubscriber(
+      Function<LoadTarget.AnswerSink, AeronClusterTarget> connector,
+      LoadTarget.AnswerSink sink,
+      Recipients recipients) {
+    AeronClusterTarget client = connector.apply(sink);
+    AeronClusterTarget subscriber = null;
+    try {
+      client.subscribe(AeronClusterService.AS_OWNER, recipients);
+      subscriber = connector.apply(sink);
+      subscriber.subscribe(AeronClusterService.AS_SUBSCRIBER, recipients);
+      return new SubscribedTarget(client, subscriber, subscriber::poll);
+    } catch (RuntimeException e) {
+      CloseHelper.quietCloseAll(subscriber, client);
+      throw e;
+    }
   }
 }

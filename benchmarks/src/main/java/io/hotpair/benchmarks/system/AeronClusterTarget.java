@@ -10,9 +10,11 @@ import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
  * Aeron Cluster's client with an embedded media driver. The polling thread drives both, as in
@@ -23,6 +25,9 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
   private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
   private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final int LONGEST = 1 << 17;
+
+  /** The maximum number of driver duty cycles in one poll. Hotpair's client also runs several. */
+  private static final int MAX_CYCLES = 8;
 
   private final AnswerSink sink;
   private final AeronClusterPorts ports;
@@ -35,22 +40,21 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
   private long lastAnswered;
   private long givenUp;
   private long nextKeepAliveNs;
+  private long recipient;
+  private Recipients recipients;
+  private boolean isSubscriptionDue;
+  private boolean isSubscribed;
 
-  AeronClusterTarget(
-      AeronClusterPorts ports, Path memory, String idle, int mtuLength, AnswerSink sink) {
+  AeronClusterTarget(AeronClusterPorts ports, Path memory, int mtuLength, AnswerSink sink) {
     this.sink = sink;
     this.ports = ports;
     driver =
         MediaDriver.launch(
-            new MediaDriver.Context()
-                .mtuLength(mtuLength)
-                .ipcMtuLength(mtuLength)
+            AeronClusterTuning.driver(mtuLength)
                 .aeronDirectoryName(
                     memory.resolve("client-" + Integer.toHexString(hashCode())).toString())
-                .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.INVOKER)
-                .termBufferSparseFile(true)
                 .errorHandler(AeronClusterTarget::onError));
     aeron =
         Aeron.connect(
@@ -59,12 +63,30 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
                 .driverAgentInvoker(driver.sharedAgentInvoker())
                 .useConductorAgentInvoker(true)
                 .errorHandler(AeronClusterTarget::onError));
+    await(() -> cluster != null);
+  }
+
+  /**
+   * Subscribes this session to outputs, and waits for the confirmation.
+   *
+   * @param number {@link AeronClusterService#AS_OWNER} or {@link AeronClusterService#AS_SUBSCRIBER}
+   */
+  void subscribe(long number, Recipients receiver) {
+    recipient = number;
+    recipients = receiver;
+    isSubscriptionDue = true;
+    await(() -> isSubscribed);
+  }
+
+  private void await(BooleanSupplier isConnected) {
     long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
-    while (cluster == null) {
-      poll();
+    while (!isConnected.getAsBoolean()) {
+      YieldingIdleStrategy.INSTANCE.idle(poll());
       if (System.nanoTime() - deadlineNs > 0) {
         close();
-        throw new CommandException("no session with the cluster within 60 s; idle is " + idle);
+        throw new CommandException(
+            "no session with Aeron Cluster within 60 s. Stop other work on this machine, or choose"
+                + " another --peer-idle");
       }
     }
   }
@@ -75,7 +97,7 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
 
   @Override
   public long offer(DirectBuffer buffer, int offset, int length) {
-    if (cluster == null) {
+    if (cluster == null || isSubscriptionDue) {
       return NO_ROOM;
     }
     message.putLong(0, offered + 1);
@@ -89,12 +111,17 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
 
   @Override
   public int poll() {
-    int work = driver.sharedAgentInvoker().invoke() + aeron.conductorAgentInvoker().invoke();
+    int work = aeron.conductorAgentInvoker().invoke();
     if (cluster == null) {
+      work += driver.sharedAgentInvoker().invoke();
       connect();
       return work;
     }
-    work += cluster.pollEgress();
+    if (isSubscriptionDue) {
+      message.putLong(0, recipient);
+      isSubscriptionDue = cluster.offer(message, 0, AeronClusterService.PREFIX_LENGTH) <= 0;
+    }
+    work += exchange();
     long nowNs = System.nanoTime();
     if (nowNs - nextKeepAliveNs >= 0) {
       nextKeepAliveNs = nowNs + KEEP_ALIVE_NS;
@@ -103,6 +130,20 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
     work += cluster.pollStateChanges();
     if (cluster.isClosed()) {
       cluster = null;
+    }
+    return work;
+  }
+
+  /** Runs the driver while it has work, and delivers everything that it has received. */
+  private int exchange() {
+    int work = 0;
+    int driverWork = 1;
+    for (int i = 0; i < MAX_CYCLES && driverWork > 0; i++) {
+      driverWork = driver.sharedAgentInvoker().invoke();
+      work += driverWork;
+      for (int count = cluster.pollEgress(); count > 0; count = cluster.pollEgress()) {
+        work += count;
+      }
     }
     return work;
   }
@@ -125,6 +166,7 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
       cluster = connecting.poll();
       if (cluster != null) {
         connecting = null;
+        isSubscriptionDue = recipients != null;
         giveUpUnanswered();
       }
     } catch (RuntimeException e) {
@@ -157,6 +199,11 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
       int length,
       Header header) {
     long number = buffer.getLong(offset);
+    if (number < 0) {
+      int prefix = AeronClusterService.PREFIX_LENGTH;
+      onOutput(buffer, offset + prefix, length - prefix);
+      return;
+    }
     if (number > lastAnswered) {
       givenUp += number - lastAnswered - 1;
       lastAnswered = number;
@@ -164,6 +211,16 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
       givenUp--;
     }
     sink.onAnswer(number, System.nanoTime());
+  }
+
+  private void onOutput(DirectBuffer buffer, int offset, int length) {
+    if (length == 0) {
+      isSubscribed = true;
+    } else if (recipient == AeronClusterService.AS_OWNER) {
+      recipients.toOwner(buffer, offset, length);
+    } else {
+      recipients.toSubscriber(buffer, offset, length);
+    }
   }
 
   @Override

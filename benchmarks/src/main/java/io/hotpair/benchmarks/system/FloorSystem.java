@@ -50,8 +50,7 @@ record FloorSystem(Settings pair, CorePlacement cores, int hops) implements Benc
             ChildJava.command(
                 FloorNode.class, hops, store(scratch, shared, PairObserver.nodeOf(name)));
     List<String> names = List.of(Site.nameOf(FIRST), Site.nameOf(SECOND));
-    return new RunningSystem(
-            scratch, names, commands, sink -> HotpairProcesses.connect(shared, sink))
+    return new RunningSystem(scratch, names, commands, sink -> HotpairClients.connect(shared, sink))
         .launch();
   }
 

@@ -1,7 +1,5 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.client.ClientContext;
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.EventLogs;
 import io.hotpair.engine.harness.LoggedEvent;
@@ -9,15 +7,18 @@ import io.hotpair.engine.harness.PairObserver;
 import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.lab.LinkState;
-import io.hotpair.engine.harness.load.HotpairTarget;
 import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.tools.Records;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 
 /** The running processes of a Hotpair cluster. */
 class HotpairProcesses extends RunningSystem {
@@ -25,6 +26,7 @@ class HotpairProcesses extends RunningSystem {
 
   private final Site site;
   private final PairObserver observer;
+  private final Map<Integer, Long> restartedNs = new HashMap<>();
 
   /**
    * The watchdog starts first and therefore also stops first, so that shutdown causes no failover.
@@ -42,7 +44,8 @@ class HotpairProcesses extends RunningSystem {
   @Override
   public void start(int nodeId) {
     observer.poll();
-    observer.onGone(nodeId, System.nanoTime());
+    restartedNs.put(nodeId, System.nanoTime());
+    observer.onGone(nodeId, restartedNs.get(nodeId));
     super.start(nodeId);
   }
 
@@ -59,16 +62,18 @@ class HotpairProcesses extends RunningSystem {
 
   private static LoadTarget connect(Site site, LoadTarget.AnswerSink sink) {
     site.testbed().enterClient();
-    return connect(site.clientSettings(), sink);
+    return HotpairClients.connect(site.clientSettings(), sink);
   }
 
-  /** Connects a client. If the service publishes outputs, the client also subscribes to them. */
-  static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink) {
-    ClientContext context = new ClientContext().settings(settings.with(Setting.THREADS, "shared"));
-    if (settings.get(Setting.SERVICE).equals(PublishingService.class.getName())) {
-      context.owner(PublishingService.OWNER, output -> {});
-    }
-    return new HotpairTarget(context, sink);
+  @Override
+  public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
+    site.testbed().enterClient();
+    return HotpairClients.connect(site.clientSettings(), sink, recipients);
+  }
+
+  @Override
+  public boolean keepsOutputsOnFailover() {
+    return true;
   }
 
   @Override
@@ -80,6 +85,41 @@ class HotpairProcesses extends RunningSystem {
   public int leader() {
     observer.poll();
     return observer.primary();
+  }
+
+  @Override
+  public Set<Integer> leaders() {
+    observer.poll();
+    return observer.events().stream()
+        .filter(event -> event.is("sequencing"))
+        .map(event -> PairObserver.nodeOf(event.source()))
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean isWarm() {
+    observer.poll();
+    return site.pair().nodeIds().stream().allMatch(this::isWarm);
+  }
+
+  private boolean isWarm(int nodeId) {
+    long fromNs = restartedNs.getOrDefault(nodeId, Long.MIN_VALUE);
+    return observer.logs().first(fromNs, e -> e.isFrom(nodeId) && endsWarmUp(e)) != null;
+  }
+
+  /** Returns whether a node's event marks the end of its warm-up, successful or not. */
+  boolean endsWarmUp(LoggedEvent event) {
+    return event.is("warm") || event.is("notRehearsed");
+  }
+
+  @Override
+  public OptionalLong falseSuspicions(long fromNs, int killedNodeId) {
+    observer.poll();
+    return OptionalLong.of(
+        observer.events().stream()
+            .filter(
+                e -> e.is("suspected") && e.atNs() >= fromNs && e.number("node") != killedNodeId)
+            .count());
   }
 
   /** Returns the number of members in the latest view, or 0 before the first view. */

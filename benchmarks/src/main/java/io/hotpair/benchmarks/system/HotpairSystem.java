@@ -11,6 +11,7 @@ import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -155,10 +156,12 @@ public record HotpairSystem(
     }
     shown.put("cores", cores.toString());
     shown.put("jvm", ChildJava.options());
+    shown.put("environment", warmUpVariable());
     for (Setting setting : Setting.values()) {
       boolean isMain =
           switch (setting) {
             case SERVICE, CHANNEL, THREADS, IDLE, DURABILITY, PATIENCE_FLOOR_US -> true;
+            case MTU -> pair.isGiven(setting);
             default -> !pair.get(setting).equals(setting.defaultValue());
           };
       if (isMain) {
@@ -171,6 +174,15 @@ public record HotpairSystem(
   @Override
   public RunningSystem start(Scratch scratch) {
     return new HotpairProcesses(scratch, site(scratch)).launch();
+  }
+
+  /**
+   * Returns the assignment that lets nodes warm up as they do in production, unless this process's
+   * environment says otherwise. The process harness would shorten the warm-up.
+   */
+  static String warmUpVariable() {
+    String name = "HOTPAIR_WARM_UP";
+    return name + "=" + System.getenv().getOrDefault(name, Setting.WARM_UP.defaultValue());
   }
 
   /** Sets up the cluster in the same way as a drill. */
@@ -205,7 +217,9 @@ public record HotpairSystem(
     public List<String> command(String process, List<String> arguments) {
       boolean isOther = nodeClass != null && !process.equals(Site.WATCHDOG);
       String mainClass = isOther ? nodeClass.getName() : JavaCommand.MAIN_CLASS;
-      return ChildJava.command(prefix(process), mainClass, arguments);
+      List<String> wrapper = new ArrayList<>(prefix(process));
+      wrapper.addAll(List.of("env", warmUpVariable()));
+      return ChildJava.command(wrapper, mainClass, arguments);
     }
   }
 }

@@ -8,13 +8,15 @@ import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.process.ProcessLog;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The running processes of a Raft cluster. Each node writes {@link PeerEvents}. */
-final class RaftProcesses extends RunningSystem {
+class RaftProcesses extends RunningSystem {
   static final int NODES = 3;
   private static final List<String> NAMES =
       IntStream.range(0, NODES).mapToObj(Site::nameOf).toList();
@@ -35,6 +37,15 @@ final class RaftProcesses extends RunningSystem {
     events.poll();
     LoggedEvent last = events.last(RaftProcesses::isOfLeader);
     return last == null ? -1 : PairObserver.nodeOf(last.source());
+  }
+
+  @Override
+  public Set<Integer> leaders() {
+    events.poll();
+    return events.all().stream()
+        .filter(RaftProcesses::isOfLeader)
+        .map(event -> PairObserver.nodeOf(event.source()))
+        .collect(Collectors.toSet());
   }
 
   private static boolean isOfLeader(LoggedEvent event) {

@@ -10,6 +10,7 @@ import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -45,6 +46,16 @@ public class RunningSystem implements AutoCloseable {
     return connector.apply(sink);
   }
 
+  /** Connects the client and the subscriber of the headline workload, and waits for both. */
+  public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
+    throw new UnsupportedOperationException("it does not deliver outputs");
+  }
+
+  /** Returns whether subscribers still receive every output if the leader fails. */
+  public boolean keepsOutputsOnFailover() {
+    return false;
+  }
+
   /** Returns the settings for connecting a Hotpair client to this system. */
   public Settings clientSettings() {
     throw new UnsupportedOperationException("it is not a Hotpair cluster");
@@ -55,6 +66,26 @@ public class RunningSystem implements AutoCloseable {
    */
   public int leader() {
     return 0;
+  }
+
+  /** Returns the ids of all nodes that have been the leader. */
+  public Set<Integer> leaders() {
+    return Set.of(leader());
+  }
+
+  /** Returns whether all nodes have finished their own warm-up, if the system has one. */
+  public boolean isWarm() {
+    return true;
+  }
+
+  /**
+   * Returns how often a running node has been suspected since the given time, or empty if the
+   * system does not log suspicions.
+   *
+   * @param killedNodeId a node that was rightly suspected, or a negative number
+   */
+  public OptionalLong falseSuspicions(long fromNs, int killedNodeId) {
+    return OptionalLong.empty();
   }
 
   /** Returns whether all nodes are serving. */

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.session.BytesOperation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -11,14 +12,36 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Calls a service directly, without a node. Allocation-free and not thread-safe. */
 public final class ServiceCall implements ServiceContext {
+  private static final Recipients NOBODY =
+      new Recipients() {
+        @Override
+        public void toOwner(DirectBuffer buffer, int offset, int length) {}
+
+        @Override
+        public void toSubscriber(DirectBuffer buffer, int offset, int length) {}
+      };
+
   private final ReplicatedService service;
   private final MutableDirectBuffer answer = new ExpandableArrayBuffer();
   private final BytesOperation operation = new BytesOperation();
+  private final Recipients recipients;
   private long sequence;
 
+  /** Starts a service whose outputs are discarded. */
   public ServiceCall(ReplicatedService service) {
+    this(service, NOBODY);
+  }
+
+  /** Starts a service. Outputs on other streams than {@link Recipients#STREAM} are discarded. */
+  public ServiceCall(ReplicatedService service, Recipients recipients) {
     this.service = service;
+    this.recipients = recipients;
     service.onStart(this);
+  }
+
+  /** Activates the newest service version. The order book needs it for owners and outputs. */
+  public void activateLatestVersion() {
+    service.onRulesVersion(service.rulesVersion());
   }
 
   /**
@@ -43,14 +66,19 @@ public final class ServiceCall implements ServiceContext {
     return false;
   }
 
-  /** Returns outputs that discard everything that the service publishes. */
   @Override
   public Outputs outputs(String... streams) {
-    return new DiscardingOutputs();
+    return new DirectOutputs(List.of(streams).indexOf(Recipients.STREAM) + 1);
   }
 
-  private static final class DiscardingOutputs implements Outputs {
+  /** Passes outputs to the recipients, without numbering them. */
+  private final class DirectOutputs implements Outputs {
     private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
+    private final int subscribedStream;
+
+    DirectOutputs(int subscribedStream) {
+      this.subscribedStream = subscribedStream;
+    }
 
     @Override
     public MutableDirectBuffer buffer() {
@@ -59,11 +87,15 @@ public final class ServiceCall implements ServiceContext {
 
     @Override
     public long toOwner(long owner, int length) {
+      recipients.toOwner(buffer, 0, length);
       return 0;
     }
 
     @Override
     public long toStream(int stream, int length) {
+      if (stream == subscribedStream) {
+        recipients.toSubscriber(buffer, 0, length);
+      }
       return 0;
     }
   }

@@ -48,7 +48,12 @@ class NodeCoresIT {
   void shouldKeepThePeersThreadsOnThatCoreToo() {
     BenchSystem peer =
         new AeronClusterSystem(
-            SIZE, AeronClusterSystem.DEFAULT_TIMEOUT, "backoff", MTU, CorePlacement.SPREAD);
+            SIZE,
+            AeronClusterSystem.DEFAULT_TIMEOUT,
+            new AeronClusterTuning(
+                AeronClusterTuning.Idle.BACKOFF, AeronClusterTuning.Threads.SHARED),
+            MTU,
+            CorePlacement.SPREAD);
     assertEquals(List.of(core(0), core(1), core(2)), coresOf(peer, 3, PEER_THREAD));
   }
 

@@ -1,0 +1,96 @@
+package io.hotpair.benchmarks.system;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.transport.DriverSettings;
+import java.util.Locale;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
+
+/** The settings that determine Aeron Cluster's performance on a machine. */
+public record AeronClusterTuning(Idle idle, Threads threads) {
+  /** The idle strategy of all threads of a node. */
+  public enum Idle {
+    /** Busy-spins, which needs a core for each thread. */
+    SPIN,
+    /** Yields to other threads without sleeping. */
+    YIELD,
+    /** Spins briefly, and then parks for up to 100 microseconds. */
+    BACKOFF,
+    /** Parks for the shortest time that the kernel allows. */
+    SLEEP,
+    /** Aeron's default, which spins, yields, and then parks for up to a millisecond. */
+    DEFAULT;
+
+    IdleStrategy newStrategy() {
+      return switch (this) {
+        case SPIN -> IdleMode.SPIN.newStrategy();
+        case YIELD -> IdleMode.YIELD.newStrategy();
+        case BACKOFF -> IdleMode.BACKOFF.newStrategy();
+        case SLEEP -> new SleepingIdleStrategy();
+        case DEFAULT -> new BackoffIdleStrategy();
+      };
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The threading mode of a node's media driver. */
+  public enum Threads {
+    /** The driver shares one thread with the archive. */
+    INVOKER(ThreadingMode.INVOKER, "driver and archive INVOKER on one thread"),
+    /** The driver has one thread. */
+    SHARED(ThreadingMode.SHARED, "driver SHARED, archive SHARED"),
+    /** The driver has three threads. */
+    DEDICATED(ThreadingMode.DEDICATED, "driver DEDICATED, archive SHARED");
+
+    private final ThreadingMode mode;
+    private final String description;
+
+    Threads(ThreadingMode mode, String description) {
+      this.mode = mode;
+      this.description = description;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Describes the threads, for the report. */
+  String describeThreads() {
+    return threads.description + ", consensus module, service; client INVOKER";
+  }
+
+  /** Returns the media driver settings of a node. */
+  MediaDriver.Context nodeDriver(int mtuLength) {
+    return driver(mtuLength)
+        .threadingMode(threads.mode)
+        .sharedIdleStrategy(idle.newStrategy())
+        .conductorIdleStrategy(idle.newStrategy())
+        .senderIdleStrategy(idle.newStrategy())
+        .receiverIdleStrategy(idle.newStrategy());
+  }
+
+  /**
+   * Returns the media driver settings that nodes and clients share. The socket buffers and the
+   * receiver window are as large as Hotpair's, because Aeron's defaults limit throughput.
+   */
+  static MediaDriver.Context driver(int mtuLength) {
+    MediaDriver.Context hotpair = DriverSettings.apply(new MediaDriver.Context());
+    return new MediaDriver.Context()
+        .mtuLength(mtuLength)
+        .ipcMtuLength(mtuLength)
+        .socketRcvbufLength(hotpair.socketRcvbufLength())
+        .socketSndbufLength(hotpair.socketSndbufLength())
+        .initialWindowLength(hotpair.initialWindowLength())
+        .termBufferSparseFile(true)
+        .dirDeleteOnStart(true);
+  }
+}

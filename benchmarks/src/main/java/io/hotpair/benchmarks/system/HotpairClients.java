@@ -1,0 +1,60 @@
+package io.hotpair.benchmarks.system;
+
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.client.StreamFollower;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.load.HotpairTarget;
+import io.hotpair.engine.harness.load.LoadTarget;
+import org.agrona.CloseHelper;
+
+/** Connects clients to a Hotpair cluster. The polling thread also runs their media drivers. */
+final class HotpairClients {
+  private HotpairClients() {}
+
+  /** Connects a client. With {@link PublishingService}, the client also receives its outputs. */
+  static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink) {
+    ClientContext context = new ClientContext().settings(onOneThread(settings));
+    if (settings.get(Setting.SERVICE).equals(PublishingService.class.getName())) {
+      context.owner(PublishingService.OWNER, output -> {});
+    }
+    return new HotpairTarget(context, sink);
+  }
+
+  /** Connects the client and the subscriber of the headline workload. */
+  static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink, Recipients recipients) {
+    ClientContext owner =
+        new ClientContext()
+            .settings(onOneThread(settings))
+            .owner(
+                Recipients.OWNER,
+                output -> recipients.toOwner(output.buffer(), output.offset(), output.length()));
+    FollowerContext stream =
+        new FollowerContext()
+            .settings(onOneThread(settings))
+            .streamName(Recipients.STREAM)
+            .listener(
+                output ->
+                    recipients.toSubscriber(output.buffer(), output.offset(), output.length()));
+    LoadTarget client = new HotpairTarget(owner, sink);
+    StreamFollower subscriber = null;
+    try {
+      subscriber = StreamFollower.follow(stream);
+      LoadTarget both = new SubscribedTarget(client, subscriber, subscriber::poll);
+      RunningSystem.await(
+          "the subscriber's connection",
+          RunningSystem.START_TIMEOUT_S,
+          subscriber::isConnected,
+          both::poll);
+      return both;
+    } catch (RuntimeException e) {
+      CloseHelper.quietCloseAll(subscriber, client);
+      throw e;
+    }
+  }
+
+  private static Settings onOneThread(Settings settings) {
+    return settings.with(Setting.THREADS, "shared");
+  }
+}

@@ -1,0 +1,76 @@
+package io.hotpair.benchmarks.system;
+
+import io.hotpair.engine.harness.JavaCommand;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.Site;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A cluster whose nodes and watchdog come from another build of Hotpair. That build's launcher
+ * starts them on this JDK, with its own JVM options and default settings. The client is this
+ * build's.
+ *
+ * @param cluster the settings and the core placement
+ */
+public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchSystem {
+  /**
+   * Locates a build.
+   *
+   * @param path an unpacked archive, or the {@code hotpair} script in it
+   * @throws IllegalArgumentException if there is no executable script
+   */
+  public static OtherBuild at(Path path, HotpairSystem cluster) {
+    Path launcher = (Files.isDirectory(path) ? path.resolve("hotpair") : path).toAbsolutePath();
+    if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
+      throw new IllegalArgumentException(
+          launcher
+              + " is not an executable file. Name an unpacked Hotpair archive, or the hotpair"
+              + " script in it");
+    }
+    return new OtherBuild(cluster, launcher);
+  }
+
+  @Override
+  public String name() {
+    return cluster.name() + " other build";
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    Map<String, String> shown = cluster.settings();
+    shown.put("jvm", "the options of its launcher");
+    shown.put("launcher", launcher.toString());
+    return shown;
+  }
+
+  @Override
+  public RunningSystem start(Scratch scratch) {
+    Site site = cluster.site(scratch);
+    ProcessFleet.Commands commands = (name, isFirst) -> command(site.command(name, isFirst));
+    return new HotpairProcesses(scratch, site, commands) {
+      @Override
+      boolean endsWarmUp(LoggedEvent event) {
+        // Older builds do not log the event "warm".
+        return event.is("rehearsed") || super.endsWarmUp(event);
+      }
+    }.launch();
+  }
+
+  /** Converts one of this build's Java command lines into a call of the other launcher. */
+  List<String> command(List<String> own) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                HotpairSystem.warmUpVariable(),
+                launcher.toString()));
+    command.addAll(own.subList(own.indexOf(JavaCommand.MAIN_CLASS) + 1, own.size()));
+    return command;
+  }
+}

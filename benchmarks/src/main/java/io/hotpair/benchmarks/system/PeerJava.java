@@ -1,0 +1,49 @@
+package io.hotpair.benchmarks.system;
+
+import io.hotpair.engine.JvmOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Builds the command lines of Aeron Cluster's nodes. Hotpair's compiler and heap options would slow
+ * them down, so they get the options of Aeron's own benchmark scripts instead. The heap is smaller
+ * and is not pre-touched, because that would only delay the start.
+ */
+final class PeerJava {
+  private static final List<String> OPTIONS =
+      List.of(
+          "-Xms1g",
+          "-Xmx1g",
+          "-XX:+UseParallelGC",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:+TrustFinalNonStaticFields",
+          "-Djava.net.preferIPv4Stack=true",
+          "-Dagrona.disable.bounds.checks=true",
+          // The remaining options remove JVM pauses, as they do for Hotpair.
+          "-XX:-UsePerfData",
+          "-XX:MetaspaceSize=256m",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:GuaranteedSafepointInterval=0");
+
+  private PeerJava() {}
+
+  static List<String> command(Class<?> mainClass, Object... arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(JvmOptions.list());
+    command.addAll(OPTIONS);
+    if (HugePages.isHeap()) {
+      command.add(HugePages.OF_HEAP);
+    }
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
+    Stream.of(arguments).map(String::valueOf).forEach(command::add);
+    return command;
+  }
+
+  /** Describes the options that affect performance, for the report. */
+  static String options() {
+    return String.join(" ", OPTIONS) + ", huge pages for " + HugePages.here();
+  }
+}
