@@ -1,5 +1,6 @@
 package io.hotpair.engine.cli;
 
+import io.hotpair.engine.process.CompilerPriority;
 import io.hotpair.engine.tools.JournalCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Command;
     })
 public final class Hotpair {
   private static final Set<String> SERVING = Set.of("node", "watchdog", "trial");
+  private static final Set<String> LATENCY_SENSITIVE = Set.of("node", "watchdog", "load");
 
   private Hotpair() {}
 
@@ -65,6 +67,9 @@ public final class Hotpair {
    * option or a setting is invalid.
    */
   public static void main(String[] arguments) {
+    if (arguments.length > 0 && LATENCY_SENSITIVE.contains(arguments[0])) {
+      CompilerPriority.lower();
+    }
     System.exit(
         execute(
             new PrintWriter(System.out, false, StandardCharsets.UTF_8),

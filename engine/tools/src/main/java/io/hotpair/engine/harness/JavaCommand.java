@@ -31,9 +31,6 @@ public final class JavaCommand {
    *       failover code.
    *   <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would
    *       allocate an iterator for each loop over a list.
-   *   <li>{@code CompileThresholdScaling} keeps rarely used methods from being compiled. Without
-   *       this option, a switchover would trigger compilation, which would compete with the
-   *       switchover for cores.
    * </ul>
    */
   public static final List<String> OF_NODES =
@@ -44,8 +41,7 @@ public final class JavaCommand {
           "-XX:+UseSerialGC",
           "-XX:-UsePerfData",
           "-XX:PerMethodTrapLimit=0",
-          "-XX:TypeProfileLevel=121",
-          "-XX:CompileThresholdScaling=3");
+          "-XX:TypeProfileLevel=121");
 
   private JavaCommand() {}
 

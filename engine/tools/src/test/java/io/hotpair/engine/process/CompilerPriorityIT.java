@@ -1,0 +1,52 @@
+package io.hotpair.engine.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.harness.JavaCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CompilerPriorityIT {
+  private static final int NICE_FIELD = 16;
+
+  @Test
+  void shouldLowerOnlyTheOptimizingCompiler() throws IOException, InterruptedException {
+    List<String> options =
+        List.of("-XX:TieredStopAtLevel=4", "-XX:-UseDynamicNumberOfCompilerThreads");
+    Process process =
+        new ProcessBuilder(JavaCommand.of(options, getClass().getName(), List.of())).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+
+    int own = niceOf(Path.of("/proc/self"));
+    int lowered = Math.min(19, own + CompilerPriority.NICE_INCREMENT);
+    assertEquals(0, process.waitFor());
+    assertEquals("{C2=[" + lowered + "], others=[" + own + "]}", output);
+  }
+
+  /** Lowers the priority, and prints the nice values of all threads. */
+  public static void main(String[] none) throws IOException {
+    CompilerPriority.lower();
+    Map<String, Set<Integer>> values = new TreeMap<>();
+    try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
+      for (Path thread : threads.toList()) {
+        String kind = CompilerPriority.isCompiler(thread) ? "C2" : "others";
+        values.computeIfAbsent(kind, key -> new TreeSet<>()).add(niceOf(thread));
+      }
+    }
+    System.out.println(values);
+  }
+
+  private static int niceOf(Path thread) throws IOException {
+    String stat = Files.readString(thread.resolve("stat"));
+    return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[NICE_FIELD]);
+  }
+}
