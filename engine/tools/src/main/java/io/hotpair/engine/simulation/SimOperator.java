@@ -106,20 +106,22 @@ final class SimOperator {
     boolean isComplete = true;
     boolean hasActed = false;
     for (AwaitedNode awaited : nodes) {
+      isComplete &= !isRefusingToStart(awaited.nodeId());
       if (awaited.served() == null) {
         continue; // any process will do, and each node has one that is running
       }
       Optional<SimDisk> directory =
           sim.disks().stream().filter(disk -> disk.isAt(awaited.served())).findFirst();
-      isComplete &= directory.isPresent() && !isRefusingToStart(directory.get());
+      isComplete &= directory.isPresent();
       hasActed |= directory.isPresent() && runOnly(awaited.nodeId(), directory.get());
     }
     return isComplete || hasActed;
   }
 
-  private boolean isRefusingToStart(SimDisk directory) {
+  private boolean isRefusingToStart(int nodeId) {
     return sim.processes().stream()
-        .anyMatch(process -> process.disk() == directory && process.isRefusingToStart());
+        .anyMatch(
+            process -> process.id() == nodeId && !process.isEnded() && process.isRefusingToStart());
   }
 
   /**

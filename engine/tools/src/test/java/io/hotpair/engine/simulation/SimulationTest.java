@@ -19,7 +19,7 @@ class SimulationTest {
   private static final long FIRST_SEED = Long.getLong("hotpair.test.seed", 1);
   private static final int QUICK_SEEDS = 40;
   private static final int REPEATED_SEEDS = 400;
-  private static final int FURTHER_SEEDS = 500;
+  private static final int FURTHER_SEEDS = 1_000;
   private static final int EVENTS = 80;
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
