@@ -286,6 +286,14 @@ public enum NoticeCode {
       "The primary keeps serving. The joining replica needs a snapshot instead.",
       "Run `hotpair snapshot` on the primary's host. Do not restart the primary before"
           + " the other node is a hot standby."),
+  EPOCH_LIMIT_NEAR(
+      "The cluster has used more than half of its 65,534 epochs. Each failover, switchover and"
+          + " cold start uses one.",
+      "None yet. Beyond the limit, the nodes keep serving, but snapshots fail and the journals"
+          + " grow until the disks are full.",
+      "Look for a restart loop or frequent failovers in the event logs, and fix the cause."
+          + " Before the limit, create a new cluster and load the service's state into it with"
+          + " your own operations. Restoring a backup does not reset the count."),
   EVENT_LOG_FAILED(
       "The event log cannot be written.",
       "Events are lost. The process keeps serving.",

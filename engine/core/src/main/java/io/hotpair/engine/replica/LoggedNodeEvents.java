@@ -151,6 +151,19 @@ final class LoggedNodeEvents implements NodeEvents {
   }
 
   @Override
+  public void onManyEpochs(int limit) {
+    log.notices()
+        .raise(
+            NoticeCode.EPOCH_LIMIT_NEAR,
+            "epochs",
+            "The cluster has used more than half of its "
+                + limit
+                + " epochs. Each new primary uses one. Beyond the limit, snapshots fail and the"
+                + " journal is never pruned. Stop any restart loop, and plan to load the"
+                + " service's state into a new cluster.");
+  }
+
+  @Override
   public void onLinkStopped(String source, String reason) {
     log.event("linkStopped", "source", source, "reason", reason);
     log.notices()

@@ -3,6 +3,7 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.watchdog.TableSize;
 import io.hotpair.engine.internal.session.ClosedSessions;
+import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.protocol.Member;
 import java.lang.reflect.Array;
@@ -37,9 +38,6 @@ final class SizeLimits {
    */
   private static final int DEFAULT_LIMIT = 64;
 
-  /** The maximum number of epochs that the header of a snapshot can contain. */
-  private static final int MAX_EPOCHS = 65_534;
-
   private static final Map<String, Integer> LIMITS =
       Map.of(
           "ClosedSessions.ids",
@@ -47,9 +45,9 @@ final class SizeLimits {
           "ClosedSessions.inOrder",
           ClosedSessions.CAPACITY,
           "EpochTable.epochs",
-          MAX_EPOCHS,
+          SnapshotHeader.MAX_EPOCHS,
           "EpochTable.firstSequences",
-          MAX_EPOCHS);
+          SnapshotHeader.MAX_EPOCHS);
 
   /**
    * The number of bytes that a snapshot may use for each session. Sessions are a snapshot's largest

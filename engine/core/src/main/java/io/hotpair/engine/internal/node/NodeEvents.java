@@ -56,6 +56,11 @@ public interface NodeEvents {
   /** Called when the primary cannot read a record that a joining replica has requested. */
   default void onUnreadableRecord(String reason) {}
 
+  /**
+   * Called with each new view once the journal has more than half of the maximum number of epochs.
+   */
+  default void onManyEpochs(int limit) {}
+
   /** Called when a journaled record has changed the rules version. */
   default void onRules(RuleVersions inForce) {}
 

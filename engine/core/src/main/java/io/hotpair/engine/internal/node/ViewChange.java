@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import org.agrona.concurrent.NanoClock;
@@ -15,6 +16,9 @@ final class ViewChange {
    * normally starts its epoch within this time.
    */
   private static final long STAY_AWAKE_NS = 500_000;
+
+  /** The number of epochs from which a node warns, long before its snapshots would fail. */
+  private static final int MANY_EPOCHS = SnapshotHeader.MAX_EPOCHS / 2;
 
   private final int nodeId;
   private final Journal journal;
@@ -102,6 +106,9 @@ final class ViewChange {
     sharedRole.view(view, protocol.role(), nodeId);
     events.onView(view, protocol.role());
     role.publish();
+    if (journal.epochs().size() > MANY_EPOCHS) {
+      events.onManyEpochs(SnapshotHeader.MAX_EPOCHS);
+    }
   }
 
   /** Makes this standby the primary (P7). */

@@ -18,6 +18,13 @@ final class HeaderCodec {
 
   void writeHeader(SnapshotHeader header, FrameWriter writer) throws IOException {
     EpochTable epochs = header.epochs();
+    if (epochs.size() > SnapshotHeader.MAX_EPOCHS) {
+      throw new SnapshotException(
+          "the cluster has had more than "
+              + SnapshotHeader.MAX_EPOCHS
+              + " epochs, which is the limit for a snapshot. Load the service's state into a new"
+              + " cluster");
+    }
     SnapshotHeaderEncoder encoder =
         new SnapshotHeaderEncoder()
             .wrapAndApplyHeader(frame, 0, headerEncoder)

@@ -20,6 +20,9 @@ public record SnapshotHeader(
     long timestampNs,
     long digest,
     EpochTable epochs) {
+  /** The maximum number of epochs that the header of a snapshot file can contain. */
+  public static final int MAX_EPOCHS = 65_534;
+
   /**
    * Checks that the snapshot covers at least one record, and that the epoch table ends at its last
    * record.

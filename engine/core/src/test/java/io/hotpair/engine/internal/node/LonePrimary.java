@@ -15,7 +15,9 @@ import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
@@ -48,6 +50,9 @@ final class LonePrimary implements AutoCloseable {
 
   /** The sequences of the records that were sent on the live stream. */
   final List<Long> live = new ArrayList<>();
+
+  /** The names of the {@link NodeEvents} methods that were called. */
+  final Set<String> events = new HashSet<>();
 
   /** The size of {@link #live} at the last flush. */
   int flushed;
@@ -114,6 +119,7 @@ final class LonePrimary implements AutoCloseable {
   }
 
   private Object onEvent(String event, Object... parts) {
+    events.add(event);
     if (event.equals("onDivergence")) {
       throw new IllegalStateException("another state than node " + parts[3]);
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,19 @@ class NodeViewTest {
           List.of(RecordKind.EPOCH_START, RecordKind.OPERATION, RecordKind.OPERATION),
           node.kinds().subList(before, node.kinds().size()));
       assertEquals(before + 3, node.flushed);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldWarnAtHalfOfTheEpochLimit() {
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService())) {
+      int epoch = 1;
+      for (; epoch < 40_000 && !node.events.contains("onManyEpochs"); epoch++) {
+        node.leadAlone();
+        node.pass(LonePrimary.TURN_NS);
+      }
+      assertEquals(32_768, epoch);
     }
   }
 
