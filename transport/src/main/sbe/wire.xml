@@ -60,6 +60,7 @@
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
       <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml).">15</validValue>
+      <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber whose Follow has version 5 or later. The payload is an output pack (docs/formats.md).">16</validValue>
     </enum>
   </types>
 
@@ -348,6 +349,15 @@
   <sbe:message name="SessionName" id="6939" sinceVersion="5" description="Client to all nodes: opens, resumes or releases the durable name of a session.">
     <field name="sessionId" id="1" type="int64"/>
     <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
+  </sbe:message>
+
+  <sbe:message name="OutputsReceived" id="7196" sinceVersion="5" description="Subscriber to all nodes: acknowledges outputs, so that a second node need not send them.">
+    <field name="followerId" id="1" type="int64"/>
+    <field name="after" id="2" type="int64" description="The number in the previous acknowledgement."/>
+    <field name="number" id="3" type="int64" description="The subscriber has received all outputs up to this number."/>
+    <field name="checksumSum" id="4" type="int32" description="The sum of the checksums of the outputs from after + 1 to number, modulo 2^32."/>
+    <field name="ask" id="5" type="int32" description="The ask of the subscriber's latest Follow."/>
+    <field name="nodeId" id="6" type="int32" description="The node that was first to deliver the last output."/>
   </sbe:message>
 
   <sbe:message name="Answer" id="7710" description="Node to client: a response, a session event or an output.">

@@ -169,14 +169,36 @@ public final class ChronicleJournal implements Journal {
     }
     rollIfDue(sequence);
     write(buffer, offset, length, sequence);
-    rollPlan.onAppended(sequence, length);
+    onWritten(epoch, sequence, 1, length);
+  }
+
+  @Override
+  public void append(OutputPackWriter pack) {
+    failures.requireUsable();
+    long last = pack.lastPosition();
+    if (!pack.continues(lastSequence.getPlain(), epochs.lastEpoch())
+        || rollPlan.mustRoll(last)
+        || rollPlan.shouldRoll(last)) {
+      // A segment or an epoch begins among these records, or one of them must be refused.
+      Journal.super.append(pack);
+      return;
+    }
+    write(pack.seal(), 0, pack.length(), last);
+    onWritten(epochs.lastEpoch(), last, pack.count(), pack.length());
+  }
+
+  /** Publishes an entry of {@code count} records of one epoch, up to the given sequence number. */
+  private void onWritten(long epoch, long sequence, int count, int length) {
+    rollPlan.onAppended(sequence, count, length);
     boolean isNewEpoch = epoch != epochs.lastEpoch();
-    epochs.onRecord(epoch, sequence);
+    for (long each = sequence - count + 1; each <= sequence; each++) {
+      epochs.onRecord(epoch, each);
+    }
     if (isNewEpoch) {
       publishedEpochs = epochs.copy();
     }
     appendedBytes.setRelease(appendedBytes.getPlain() + length);
-    appendedRecords.setRelease(appendedRecords.getPlain() + 1);
+    appendedRecords.setRelease(appendedRecords.getPlain() + count);
     lastSequence.setRelease(sequence);
   }
 

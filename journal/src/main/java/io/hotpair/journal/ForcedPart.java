@@ -17,7 +17,7 @@ final class ForcedPart implements AutoCloseable {
 
   ForcedPart(Path segment, long firstSequence) {
     this.segment = segment;
-    tailer = new SegmentTailer(segment);
+    tailer = new SegmentTailer(segment, firstSequence);
     first = firstSequence;
   }
 
@@ -45,7 +45,7 @@ final class ForcedPart implements AutoCloseable {
   }
 
   private RecordFlyweight at(long sequence) {
-    int length = tailer.seek(sequence - first) ? tailer.read(frame) : -1;
+    int length = tailer.seek(sequence) ? tailer.read(frame) : -1;
     boolean isThere =
         length >= 0
             && record.wrap(frame, 0, length).verify() == RecordCheck.OK
@@ -56,7 +56,7 @@ final class ForcedPart implements AutoCloseable {
     return record;
   }
 
-  /** Returns the position of a record's entry in the data file. */
+  /** Returns the position in the data file of the entry that holds a record. */
   long positionOf(long sequence) {
     at(sequence);
     return tailer.position();

@@ -37,6 +37,21 @@ public interface Journal extends AutoCloseable {
   void append(DirectBuffer buffer, int offset, int length);
 
   /**
+   * Appends the records in a pack to an output log, as if by {@link #append(DirectBuffer, int,
+   * int)}. The journal may store them packed, which builds before rules version 6 cannot read.
+   * Cursors return the original records in either case.
+   *
+   * @param pack the records. There must be at least one.
+   */
+  default void append(OutputPackWriter pack) {
+    OutputPackReader records = new OutputPackReader();
+    records.load(pack.seal(), 0, pack.length());
+    while (records.next()) {
+      append(records.record(), 0, records.recordLength());
+    }
+  }
+
+  /**
    * Truncates the journal after a record. The truncation is atomic if the process crashes. A power
    * failure may undo the truncation until {@link #force} has returned. Fsyncing any later record
    * also makes the truncation durable.

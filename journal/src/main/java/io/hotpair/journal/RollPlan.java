@@ -64,8 +64,9 @@ final class RollPlan {
     return Math.max(1, targetBytes / (bytes / records));
   }
 
-  void onAppended(long sequence, int length) {
-    records++;
+  /** Notes an entry of {@code count} records, the last of which has the given sequence number. */
+  void onAppended(long sequence, int count, int length) {
+    records += count;
     bytes += length;
     if (!isRequestSeen && isRequested) {
       isRequestSeen = true;

@@ -101,7 +101,7 @@ final class SegmentCursor implements JournalCursor {
     boolean isHere =
         tailer != null && now == map && to >= segment.firstSequence() && to <= segmentEnd;
     map = now; // a seek accepts any truncation that happened before it
-    if (!isHere || !tailer.seek(to - segment.firstSequence())) {
+    if (!isHere || !tailer.seek(to)) {
       closeTailer();
     }
     nextSequence = to;
@@ -137,7 +137,7 @@ final class SegmentCursor implements JournalCursor {
     try {
       if (tailer == null || nextSequence > segmentEnd) {
         openSegment();
-        if (!tailer.seek(nextSequence - segment.firstSequence())) {
+        if (!tailer.seek(nextSequence)) {
           closeTailer();
           return -1;
         }
@@ -161,7 +161,7 @@ final class SegmentCursor implements JournalCursor {
     closeTailer();
     segment = map.holding(nextSequence);
     segmentEnd = map.end(segment);
-    tailer = new SegmentTailer(view.path(segment));
+    tailer = new SegmentTailer(view.path(segment), segment.firstSequence());
   }
 
   private JournalException damaged(String how, Throwable cause) {

@@ -16,7 +16,7 @@ import net.openhft.chronicle.queue.rollcycles.SparseRollCycles;
 /**
  * Configures Chronicle Queue for the journal. Each segment is one queue. The queue's clock never
  * advances, so the queue never rolls and has only one file. Entry i of that file is the segment's
- * first record plus i.
+ * first record plus i, unless the segment has packs ({@link PackedEntries}).
  */
 final class SegmentQueues {
   /**
@@ -27,6 +27,9 @@ final class SegmentQueues {
 
   /** The maximum number of records in a segment. */
   static final long MAX_RECORDS = ROLL_CYCLE.maxMessagesPerCycle();
+
+  /** The number of entries between two entries that a tailer reaches without a scan. */
+  static final int INDEX_SPACING = ROLL_CYCLE.defaultIndexSpacing();
 
   private static final TimeProvider NO_TIME = () -> 0L;
 

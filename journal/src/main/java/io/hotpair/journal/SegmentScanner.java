@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * a memory mapping, so corrupt data cannot crash it.
  *
  * <p>Each entry is a length word followed by that many bytes, padded to a multiple of 4. A length
- * word that is 0 or marked incomplete ends the data.
+ * word that is 0 or marked incomplete ends the data. An entry holds a record, or a pack of outputs.
  */
 final class SegmentScanner implements AutoCloseable {
   private static final int WINDOW_BYTES = 1 << 20;
@@ -33,6 +33,15 @@ final class SegmentScanner implements AutoCloseable {
   private RecordCheck check = RecordCheck.OK;
   private boolean isRecordAfterHole;
 
+  /** The pack that is being read. Null until the first pack, since only output logs have packs. */
+  private OutputPackReader pack;
+
+  /** The file position after the entry that is being read. */
+  private long entryEnd;
+
+  /** True until the first record, which may be in the middle of a pack, has been read. */
+  private boolean isStarting = true;
+
   /** True once a running node has appended a record since this scanner was opened. */
   private boolean isGrowing;
 
@@ -41,7 +50,8 @@ final class SegmentScanner implements AutoCloseable {
   }
 
   /**
-   * Creates a scanner that starts at the given record, whose entry is at the given file position.
+   * Creates a scanner that starts at the given record, which is in the entry at the given file
+   * position.
    */
   SegmentScanner(Path dataFile, long sequence, long position) throws IOException {
     segment = dataFile.getParent();
@@ -69,35 +79,67 @@ final class SegmentScanner implements AutoCloseable {
 
   private boolean step(EpochTable epochs) throws IOException {
     check = RecordCheck.OK;
+    if (!(isInPack() ? readPacked() : readEntry())) {
+      return false;
+    }
+    if (record.sequence() != nextSequence || record.epoch() < epochs.lastEpoch()) {
+      check = RecordCheck.WRONG_SCHEMA;
+      leavePack();
+      return false;
+    }
+    try {
+      epochs.onRecord(record.epoch(), nextSequence);
+    } catch (IllegalArgumentException e) {
+      throw JournalException.ofDamage(
+          nextSequence, segment, "it does not continue the segment's epoch table", e);
+    }
+    nextSequence++;
+    isStarting = false;
+    position = isInPack() ? position : entryEnd;
+    return true;
+  }
+
+  private boolean isInPack() {
+    return pack != null && pack.hasNext();
+  }
+
+  private void leavePack() {
+    if (pack != null) {
+      pack.clear();
+    }
+  }
+
+  /** Reads the first record of the next entry. Returns false if there is no intact entry. */
+  private boolean readEntry() throws IOException {
     while (load(position, HEADER_BYTES)) {
       int header = window.getInt(at(position));
       if (header == 0 || Wires.isNotComplete(header)) {
         return false;
       }
       int length = Wires.lengthOf(header);
-      if (Wires.isReadyMetaData(header)) {
-        position = BitUtil.align(position + HEADER_BYTES + length, HEADER_BYTES);
-        continue;
+      entryEnd = BitUtil.align(position + HEADER_BYTES + length, HEADER_BYTES);
+      if (!Wires.isReadyMetaData(header)) {
+        check = verify(position, length);
+        if (check != RecordCheck.OK || !isInPack()) {
+          return check == RecordCheck.OK;
+        }
+        if (isStarting) {
+          pack.skipTo(nextSequence);
+        }
+        return readPacked();
       }
-      check = verify(position, length);
-      if (check == RecordCheck.OK
-          && (record.sequence() != nextSequence || record.epoch() < epochs.lastEpoch())) {
-        check = RecordCheck.WRONG_SCHEMA;
-      }
-      if (check != RecordCheck.OK) {
-        return false;
-      }
-      try {
-        epochs.onRecord(record.epoch(), nextSequence);
-      } catch (IllegalArgumentException e) {
-        throw JournalException.ofDamage(
-            nextSequence, segment, "it does not continue the segment's epoch table", e);
-      }
-      nextSequence++;
-      position = BitUtil.align(position + HEADER_BYTES + length, HEADER_BYTES);
-      return true;
+      position = entryEnd;
     }
     return false;
+  }
+
+  private boolean readPacked() {
+    if (!pack.next()) {
+      check = RecordCheck.WRONG_LENGTH;
+      return false;
+    }
+    record.wrap(pack.record(), 0, pack.recordLength());
+    return true;
   }
 
   /**
@@ -148,11 +190,16 @@ final class SegmentScanner implements AutoCloseable {
   private boolean isLaterRecord(long at) throws IOException {
     int header = window.getInt(at(at));
     int length = Wires.lengthOf(header);
-    return !Wires.isNotComplete(header)
-        && length >= RecordLayout.PAYLOAD_OFFSET
-        && looksLikeRecord(at, length)
-        && verify(at, length) == RecordCheck.OK
-        && record.sequence() > nextSequence;
+    boolean isIntact =
+        !Wires.isNotComplete(header)
+            && (looksLikePack(at, length) || looksLikeRecord(at, length))
+            && verify(at, length) == RecordCheck.OK;
+    if (isIntact && isInPack()) {
+      isIntact = pack.next();
+      record.wrap(pack.record(), 0, pack.recordLength());
+      leavePack();
+    }
+    return isIntact && record.sequence() > nextSequence;
   }
 
   /**
@@ -171,19 +218,26 @@ final class SegmentScanner implements AutoCloseable {
     return (to - from) / HEADER_BYTES * HEADER_BYTES;
   }
 
-  private boolean looksLikeRecord(long at, int length) {
-    record.wrap(window, at(at) + HEADER_BYTES, RecordLayout.PAYLOAD_OFFSET);
-    return record.payloadLength() == length - RecordLayout.PAYLOAD_OFFSET;
+  private boolean looksLikePack(long at, int length) {
+    return length <= OutputPackWriter.MAX_LENGTH
+        && OutputPackLayout.isPack(window, at(at) + HEADER_BYTES, length);
   }
 
+  private boolean looksLikeRecord(long at, int length) {
+    record.wrap(window, at(at) + HEADER_BYTES, RecordLayout.PAYLOAD_OFFSET);
+    return length >= RecordLayout.PAYLOAD_OFFSET && record.payloadLength() == length - RecordLayout.PAYLOAD_OFFSET;
+  }
+
+  /** Verifies an entry, and loads it into {@link #record} or {@link #pack}. */
   private RecordCheck verify(long at, int length) throws IOException {
-    if (length < RecordLayout.PAYLOAD_OFFSET) {
-      return RecordCheck.TOO_SHORT;
-    }
     int needed = HEADER_BYTES + length;
     // Check the length against the file size before allocating, because the length may be corrupt.
     if (!isLoaded(at, needed) && (at + needed > file.size() || !load(at, needed))) {
       return RecordCheck.WRONG_LENGTH;
+    }
+    if (looksLikePack(at, length)) {
+      pack = pack == null ? new OutputPackReader() : pack;
+      return pack.load(window, at(at) + HEADER_BYTES, length);
     }
     return record.wrap(window, at(at) + HEADER_BYTES, length).verify();
   }

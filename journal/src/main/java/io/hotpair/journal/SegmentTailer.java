@@ -21,10 +21,20 @@ final class SegmentTailer implements AutoCloseable {
   private final ExcerptTailer tailer;
   private final PageReleaser pageReleaser = new PageReleaser();
   private final UnsafeBuffer source = new UnsafeBuffer(0, 0);
+  private final long firstSequence;
+  private final PackedEntries entries;
+
+  /** The pack that is being read. Null until the first pack, since only output logs have packs. */
+  private OutputPackReader pack;
+
+  /** The record of the last seek. A pack may have earlier records, which are then skipped. */
+  private long wanted;
+
   private long position;
 
-  SegmentTailer(Path segment) {
+  SegmentTailer(Path segment, long firstSequence) {
     this.segment = segment;
+    this.firstSequence = firstSequence;
     int blockBytes = SegmentHeader.read(segment).blockBytes();
     maxRecordLength = SegmentQueues.maxRecordLength(blockBytes);
     queue = SegmentQueues.readOnly(segment, blockBytes);
@@ -35,22 +45,36 @@ final class SegmentTailer implements AutoCloseable {
       throw e;
     }
     tailer.singleThreadedCheckDisabled(true);
+    entries = new PackedEntries(tailer, firstSequence, maxRecordLength);
   }
 
   /**
-   * Positions the tailer before an entry, and opens the data file if necessary. Returns false if
-   * the entry does not exist.
+   * Positions the tailer before a record, and opens the data file if necessary. Returns false if
+   * the record does not exist.
    */
-  boolean seek(long entry) {
+  boolean seek(long sequence) {
+    wanted = sequence;
+    if (pack != null) {
+      pack.clear();
+    }
     boolean isThere = false;
     try {
-      isThere = tailer.moveToIndex(SegmentQueues.index(entry));
+      isThere = pack != null ? entries.seek(sequence) : seekUnlessPacked(sequence);
       return isThere;
     } finally {
       if (!isThere) {
         removeGhost();
       }
     }
+  }
+
+  /** Assumes one entry for each record, and searches only if that fails in an output log. */
+  private boolean seekUnlessPacked(long sequence) {
+    if (entries.moveTo(sequence - firstSequence)) {
+      long first = entries.peek();
+      return first == sequence || first == PackedEntries.UNKNOWN || entries.seek(sequence);
+    }
+    return entries.moveTo(0) && entries.peek() != PackedEntries.UNKNOWN && entries.seek(sequence);
   }
 
   /**
@@ -66,10 +90,37 @@ final class SegmentTailer implements AutoCloseable {
   }
 
   /**
-   * Copies the next entry to the start of a buffer. Returns the entry's length, or -1 if there is
-   * no entry.
+   * Copies the next record to the start of a buffer. Returns the record's length, or -1 if there is
+   * no record.
    */
   int read(UnsafeBuffer frame) {
+    if (pack == null || !pack.hasNext()) {
+      int length = readEntry(frame);
+      if (!OutputPackLayout.isPack(frame, 0, length)) {
+        return length;
+      }
+      pack = pack == null ? new OutputPackReader() : pack;
+      RecordCheck check = pack.load(frame, 0, length);
+      if (check != RecordCheck.OK) {
+        throw new IllegalStateException(check + " in the pack at byte " + position);
+      }
+      pack.skipTo(wanted);
+    }
+    if (!pack.next()) {
+      throw new IllegalStateException("the pack at byte " + position + " is malformed");
+    }
+    ensureCapacity(frame, pack.recordLength());
+    frame.putBytes(0, pack.record(), 0, pack.recordLength());
+    return pack.recordLength();
+  }
+
+  private static void ensureCapacity(UnsafeBuffer frame, int length) {
+    if (length > frame.capacity()) {
+      frame.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
+    }
+  }
+
+  private int readEntry(UnsafeBuffer frame) {
     try (DocumentContext entry = tailer.readingDocument()) {
       if (!entry.isPresent()) {
         return -1;
@@ -82,9 +133,7 @@ final class SegmentTailer implements AutoCloseable {
         throw new IllegalStateException(
             "the entry at byte " + position + " states a length of " + length + " bytes");
       }
-      if (length > frame.capacity()) {
-        frame.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
-      }
+      ensureCapacity(frame, length);
       source.wrap(bytes.addressForRead(bytes.readPosition()), length);
       source.getBytes(0, frame.byteArray(), 0, length);
       pageReleaser.leave(bytes.bytesStore(), bytes.readPosition());

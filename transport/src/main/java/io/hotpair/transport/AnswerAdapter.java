@@ -87,7 +87,7 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
     short status = answer.statusRaw();
     if (!check.node(answer.nodeId())
         || !check.field(
-            status >= AnswerStatus.OK.value() && status <= AnswerStatus.SESSION_NAME.value())) {
+            status >= AnswerStatus.OK.value() && status <= AnswerStatus.OUTPUT_PACK.value())) {
       return;
     }
     handler.onAnswer(

@@ -1,6 +1,7 @@
 package io.hotpair.transport;
 
 import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.OutputsReceivedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -131,6 +132,17 @@ public interface IngressHandler {
    * @return false to receive the message again.
    */
   default boolean onFollow(FollowDecoder follow) {
+    return true;
+  }
+
+  /**
+   * Handles a subscriber's acknowledgement of outputs. The default implementation ignores the
+   * message.
+   *
+   * @param received a decoder that is valid only during the call.
+   * @return false to receive the message again.
+   */
+  default boolean onOutputsReceived(OutputsReceivedDecoder received) {
     return true;
   }
 }

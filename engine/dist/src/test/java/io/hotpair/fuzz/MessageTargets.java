@@ -21,6 +21,8 @@ import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.OutputPackReader;
+import io.hotpair.journal.OutputPackWriter;
 import io.hotpair.journal.RecordCheck;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.RecordLayout;
@@ -52,6 +54,8 @@ import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
+import io.hotpair.transport.sbe.OutputsReceivedDecoder;
+import io.hotpair.transport.sbe.OutputsReceivedEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
@@ -70,11 +74,13 @@ import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 import io.hotpair.transport.sbe.WireRole;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -162,7 +168,8 @@ public final class MessageTargets {
                     new SnapshotChunkEncoder()::wrapAndApplyHeader,
                     SnapshotChunkEncoder::limit,
                     e -> e.totalLength(9).putPiece(PAYLOAD, 0, 3)))),
-        new Target("record", MessageTargets::readRecord, List.of(outputRecord())));
+        new Target("record", MessageTargets::readRecord, List.of(outputRecord())),
+        new Target("output-pack", MessageTargets::readPack, List.of(outputPack())));
   }
 
   /** Each message must either reach the handler or be counted as rejected, exactly once. */
@@ -196,6 +203,35 @@ public final class MessageTargets {
     }
     buffer.boundsCheck(record.payloadOffset(), record.payloadLength());
     return record.kind() != RecordKind.NULL_VAL;
+  }
+
+  /** The checksum is corrected first, because no mutation would get past it. */
+  private static boolean readPack(byte[] input) {
+    UnsafeBuffer buffer = new UnsafeBuffer(input);
+    OutputPackReader pack = new OutputPackReader();
+    if (pack.load(buffer, 0, input.length) == RecordCheck.BAD_CHECKSUM) {
+      int checked = Short.BYTES + Integer.BYTES;
+      CRC32C crc = new CRC32C();
+      crc.update(input, checked, input.length - checked);
+      buffer.putInt(Short.BYTES, (int) crc.getValue(), ByteOrder.LITTLE_ENDIAN);
+      pack.load(buffer, 0, input.length);
+    }
+    boolean isAny = false;
+    while (pack.next()) {
+      isAny = true;
+      if (!new OutputRecord().wrap(pack.record(), 0, pack.recordLength()).isValid()) {
+        throw new AssertionError("a pack yielded an invalid record");
+      }
+    }
+    return isAny;
+  }
+
+  private static byte[] outputPack() {
+    UnsafeBuffer record = new UnsafeBuffer(outputRecord());
+    OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
+    pack.add(record, 0, record.capacity());
+    pack.add(record, 0, record.capacity());
+    return Target.copy(pack.seal(), 0, pack.length());
   }
 
   private static byte[] outputRecord() {
@@ -301,6 +337,10 @@ public final class MessageTargets {
                     .responseChannel(CHANNEL)
                     .streamName("")
                     .clusterName("pair")),
+        encode(
+            new OutputsReceivedEncoder()::wrapAndApplyHeader,
+            OutputsReceivedEncoder::limit,
+            e -> e.followerId(2).number(3).ask(1).nodeId(1)),
         encode(
             new SessionNameEncoder()::wrapAndApplyHeader,
             SessionNameEncoder::limit,
@@ -419,6 +459,11 @@ public final class MessageTargets {
     @Override
     public boolean onAnswered(long sessionId, long clientSequence, int nodeId) {
       return take();
+    }
+
+    @Override
+    public boolean onOutputsReceived(OutputsReceivedDecoder ack) {
+      return take(ack.followerId(), ack.after(), ack.number(), ack.checksumSum(), ack.ask());
     }
 
     @Override

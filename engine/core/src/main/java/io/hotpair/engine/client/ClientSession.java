@@ -279,7 +279,9 @@ final class ClientSession {
     }
     if (Following.isAbout(status)) {
       if (outputs != null) {
-        outputs.onFrame(nodeId, status, clientSequence, payload, offset, length, clock.nanoTime());
+        long nowNs = clock.nanoTime();
+        outputs.onFrame(nodeId, status, clientSequence, payload, offset, length, nowNs);
+        outputs.deliver(Integer.MAX_VALUE, nowNs);
       }
       return;
     }
@@ -312,7 +314,7 @@ final class ClientSession {
       }
       case SESSION_REFUSED -> lose(payload.getStringWithoutLengthUtf8(offset, length));
       case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> lose("the cluster closed the session");
-      case OUTPUT, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> {
+      case OUTPUT, OUTPUT_PACK, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> {
         // handled above
       }
     }

@@ -100,7 +100,8 @@ public final class StreamFollower implements AutoCloseable {
             isKept ? positionFile.number() : context.lastNumber,
             isKept ? positionFile.epoch() : context.lastEpoch,
             taker,
-            transport);
+            transport,
+            context.settings);
     merge = following.merge();
     taker.existing(merge::existing);
   }
@@ -157,7 +158,17 @@ public final class StreamFollower implements AutoCloseable {
     if (!deliveries.isClear()) {
       silence.reset(); // frames wait unread because of the listener
     }
-    return count < limit && deliveries.isClear() ? count + transport.poll(limit - count) : count;
+    // A frame may hold more outputs than the limit allows, so frames are read one at a time.
+    while (count < limit && deliveries.isClear()) {
+      if (following.hasUndelivered()) {
+        count += following.deliver(limit - count, clock.nanoTime());
+      } else if (transport.poll(1) == 0) {
+        break;
+      } else if (!following.hasUndelivered()) {
+        count++;
+      }
+    }
+    return count;
   }
 
   private void onTime(long nowNs) {

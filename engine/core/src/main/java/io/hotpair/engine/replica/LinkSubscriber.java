@@ -58,7 +58,7 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     if (following == null) {
       String pair = source.settings().get(Setting.CLUSTER);
       following =
-          new Following(followerId, 0, source.stream(), pair, number, epoch, next, transport);
+          new Following(followerId, 0, source.stream(), pair, number, epoch, next, transport, source.settings());
     } else {
       following.restart(number, epoch);
     }
@@ -67,7 +67,8 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
   @Override
   public boolean poll(long nowNs) {
     timeNs = nowNs;
-    boolean isAny = transport.poll(1) > 0;
+    boolean isAny = following.hasUndelivered() || transport.poll(1) > 0;
+    following.deliver(1, nowNs);
     if (!isFound && finder.isDone(nowNs)) {
       isFound = true;
       if (finder.isAmbiguous()) {

@@ -1,9 +1,14 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.internal.output.OutputInbox;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.transport.IngressPublisher;
+import io.hotpair.transport.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.FollowEncoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -13,12 +18,19 @@ import org.agrona.concurrent.UnsafeBuffer;
  * effect, so it resumes at the same position after a crash.
  */
 final class SimSubscriber implements OutputMerge.Taker {
+  /** One subscription in this many speaks wire version 4, and so gets no packs. */
+  private static final int OLDER_ONE_IN = 3;
+
+  private static final short OLDER_VERSION = 4;
+
   private final SimRun sim;
   private final String name;
   private final long streamId;
   private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
   private final OutputRecord output = new OutputRecord();
   private OutputMerge merge;
+  private OutputInbox inbox;
+  private IngressPublisher ingress;
   private long followerId;
   private long startedNs;
   private long number;
@@ -44,13 +56,21 @@ final class SimSubscriber implements OutputMerge.Taker {
     followerId = id;
     startedNs = sim.nowNs();
     merge = new OutputMerge(number, epoch, this);
+    inbox = new OutputInbox(merge, sim.parameters().secondAnswerNs(), this::sendAck);
     nextNs = sim.nowNs();
     asked = 0;
   }
 
+  private boolean sendAck(int ask, int nodeId, long after, long upTo, int checksumSum) {
+    return ingress.outputsReceived(followerId, ask, nodeId, after, upTo, checksumSum)
+        == SendResult.SENT;
+  }
+
   /** Sends the subscriber's position to the nodes if a report is due. */
-  void onTime(IngressPublisher ingress, String channel) {
+  void onTime(IngressPublisher publisher, String channel) {
     long nowNs = sim.nowNs();
+    ingress = publisher;
+    inbox.acknowledge(nowNs);
     merge.onTime(nowNs);
     if (nowNs < nextNs && merge.ask() == asked) {
       return;
@@ -58,8 +78,12 @@ final class SimSubscriber implements OutputMerge.Taker {
     nextNs = nowNs + merge.followIntervalNs();
     asked = merge.ask();
     String streamName = streamId < 0 ? SimService.STREAM : "";
-    ingress
-        .beginFollow()
+    FollowEncoder follow = ingress.beginFollow();
+    if (followerId % OLDER_ONE_IN == 0) {
+      int at = MessageHeaderEncoder.versionEncodingOffset();
+      follow.buffer().putShort(at, OLDER_VERSION, ByteOrder.LITTLE_ENDIAN);
+    }
+    follow
         .followerId(followerId)
         .startedNs(startedNs)
         .streamId(streamId)
@@ -84,7 +108,11 @@ final class SimSubscriber implements OutputMerge.Taker {
           && sim.injector().injects(InjectedBug.TAKE_AN_OUTPUT_OF_EACH_NODE)) {
         onOutput(output);
       }
-      merge.onOutput(nodeId, output, nowNs);
+      inbox.onRecord(nodeId, frame, 0, bytes.length, nowNs);
+    } else if (answer.status() == AnswerStatus.OUTPUT_PACK) {
+      frame.wrap(bytes);
+      inbox.onPack(nodeId, frame, 0, bytes.length);
+      inbox.deliver(Integer.MAX_VALUE, nowNs);
     } else if (answer.status() == AnswerStatus.OUTPUTS_UP_TO) {
       merge.onUpTo(nodeId, answer.clientSequence(), nowNs);
     } else if (answer.status() == AnswerStatus.OUTPUTS_GONE) {

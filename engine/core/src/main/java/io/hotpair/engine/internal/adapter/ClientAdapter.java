@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.OutputsReceivedDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -13,6 +14,8 @@ import org.agrona.concurrent.NanoClock;
  * wait, and the clients retransmit them. Used on the sequencing thread.
  */
 final class ClientAdapter implements IngressHandler {
+  private static final int FIRST_VERSION_WITH_PACKS = 5;
+
   private final Node node;
   private final UnservedClients unserved;
   private final NanoClock clock;
@@ -117,7 +120,24 @@ final class ClientAdapter implements IngressHandler {
                   follow.number(),
                   follow.numberEpoch(),
                   follow.responseStreamId(),
-                  channel));
+                  channel,
+                  follow.actingVersion() >= FIRST_VERSION_WITH_PACKS));
+    }
+    return true;
+  }
+
+  @Override
+  public boolean onOutputsReceived(OutputsReceivedDecoder received) {
+    if (!unserved.isWaiting()) {
+      node.outputs()
+          .acks()
+          .add(
+              received.followerId(),
+              received.ask(),
+              received.nodeId() == node.protocol().self().nodeId(),
+              received.after(),
+              received.number(),
+              received.checksumSum());
     }
     return true;
   }

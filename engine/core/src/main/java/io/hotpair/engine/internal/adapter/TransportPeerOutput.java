@@ -204,6 +204,7 @@ public final class TransportPeerOutput implements PeerOutput {
         case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;
         case SESSION_NAME -> AnswerStatus.SESSION_NAME;
         case OUTPUT -> AnswerStatus.OUTPUT;
+        case OUTPUT_PACK -> AnswerStatus.OUTPUT_PACK;
         case OUTPUTS_UP_TO -> AnswerStatus.OUTPUTS_UP_TO;
         case OUTPUTS_GONE -> AnswerStatus.OUTPUTS_GONE;
         case OUTPUTS_REFUSED -> AnswerStatus.OUTPUTS_REFUSED;

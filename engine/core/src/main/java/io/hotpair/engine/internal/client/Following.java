@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.client;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.output.OutputInbox;
 import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
@@ -19,7 +21,7 @@ public final class Following {
   private final String clusterName;
   private final ClientTransport transport;
   private final OutputMerge merge;
-  private final OutputRecord record = new OutputRecord();
+  private final OutputInbox inbox;
   private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
   private boolean isReportDue = true;
   private long nextReportNs;
@@ -30,6 +32,7 @@ public final class Following {
    *
    * @param stream the name of a public stream, or empty for the owner's stream.
    * @param clusterName the cluster to subscribe to, or empty for any cluster.
+   * @param settings the subscriber's settings.
    */
   public Following(
       long followerId,
@@ -39,24 +42,35 @@ public final class Following {
       long number,
       long epoch,
       OutputMerge.Taker taker,
-      ClientTransport transport) {
+      ClientTransport transport,
+      Settings settings) {
     this.followerId = followerId;
     this.owner = owner;
     this.stream = stream;
     this.clusterName = clusterName;
     this.transport = transport;
     merge = new OutputMerge(number, epoch, taker);
+    long delayNs = TimeUnit.MICROSECONDS.toNanos(settings.getLong(Setting.SECOND_ANSWER_US));
+    inbox = new OutputInbox(merge, delayNs, this::sendAck);
+  }
+
+  private boolean sendAck(int ask, int nodeId, long after, long number, int checksumSum) {
+    return transport.ingress().outputsReceived(followerId, ask, nodeId, after, number, checksumSum)
+        == SendResult.SENT;
   }
 
   /** Returns whether a status is addressed to a subscriber. */
   public static boolean isAbout(AnswerStatus status) {
     return switch (status) {
-      case OUTPUT, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> true;
+      case OUTPUT, OUTPUT_PACK, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> true;
       default -> false;
     };
   }
 
-  /** Handles a frame that a node has sent to this subscriber. */
+  /**
+   * Handles a frame that a node has sent to this subscriber. A frame may hold many outputs, so call
+   * {@link #deliver} until {@link #hasUndelivered} is false before passing the next frame.
+   */
   public void onFrame(
       int nodeId,
       AnswerStatus status,
@@ -67,11 +81,8 @@ public final class Following {
       long nowNs) {
     int ask = merge.ask();
     switch (status) {
-      case OUTPUT -> {
-        if (record.wrap(payload, offset, length).isValid()) {
-          merge.onOutput(nodeId, record, nowNs);
-        }
-      }
+      case OUTPUT -> inbox.onRecord(nodeId, payload, offset, length, nowNs);
+      case OUTPUT_PACK -> inbox.onPack(nodeId, payload, offset, length);
       case OUTPUTS_UP_TO -> merge.onUpTo(nodeId, number, nowNs);
       case OUTPUTS_GONE -> merge.onGone(nodeId, number, nowNs);
       default -> merge.onRefused(payload.getStringWithoutLengthUtf8(offset, length));
@@ -79,8 +90,19 @@ public final class Following {
     isReportDue |= merge.ask() != ask;
   }
 
+  /** Returns whether the last frame has outputs that {@link #deliver} has not handled yet. */
+  public boolean hasUndelivered() {
+    return !inbox.isEmpty();
+  }
+
+  /** Handles up to {@code limit} outputs of the last frame, and returns how many. */
+  public int deliver(int limit, long nowNs) {
+    return inbox.deliver(limit, nowNs);
+  }
+
   /** Reports the subscriber's position to the nodes if a report is due. */
   public void onTime(long nowNs) {
+    inbox.acknowledge(nowNs);
     isReportDue |= merge.onTime(nowNs);
     if (merge.isStopped() || (!isReportDue && nowNs - nextReportNs < 0)) {
       return;
@@ -104,6 +126,7 @@ public final class Following {
 
   /** Restarts the subscription after the given output. */
   public void restart(long number, long epoch) {
+    inbox.clear();
     merge.restart(number, epoch);
     isReportDue = true;
   }

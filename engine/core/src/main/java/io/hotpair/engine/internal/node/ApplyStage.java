@@ -33,6 +33,9 @@ final class ApplyStage {
   /** The snapshot that another thread is restoring, or null. */
   private StateSnapshot restoring;
 
+  /** The last applied record. {@link #appliedRecord} follows once its outputs are in the log. */
+  private long lastApplied;
+
   private long position;
   private long timestampNs;
 
@@ -72,15 +75,23 @@ final class ApplyStage {
       position++;
     }
     if (position != first) {
+      logOutputs();
       ring.applied().set(position);
     }
     return (int) (position - first);
+  }
+
+  /** Snapshots and backups rely on the output log having the outputs of every applied record. */
+  private void logOutputs() {
+    egress.logOutputs();
+    appliedRecord.set(lastApplied);
   }
 
   private void onSlot(RingSlot slot) {
     switch (slot.state()) {
       case JOURNALED -> apply(slot);
       case SNAPSHOT -> {
+        logOutputs();
         StateSnapshot next = installing;
         restoring = next;
         isRestored = false;
@@ -94,7 +105,7 @@ final class ApplyStage {
         if (slot.kind() == RecordKind.SESSION_OPEN) {
           refuse(slot);
         } else if (slot.kind() == RecordKind.QUERY) {
-          queries.onQuery(slot, applied());
+          queries.onQuery(slot, lastApplied);
         } else {
           egress.onRepeatRequest(state.session(slot.sessionId()), slot.clientSequence());
         }
@@ -105,7 +116,7 @@ final class ApplyStage {
         } else if (slot.kind() == RecordKind.SESSION_NAME) {
           egress.onNameRequestDropped(slot.sessionId());
         } else if (slot.kind() == RecordKind.QUERY) {
-          queries.onDropped(slot, applied());
+          queries.onDropped(slot, lastApplied);
         }
       }
       case MOVED -> {
@@ -138,7 +149,8 @@ final class ApplyStage {
 
   private void onRestored(StateSnapshot snapshot) {
     egress.onStateRestored();
-    appliedRecord.set(snapshot.header().sequence());
+    lastApplied = snapshot.header().sequence();
+    appliedRecord.set(lastApplied);
     timestampNs = snapshot.header().timestampNs();
   }
 
@@ -162,7 +174,10 @@ final class ApplyStage {
       digests.put(sequence, state.digest());
     }
     timestampNs = slot.timestampNs();
-    appliedRecord.set(sequence);
+    lastApplied = sequence;
+    if (egress.areOutputsLogged()) {
+      appliedRecord.set(sequence);
+    }
   }
 
   private void refuse(RingSlot slot) {

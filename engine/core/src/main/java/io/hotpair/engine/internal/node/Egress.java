@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.engine.internal.output.OutputSender;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.query.QueryHandler;
@@ -18,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Sends answers to remote clients over their channels, and to in-process clients through their
  * callbacks. Runs on the apply thread.
  */
-public final class Egress implements AnswerOutput, QueryHandler.Clients {
+public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputSender.Clients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
@@ -69,6 +70,32 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   /** Sets the sender for the service's outputs. Call this before any record is applied. */
   void outputs(OutputSender sender) {
     outputs = sender;
+    sender.clients(this);
+  }
+
+  @Override
+  public AnswerChannel answerChannel(FollowRequest subscriber) {
+    SessionEgress egress = egresses.get(subscriber.followerId());
+    return egress == null
+        ? null
+        : egress.channelTo(subscriber.responseStreamId(), subscriber.responseChannel());
+  }
+
+  @Override
+  public long secondCopyDelayNs() {
+    return delayedAnswers.delayNs();
+  }
+
+  /** Returns whether the outputs of all applied records are in the output log. */
+  boolean areOutputsLogged() {
+    return outputs == null || outputs.isFlushed();
+  }
+
+  /** Appends the outputs of the records that were just applied to the output log. */
+  void logOutputs() {
+    if (outputs != null) {
+      outputs.flush();
+    }
   }
 
   /**
@@ -166,6 +193,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients {
   public void onRules(int hotpairRules) {
     configuration.putInt(4 * Integer.BYTES, hotpairRules);
     inProcess.supportNames(hotpairRules >= ReplicatedState.SESSIONS_HAVE_NAMES);
+    if (outputs != null) {
+      outputs.onRules(hotpairRules);
+    }
   }
 
   @Override

@@ -51,6 +51,14 @@ final class SessionEgress {
     this.terms = terms;
   }
 
+  /** Returns the session's channel if it leads to the given address, or else null. */
+  AnswerChannel channelTo(int responseStreamId, String responseChannel) {
+    boolean isSame =
+        session.responseStreamId() == responseStreamId
+            && session.responseChannel().equals(responseChannel);
+    return isSame ? channel : null;
+  }
+
   boolean hasBacklog() {
     return isOpenedDue || nameReplyDue != null || (firstUnsent != 0 && firstUnsent <= lastDue);
   }

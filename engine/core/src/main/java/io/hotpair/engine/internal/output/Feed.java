@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.output;
 
 import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.journal.OutputPackWriter;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,9 +14,19 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
+  /** A pack of this length fits in one Ethernet frame, with all headers and a signature. */
+  private static final int MAX_PACK_LENGTH = 1280;
+
   private final FollowRequest request;
   private final long streamId;
   private final AnswerChannel channel;
+
+  /** The outputs that wait for {@link #flush}. Null if the subscriber cannot read packs. */
+  private final OutputPackWriter pack;
+
+  private OutputSender.Clients shared = OutputSender.Clients.NONE;
+  private long lastPacked;
+  private long lastOnOwnChannel;
   private long next;
   private long epoch;
   private long position;
@@ -28,6 +39,7 @@ final class Feed {
     this.request = request;
     this.streamId = streamId;
     this.channel = channel;
+    pack = request.acceptsPacks() ? new OutputPackWriter(MAX_PACK_LENGTH) : null;
     next = request.number() + 1;
     epoch = request.epoch();
   }
@@ -66,18 +78,71 @@ final class Feed {
 
   /**
    * Sends an output, unless it is for another stream or was already sent. Returns false on back
-   * pressure, in which case the caller must retry.
+   * pressure, in which case the caller must retry. The output may wait in a pack until {@link
+   * #flush} is called.
    */
   boolean send(OutputRecord output, DirectBuffer record, int offset, int length) {
     if (output.stream() != streamId || output.number() < next) {
       return true;
     }
-    if (!send(AnswerChannel.Status.OUTPUT, output.number(), record, offset, length)) {
+    if (pack != null && length <= OutputPackWriter.MAX_RECORD_LENGTH) {
+      if (!pack.add(record, offset, length) && !(flush() && pack.add(record, offset, length))) {
+        return false;
+      }
+      lastPacked = output.number();
+    } else if (!flush()
+        || !sendOutputs(AnswerChannel.Status.OUTPUT, output.number(), record, offset, length)) {
       return false;
     }
     next = output.number() + 1;
     epoch = output.epoch();
     return true;
+  }
+
+  /** Sends the outputs that wait in a pack. Returns false on back pressure. */
+  boolean flush() {
+    if (hasUnsent()
+        && sendOutputs(
+            AnswerChannel.Status.OUTPUT_PACK, lastPacked, pack.seal(), 0, pack.length())) {
+      pack.clear();
+    }
+    return !hasUnsent();
+  }
+
+  boolean hasUnsent() {
+    return pack != null && !pack.isEmpty();
+  }
+
+  /** Continues after an output that the subscriber has received from another node. */
+  void skipTo(OutputRecord output) {
+    pack.clear();
+    next = output.number() + 1;
+    epoch = output.epoch();
+    position = output.position();
+  }
+
+  /**
+   * Sets where to look for the subscriber's answer channel. Outputs that are sent on that channel
+   * share a datagram with the answers. Only the apply thread may use it, so pass {@link
+   * OutputSender.Clients#NONE} before another thread gets the feed.
+   */
+  void share(OutputSender.Clients clients) {
+    shared = clients;
+  }
+
+  /** Returns the number of the last output that was sent on this feed's own channel, or 0. */
+  long lastOnOwnChannel() {
+    return lastOnOwnChannel;
+  }
+
+  private boolean sendOutputs(
+      AnswerChannel.Status status, long last, DirectBuffer buffer, int offset, int length) {
+    AnswerChannel answers = pack == null ? null : shared.answerChannel(request);
+    boolean isSent = send(answers == null ? channel : answers, status, last, buffer, offset, length);
+    if (isSent && answers == null) {
+      lastOnOwnChannel = last;
+    }
+    return isSent;
   }
 
   /**
@@ -109,15 +174,15 @@ final class Feed {
    */
   void sendStatus(long last) {
     if (stopped == null) {
-      send(AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
+      send(channel, AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
     } else {
-      send(stopped, stoppedNumber, stoppedText, 0, stoppedText.capacity());
+      send(channel, stopped, stoppedNumber, stoppedText, 0, stoppedText.capacity());
     }
   }
 
   private boolean send(
-      AnswerChannel.Status status, long number, DirectBuffer buffer, int offset, int length) {
-    return channel.send(status, request.followerId(), number, 0, buffer, offset, length)
+      AnswerChannel to, AnswerChannel.Status status, long number, DirectBuffer buffer, int offset, int length) {
+    return to.send(status, request.followerId(), number, 0, buffer, offset, length)
         == AnswerChannel.Result.SENT;
   }
 

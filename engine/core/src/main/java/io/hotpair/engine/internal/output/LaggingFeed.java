@@ -79,7 +79,9 @@ final class LaggingFeed {
         return true;
       }
     }
-    return few.isEmpty() ? readOn() : readFew();
+    boolean isOver = few.isEmpty() ? readOn() : readFew();
+    feed.flush(); // after back pressure, the feed's next owner tries again
+    return isOver;
   }
 
   /**
@@ -232,7 +234,7 @@ final class LaggingFeed {
       isRecordWaiting = false;
       feed.position(output.position());
     }
-    return log.end() - feed.position() < RecentOutputs.CAPACITY / 2;
+    return log.end() - feed.position() < RecentOutputs.CAPACITY / 8;
   }
 
   void close() {

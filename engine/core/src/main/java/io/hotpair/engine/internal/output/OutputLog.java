@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.session.OutputStreams;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.OutputPackWriter;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -15,6 +16,8 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 /**
  * Stores a service's outputs in a separate journal, so that subscribers can request what they have
  * missed (O4).
+ *
+ * <p>The outputs of one duty cycle are collected in a pack, which {@link #flush} appends.
  *
  * <p>After a restart, replay produces the same outputs again, and each one is compared with the
  * log. A difference is possible after a power failure. The log is then truncated at the first
@@ -29,6 +32,8 @@ public final class OutputLog {
   private final MessageHandler copyHandler = this::onCopy;
   private final UnsafeBuffer known = new UnsafeBuffer(0, 0);
   private final UnsafeBuffer made = new UnsafeBuffer(0, 0);
+  private final OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
+  private boolean isPacking;
   private JournalCursor former;
   private volatile long end;
   private volatile long copied;
@@ -84,10 +89,41 @@ public final class OutputLog {
     return history;
   }
 
-  /** Appends an output that the service has published. */
+  /**
+   * Sets whether outputs are stored in packs. They must not be while the node could be rolled back
+   * to a build that cannot read packs.
+   */
+  void isPacking(boolean value) {
+    isPacking = value;
+  }
+
+  /** Adds an output that the service has published. It is in the log after {@link #flush}. */
   void append(DirectBuffer record, int length, long position) {
-    keep(record, 0, length, position);
-    end = position;
+    if (!isPacking
+        || length > OutputPackWriter.MAX_RECORD_LENGTH
+        || position <= journal.lastSequence()) {
+      flush();
+      keep(record, 0, length, position);
+      end = position;
+    } else if (!pack.add(record, 0, length)) {
+      flush();
+      pack.add(record, 0, length);
+    }
+  }
+
+  /** Returns whether every added output is in the log. */
+  boolean isFlushed() {
+    return pack.isEmpty();
+  }
+
+  /** Appends the collected outputs. */
+  void flush() {
+    if (!pack.isEmpty()) {
+      closeFormer();
+      journal.append(pack);
+      end = pack.lastPosition();
+      pack.clear();
+    }
   }
 
   /**

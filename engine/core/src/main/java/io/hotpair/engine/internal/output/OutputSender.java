@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.output;
 
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.OutputStreams;
+import io.hotpair.engine.internal.session.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -42,9 +43,29 @@ public final class OutputSender {
   private static final int MAX_STATUS_REPEATS = 4;
   private static final long IDLE_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  /** What the sender needs to know about the answers that this node sends. */
+  public interface Clients {
+    /** The state of a node that sends no answers. */
+    Clients NONE = new Clients() {};
+
+    /** Returns the answer channel of a subscriber that also has a session, or else null. */
+    default AnswerChannel answerChannel(FollowRequest subscriber) {
+      return null;
+    }
+
+    /**
+     * Returns how long this node delays outputs that another node usually delivers first. The
+     * result is 0 on the node that is first to answer.
+     */
+    default long secondCopyDelayNs() {
+      return 0;
+    }
+  }
+
   /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
   private static final class Follower {
     private final AheadCheck ahead = new AheadCheck();
+    private LiveFeed live;
     private Feed feed;
     private FollowRequest latest;
     private boolean isLate;
@@ -84,7 +105,7 @@ public final class OutputSender {
   private final List<Follower> followers = new ArrayList<>();
   private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
   private final RecentOutputs recent = new RecentOutputs();
-  private final OutputRecord output = new OutputRecord();
+  private final OutputAcks acks = new OutputAcks(this::onAck);
   private final AtomicLong said = new AtomicLong();
 
   /**
@@ -93,6 +114,7 @@ public final class OutputSender {
    */
   private final AtomicLong publishedEpoch = new AtomicLong();
 
+  private Clients clients = Clients.NONE;
   private volatile int following;
   private long nextStatusNs;
   private int nextInTurn;
@@ -114,6 +136,18 @@ public final class OutputSender {
     this.late = late;
   }
 
+  /** Sets the source of information about this node's answers. Call this before the first poll. */
+  public void clients(Clients value) {
+    clients = value;
+  }
+
+  /** Handles the version of Hotpair's rules that has taken effect. */
+  public void onRules(int hotpairRules) {
+    if (log != null) {
+      log.isPacking(hotpairRules >= ReplicatedState.OUTPUTS_ARE_PACKED);
+    }
+  }
+
   /** Repositions the log and the feeds after the state was restored from a snapshot. */
   public void onStateReplaced() {
     if (streams != null) {
@@ -127,6 +161,20 @@ public final class OutputSender {
   /** Queues a subscriber's request. Thread-safe. */
   public void onFollow(FollowRequest request) {
     requests.add(request);
+  }
+
+  /** Returns the queue for the subscribers' acknowledgements. */
+  public OutputAcks acks() {
+    return acks;
+  }
+
+  private void onAck(long id, int ask, boolean isOwn, long after, long number, int checksumSum) {
+    Follower follower = byId.get(id);
+    if (follower != null
+        && follower.feed.request().ask() == ask
+        && follower.feed.request().acceptsPacks()) {
+      follower.live.onAck(isOwn, after, number, checksumSum);
+    }
   }
 
   /** Notes the epoch of a view that the active watchdog has published. Thread-safe. */
@@ -144,6 +192,18 @@ public final class OutputSender {
     }
   }
 
+  /** Returns whether all published outputs are in the log. */
+  public boolean isFlushed() {
+    return log == null || log.isFlushed();
+  }
+
+  /** Appends the outputs that were collected since the last call to the log. */
+  public void flush() {
+    if (log != null) {
+      log.flush();
+    }
+  }
+
   /**
    * Processes subscriber requests and sends pending outputs.
    *
@@ -153,8 +213,10 @@ public final class OutputSender {
   public void poll(long nowNs, boolean isAnswering, String clientRefusalReason) {
     lack = clientRefusalReason;
     if (log != null) {
+      log.flush(); // an output is logged before it is sent (O4)
       log.pollCopies();
     }
+    acks.poll();
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {
         onRequest(request, nowNs);
@@ -167,7 +229,7 @@ public final class OutputSender {
       return;
     }
     if (isAnswering) {
-      sendInTurn();
+      sendInTurn(nowNs);
     }
     if (nowNs - nextStatusNs >= 0) {
       nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, followers.size() * STATUS_SHARE_NS);
@@ -179,40 +241,25 @@ public final class OutputSender {
    * Serves the subscribers round-robin, until each has had a turn or {@link #MAX_PER_CYCLE} is
    * reached.
    */
-  private void sendInTurn() {
+  private void sendInTurn(long nowNs) {
     long looked = 0;
     for (int i = 0; i < followers.size() && looked < MAX_PER_CYCLE; i++) {
       nextInTurn = (nextInTurn + 1) % followers.size();
       Follower follower = followers.get(nextInTurn);
       if (!follower.isLate && !follower.feed.isStopped()) {
         long before = follower.feed.position();
-        send(follower);
+        if (!follower.live.send(follower.feed, clients, nowNs)) {
+          handOver(follower);
+        }
         looked += follower.isLate ? 1 : follower.feed.position() - before;
       }
-    }
-  }
-
-  private void send(Follower follower) {
-    Feed feed = follower.feed;
-    long last = streams.position();
-    while (feed.position() < last) {
-      long position = feed.position() + 1;
-      if (!recent.contains(position)) {
-        handOver(follower);
-        return;
-      }
-      DirectBuffer record = recent.record(position);
-      int length = recent.length(position);
-      if (!feed.send(output.wrap(record, 0, length), record, 0, length)) {
-        return;
-      }
-      feed.position(position);
     }
   }
 
   private void handOver(Follower follower) {
     long streamId = follower.feed.streamId();
     follower.isLate = true;
+    follower.feed.share(Clients.NONE);
     late.take(
         new LaggingFeed(
             follower.feed,
@@ -262,6 +309,7 @@ public final class OutputSender {
       nextStatusNs = nowNs;
     }
     Follower follower = new Follower();
+    follower.live = new LiveFeed(streams, recent);
     follower.heardNs = nowNs;
     follower.latest = request;
     follower.feed =
@@ -291,6 +339,7 @@ public final class OutputSender {
     } else if (follower.latest.ask() > follower.feed.request().ask()) {
       follower.feed = follower.feed.restarted(follower.latest);
       follower.ahead.reset();
+      follower.live.reset();
       begin(follower);
     }
   }

@@ -10,13 +10,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * enough. Used only on the apply thread.
  */
 final class RecentOutputs {
-  static final int CAPACITY = 1024;
+  static final int CAPACITY = 4096;
   private static final int LONGEST = 4096;
   private static final int SMALLEST = 256;
 
   private final UnsafeBuffer[] records = new UnsafeBuffer[CAPACITY];
   private final int[] lengths = new int[CAPACITY];
   private final long[] positions = new long[CAPACITY];
+  private final long[] streams = new long[CAPACITY];
+  private final OutputRecord output = new OutputRecord();
 
   void put(DirectBuffer record, int length, long position) {
     int index = (int) position & (CAPACITY - 1);
@@ -33,10 +35,15 @@ final class RecentOutputs {
     entry.putBytes(0, record, 0, length);
     lengths[index] = length;
     positions[index] = position;
+    streams[index] = output.wrap(record, 0, length).stream();
   }
 
   boolean contains(long position) {
     return positions[(int) position & (CAPACITY - 1)] == position;
+  }
+
+  long stream(long position) {
+    return streams[(int) position & (CAPACITY - 1)];
   }
 
   DirectBuffer record(long position) {

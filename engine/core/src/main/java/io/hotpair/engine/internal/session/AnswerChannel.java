@@ -29,6 +29,8 @@ public interface AnswerChannel extends AutoCloseable {
     SESSION_NAME,
     /** An output for a subscriber. The payload is a record of the output log. */
     OUTPUT,
+    /** Consecutive outputs for a subscriber. The payload is an output pack. */
+    OUTPUT_PACK,
     /** Reports a stream's latest output number, in the client sequence field. */
     OUTPUTS_UP_TO,
     /**

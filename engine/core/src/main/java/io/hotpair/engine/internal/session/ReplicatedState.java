@@ -26,6 +26,9 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version that supports durable session names. */
   public static final int SESSIONS_HAVE_NAMES = 6;
 
+  /** The first rules version in which every node can read packs in its output log. */
+  public static final int OUTPUTS_ARE_PACKED = 6;
+
   /** The first rules version that supports links from other components. */
   public static final int LINKS_ARE_CARRIED = 4;
 

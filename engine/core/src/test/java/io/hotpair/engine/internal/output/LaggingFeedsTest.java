@@ -95,7 +95,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
   }
 
   private Feed follow(long streamId, long number, long epoch) {
-    FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "");
+    FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "", false);
     Feed feed = new Feed(request, streamId, this);
     late.take(
         new LaggingFeed(
@@ -144,11 +144,11 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
   @Test
   void shouldRestartImmediatelyWhenASubscriberChangesPosition() {
     OutputSender sender = newSender();
-    sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, ""));
+    sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, "", false));
     sender.poll(0, true, null);
     late.work();
     assertEquals(1, sent.get(0));
-    sender.onFollow(new FollowRequest(1, 1, 2, STREAM, "", 4_900, 0, 1, ""));
+    sender.onFollow(new FollowRequest(1, 1, 2, STREAM, "", 4_900, 0, 1, "", false));
     for (int turns = 0; !sent.contains(4_901L) && turns < COUNT; turns++) {
       sender.poll(0, true, null);
       late.work();
@@ -239,7 +239,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
 
   /** A subscriber reports its position, the watchdog its epoch (0 for silence), and time passes. */
   private void look(OutputSender sender, long taken, long epoch, long publishedEpoch) {
-    sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", taken, epoch, 1, ""));
+    sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", taken, epoch, 1, "", false));
     sender.onCurrentEpoch(publishedEpoch);
     for (int turn = 0; turn < 3; turn++) {
       nowNs += TimeUnit.MILLISECONDS.toNanos(50);

@@ -73,7 +73,7 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServ
   }
 
   private void follow(long followerId, int ask) {
-    sender.onFollow(new FollowRequest(followerId, 1, ask, 0, STREAM, 0, 0, 1, ""));
+    sender.onFollow(new FollowRequest(followerId, 1, ask, 0, STREAM, 0, 0, 1, "", false));
   }
 
   @Test

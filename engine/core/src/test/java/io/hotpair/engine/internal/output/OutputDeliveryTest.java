@@ -1,0 +1,339 @@
+package io.hotpair.engine.internal.output;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.ChronicleJournal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what two nodes send to one subscriber. Node 0 is the first to answer. */
+@Tag("slow")
+class OutputDeliveryTest implements OutputMerge.Taker {
+  private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long OWNER = 7;
+  private static final int PLAIN_RECORD_LENGTH = 100;
+
+  @TempDir private Path directory;
+  private final OutputMerge merge = new OutputMerge(0, 0, this);
+  private final OutputInbox inbox = new OutputInbox(merge, DELAY_NS, this::sendAck);
+  private final List<TestNode> nodes = new ArrayList<>();
+  private TestNode first;
+  private TestNode second;
+  private long nowNs;
+  private long received;
+  private int acks;
+  private String stopped = "";
+
+  /** A channel to the subscriber that counts its messages with outputs. */
+  private final class Channel implements AnswerChannel {
+    private final int nodeId;
+    private int records;
+    private int packs;
+    private boolean isFull;
+    private boolean isLosing;
+
+    Channel(int nodeId) {
+      this.nodeId = nodeId;
+    }
+
+    @Override
+    public Result send(
+        Status status, long id, long number, long sequence, DirectBuffer data, int at, int length) {
+      if (isFull || isLosing) {
+        return isFull ? Result.BACK_PRESSURED : Result.SENT;
+      }
+      if (status == Status.OUTPUT) {
+        records++;
+        inbox.onRecord(nodeId, data, at, length, nowNs);
+      } else if (status == Status.OUTPUT_PACK) {
+        packs++;
+        inbox.onPack(nodeId, data, at, length);
+        inbox.deliver(Integer.MAX_VALUE, nowNs);
+      }
+      return Result.SENT;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private final class TestNode implements ReplicatedService, AnswerOutput, OutputSender.Clients {
+    private final int id;
+    private final Channel own;
+    private final LaggingFeeds late = new LaggingFeeds(() -> {}, why -> stopped = why);
+    private final ChronicleJournal journal;
+    private final ReplicatedState state;
+    private final OutputSender sender;
+    private Channel answers;
+    private Outputs outputs;
+    private long delayNs;
+    private long published;
+    private long wrongAt;
+
+    TestNode(int id) {
+      this.id = id;
+      own = new Channel(id);
+      delayNs = id * DELAY_NS;
+      journal =
+          ChronicleJournal.open(
+              new ChronicleJournal.Context()
+                  .directory(directory.resolve("node-" + id))
+                  .clusterName("test")
+                  .nodeId(id)
+                  .blockBytes(1 << 20)
+                  .minFreeBytes(0));
+      state = new ReplicatedState(this, this, 8);
+      OutputLog log = new OutputLog(journal);
+      sender = new OutputSender(state.outputStreams(), log, (s, c) -> own, late, LinkHolds.NONE, 8);
+      sender.clients(this);
+      state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
+    }
+
+    void publish(int count, int length) {
+      for (int i = 0; i < count; i++) {
+        published++;
+        state.at(1, published, published);
+        outputs.buffer().putLong(0, published == wrongAt ? -1 : published);
+        outputs.toOwner(OWNER, length);
+      }
+    }
+
+    void poll() {
+      sender.poll(nowNs, true, null);
+      late.work();
+    }
+
+    @Override
+    public AnswerChannel answerChannel(FollowRequest subscriber) {
+      return answers;
+    }
+
+    @Override
+    public long secondCopyDelayNs() {
+      return delayNs;
+    }
+
+    @Override
+    public void onRules(int hotpairRules) {
+      sender.onRules(hotpairRules);
+    }
+
+    @Override
+    public void onOutput(DirectBuffer record, int length) {
+      sender.onOutput(record, length);
+    }
+
+    @Override
+    public void onStart(ServiceContext context) {
+      outputs = context.outputs();
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      return 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput out) {}
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {}
+  }
+
+  @BeforeEach
+  void start() {
+    first = new TestNode(0);
+    second = new TestNode(1);
+    nodes.addAll(List.of(first, second));
+    merge.onUpTo(0, 0, nowNs);
+  }
+
+  @AfterEach
+  void close() {
+    for (TestNode node : nodes) {
+      node.late.close();
+      node.sender.close();
+      node.journal.close();
+    }
+  }
+
+  private void follow(TestNode node, boolean acceptsPacks) {
+    node.sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", 0, 0, 1, "", acceptsPacks));
+    run(2, 0);
+  }
+
+  private void followBoth() {
+    follow(first, true);
+    follow(second, true);
+  }
+
+  /** Runs duty cycles that are a millisecond apart. */
+  private void run(int cycles, int outputsEach) {
+    for (int i = 0; i < cycles; i++) {
+      nowNs += STEP_NS;
+      for (TestNode node : nodes) {
+        node.publish(outputsEach, Long.BYTES);
+        node.poll();
+      }
+      inbox.acknowledge(nowNs);
+    }
+  }
+
+  private boolean sendAck(int ask, int nodeId, long after, long number, int checksumSum) {
+    acks++;
+    nodes.forEach(n -> n.sender.acks().add(1, ask, n.id == nodeId, after, number, checksumSum));
+    return true;
+  }
+
+  @Test
+  void shouldLogAndSendTheOutputsOfACycleTogether() {
+    follow(first, true);
+    run(1, 1);
+    long bytes = first.journal.appendedBytes();
+    first.publish(50, Long.BYTES);
+    assertFalse(first.sender.isFlushed());
+    first.poll();
+
+    assertEquals(51, first.journal.lastSequence());
+    assertTrue(first.journal.appendedBytes() - bytes < 50 * PLAIN_RECORD_LENGTH / 5);
+    assertEquals(2, first.own.packs);
+    assertEquals(51, received);
+  }
+
+  @Test
+  void shouldStorePlainRecordsWhileARollbackIsPossible() {
+    first.state.onRules(new RuleVersions(ReplicatedState.OUTPUTS_ARE_PACKED - 1, 1));
+    run(1, 50);
+    assertEquals(50 * PLAIN_RECORD_LENGTH, first.journal.appendedBytes());
+    assertEquals(first.state.digest(), second.state.digest());
+  }
+
+  @Test
+  void shouldSendPlainRecordsAtOnceToAnOlderSubscriber() {
+    follow(first, false);
+    follow(second, false);
+    run(20, 50);
+    assertEquals(List.of(1_000, 1_000), List.of(first.own.records, second.own.records));
+    assertEquals(0, first.own.packs + second.own.packs + acks);
+  }
+
+  @Test
+  void shouldNotAcknowledgeWhileAnOlderNodeSends() {
+    follow(first, true);
+    follow(second, false);
+    run(20, 50);
+    assertEquals(1_000, received);
+    assertEquals(0, acks);
+  }
+
+  @Test
+  void shouldNotSendWhatTheSubscriberHasAcknowledged() {
+    followBoth();
+    run(5, 20);
+    int packs = second.own.packs;
+    run(100, 20);
+    assertEquals(packs, second.own.packs);
+    assertEquals(2_100, received);
+    assertTrue(acks <= 27, acks + " acks");
+  }
+
+  @Test
+  void shouldSendAfterTheDelayAndThenAtOnceIfTheOtherNodeIsSilent() {
+    followBoth();
+    run(50, 20);
+    first.own.isLosing = true;
+    run(25, 20);
+    assertEquals(1_500, received);
+  }
+
+  @Test
+  void shouldSendDelayedOutputsAtOnceAfterAFailover() {
+    followBoth();
+    run(50, 20);
+    first.own.isLosing = true;
+    run(2, 20);
+    assertEquals(1_000, received);
+    second.delayNs = 0;
+    second.poll();
+    assertEquals(1_040, received);
+  }
+
+  @Test
+  void shouldRevealADivergenceInOutputsThatWouldBeSkipped() {
+    followBoth();
+    second.wrongAt = 510;
+    run(50, 20);
+    assertTrue(stopped.contains("the nodes differ in output 510"), stopped);
+  }
+
+  @Test
+  void shouldKeepTheOrderThroughLongOutputsBackPressureAndTheLog() {
+    follow(first, true);
+    first.own.isFull = true;
+    for (int length : new int[] {8, 1_024, 1_025, 8, Outputs.MAX_LENGTH, 8}) {
+      first.publish(3, length);
+      first.poll();
+    }
+    first.publish(2 * RecentOutputs.CAPACITY, Long.BYTES);
+    for (int i = 0; i < 200; i++) {
+      first.own.isFull = i % 3 == 0;
+      first.poll();
+    }
+    assertEquals(first.published, received);
+    assertEquals("", stopped);
+  }
+
+  @Test
+  void shouldUseTheAnswerChannelOnceTheOwnChannelHasDeliveredEverything() {
+    first.answers = new Channel(0);
+    run(1, 10);
+    follow(first, true);
+    assertEquals(1, first.own.packs); // from the log, on the other thread
+    first.publish(1, Long.BYTES);
+    first.poll();
+    assertEquals(List.of(2, 0), List.of(first.own.packs, first.answers.packs));
+
+    run(5, 0);
+    run(3, 1);
+    assertEquals(List.of(2, 3), List.of(first.own.packs, first.answers.packs));
+    assertEquals(14, received);
+  }
+
+  @Override
+  public void onOutput(OutputRecord output) {
+    received++;
+    assertEquals(received, output.buffer().getLong(output.offset()));
+  }
+
+  @Override
+  public boolean onGone(long from, long to) {
+    return false;
+  }
+
+  @Override
+  public void onStopped(String reason) {
+    stopped = reason;
+  }
+}
