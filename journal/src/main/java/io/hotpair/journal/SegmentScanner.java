@@ -225,7 +225,8 @@ final class SegmentScanner implements AutoCloseable {
 
   private boolean looksLikeRecord(long at, int length) {
     record.wrap(window, at(at) + HEADER_BYTES, RecordLayout.PAYLOAD_OFFSET);
-    return length >= RecordLayout.PAYLOAD_OFFSET && record.payloadLength() == length - RecordLayout.PAYLOAD_OFFSET;
+    return length >= RecordLayout.PAYLOAD_OFFSET
+        && record.payloadLength() == length - RecordLayout.PAYLOAD_OFFSET;
   }
 
   /** Verifies an entry, and loads it into {@link #record} or {@link #pack}. */

@@ -132,14 +132,16 @@ class PackedJournalTest {
       append(7);
     }
     assertEquals(
-        List.of(1L, 101L, 201L), journal.usage().stream().map(SegmentUsage::firstSequence).toList());
+        List.of(1L, 101L, 201L),
+        journal.usage().stream().map(SegmentUsage::firstSequence).toList());
     assertEquals(252, journal.appendedRecords());
     journal.cut(248);
     assertHolds("log", 248);
     append(7);
     open("log", 100);
     assertHolds("log", 255);
-    assertEquals(4, JournalSegments.read(directory.resolve("log"), bytes -> {}).get(2).cutRecords());
+    assertEquals(
+        4, JournalSegments.read(directory.resolve("log"), bytes -> {}).get(2).cutRecords());
   }
 
   @Test

@@ -200,7 +200,13 @@ class FrameRefusalTest {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[frame.length + 2 * MARGIN]);
     buffer.putBytes(MARGIN, frame);
     switch (stream) {
-      case "SessionOpen", "Offer", "KeepAlive", "Answered", "SessionName", "SessionClose", "OutputsReceived" ->
+      case "SessionOpen",
+          "Offer",
+          "KeepAlive",
+          "Answered",
+          "SessionName",
+          "SessionClose",
+          "OutputsReceived" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer" -> answers.onFrame(buffer, MARGIN, frame.length);
       case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest" ->

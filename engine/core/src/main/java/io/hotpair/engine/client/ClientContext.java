@@ -190,7 +190,8 @@ public final class ClientContext {
     String pair = clusterName(settings);
     OutputListenerAdapter taker = new OutputListenerAdapter(outputListener, deliveries);
     Following following =
-        new Following(sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport, settings);
+        new Following(
+            sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport, settings);
     taker.existing(following.merge()::existing);
     return following;
   }

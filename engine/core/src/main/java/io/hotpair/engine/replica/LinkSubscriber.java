@@ -58,7 +58,16 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     if (following == null) {
       String pair = source.settings().get(Setting.CLUSTER);
       following =
-          new Following(followerId, 0, source.stream(), pair, number, epoch, next, transport, source.settings());
+          new Following(
+              followerId,
+              0,
+              source.stream(),
+              pair,
+              number,
+              epoch,
+              next,
+              transport,
+              source.settings());
     } else {
       following.restart(number, epoch);
     }

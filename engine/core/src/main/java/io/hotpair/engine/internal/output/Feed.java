@@ -138,7 +138,8 @@ final class Feed {
   private boolean sendOutputs(
       AnswerChannel.Status status, long last, DirectBuffer buffer, int offset, int length) {
     AnswerChannel answers = pack == null ? null : shared.answerChannel(request);
-    boolean isSent = send(answers == null ? channel : answers, status, last, buffer, offset, length);
+    boolean isSent =
+        send(answers == null ? channel : answers, status, last, buffer, offset, length);
     if (isSent && answers == null) {
       lastOnOwnChannel = last;
     }
@@ -181,7 +182,12 @@ final class Feed {
   }
 
   private boolean send(
-      AnswerChannel to, AnswerChannel.Status status, long number, DirectBuffer buffer, int offset, int length) {
+      AnswerChannel to,
+      AnswerChannel.Status status,
+      long number,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
     return to.send(status, request.followerId(), number, 0, buffer, offset, length)
         == AnswerChannel.Result.SENT;
   }

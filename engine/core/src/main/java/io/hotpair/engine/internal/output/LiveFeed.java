@@ -75,7 +75,8 @@ final class LiveFeed {
       skipAcknowledged(feed);
       last = lastDue(last, delayNs, nowNs);
     }
-    // The two channels are not ordered, so switch only when the feed's own has delivered everything.
+    // The two channels are not ordered, so switch only when the feed's own has delivered
+    // everything.
     feed.share(received >= feed.lastOnOwnChannel() ? clients : OutputSender.Clients.NONE);
     while (feed.position() < last) {
       long position = feed.position() + 1;
