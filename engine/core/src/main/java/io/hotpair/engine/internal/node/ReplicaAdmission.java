@@ -54,6 +54,7 @@ final class ReplicaAdmission {
   private long newcomerIncarnation;
   private long closeSinceNs;
   private long deadlineNs;
+  private long lastNewcomerHeld;
 
   ReplicaAdmission(
       int nodeId,
@@ -110,7 +111,7 @@ final class ReplicaAdmission {
             watchdogSilentNs < settings.watchdogSilenceNs() && isAnyReplicaReady(view, held, nowNs);
         yield isReady ? Step.ADMIT : Step.NOTHING;
       }
-      case WAITING_FOR_HOLD -> awaitHold(view, nowNs);
+      case WAITING_FOR_HOLD -> awaitHold(view, held, nowNs);
       case ASKING -> nowNs - deadlineNs >= 0 ? ask(nowNs) : Step.NOTHING;
       // No other admission may start until the cancellation is in the journal.
       case CANCELLING -> Step.NOTHING;
@@ -177,7 +178,7 @@ final class ReplicaAdmission {
         && knowsView;
   }
 
-  private Step awaitHold(View view, long nowNs) {
+  private Step awaitHold(View view, long held, long nowNs) {
     long sequence = admission.sequenceOf(newcomerId, newcomerIncarnation, view);
     boolean isSequenced = sequence > 0;
     long newcomerHeld = holds.held(newcomerId, newcomerIncarnation, view.epoch());
@@ -188,8 +189,14 @@ final class ReplicaAdmission {
         state = State.ASKING;
         return ask(nowNs);
       }
-      // The request is waiting for fsync, or for a new watchdog's first view.
-      isLost = peers.silentNs(newcomerId, nowNs) >= settings.admitTimeoutNs();
+      // The request is waiting for fsync, or for a new watchdog's first view. Commits wait for the
+      // replica meanwhile, and the watchdog checks the progress of members only (L1).
+      if (newcomerHeld >= held || newcomerHeld != lastNewcomerHeld) {
+        lastNewcomerHeld = newcomerHeld;
+        deadlineNs = nowNs + settings.admitTimeoutNs();
+      }
+      isLost =
+          nowNs - deadlineNs >= 0 || peers.silentNs(newcomerId, nowNs) >= settings.admitTimeoutNs();
     }
     if (!isSequenced || !isLost) {
       return Step.NOTHING;

@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.protocol.Member;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +85,39 @@ class ReplicaAdmissionTest {
     rig.ack(1, 11, 1, rig.epochs.lastSequence());
     keepClose(2, 21, 2);
     assertEquals("admit v1 2.21", rig.output.last());
+  }
+
+  @Test
+  void shouldCancelIfTheReplicaStopsAppendingWhileTheRequestWaitsForFsync() {
+    rig.protocol.newcomers().noteIn(registerOnAHungDisk(new Member(1, 11)));
+    assertAdmittedAfterAWhile(11);
+    rig.journalAdmit(1, 1, 11, 1);
+    for (int i = 0; i < 4; i++) {
+      journal(1);
+      ackAndWait(rig.epochs.lastSequence() - 1);
+    }
+    for (int i = 0; i < 4; i++) {
+      ackAndWait(rig.epochs.lastSequence());
+    }
+    assertEquals("admit v1 1.11", rig.output.last());
+
+    journal(1);
+    ackAndWait(rig.epochs.lastSequence() - 1);
+    ackAndWait(rig.epochs.lastSequence() - 1);
+    assertEquals("cancel v1 1.11", rig.output.last());
+  }
+
+  private void ackAndWait(long held) {
+    rig.ack(1, 11, 1, held);
+    rig.tick(SETTINGS.admitTimeoutNs() * 2 / 3);
+  }
+
+  private StoredRegister registerOnAHungDisk(Member replica) {
+    StorageIdentity storage = new StorageIdentity("host", "boot", "address", 1, 2, 3, false, "dir");
+    List<ProcessRegistration> registrations = List.of(new ProcessRegistration(replica, storage));
+    StoredView stored = new StoredView(1, rig.protocol.view(), List.of(), registrations, -1, 4);
+    StoredRegister.Store neverForced = Silent.of(StoredRegister.Store.class);
+    return new StoredRegister(new FollowedRegister(1), neverForced, stored, null);
   }
 
   private void assertAdmittedAfterAWhile(long incarnation) {
