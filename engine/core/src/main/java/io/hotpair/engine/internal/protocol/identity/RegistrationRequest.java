@@ -49,6 +49,24 @@ public record RegistrationRequest(
     return with(incarnation, clusterId, registerId, other);
   }
 
+  /** Returns a copy with the given end of the journal. */
+  public RegistrationRequest withJournal(Position end) {
+    return new RegistrationRequest(
+        nodeId,
+        processId,
+        startedNs,
+        incarnation,
+        clusterId,
+        registerId,
+        opening,
+        ownVersion,
+        end,
+        configuration,
+        wire,
+        storage,
+        isObserver);
+  }
+
   private RegistrationRequest with(
       long given, long ofCluster, long register, StorageIdentity other) {
     return new RegistrationRequest(

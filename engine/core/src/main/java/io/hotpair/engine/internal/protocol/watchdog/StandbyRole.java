@@ -48,6 +48,7 @@ final class StandbyRole implements Role {
   private final Promises promises;
   private final TakeoverQuorum quorum;
   private final NewProcesses newProcesses;
+  private final JournalEnds journalEnds;
   private final OverdueFailover failover;
   private long polledAtNs;
   private boolean hasNews;
@@ -71,6 +72,7 @@ final class StandbyRole implements Role {
     promises = new Promises(FRESH_POLLS * pollIntervalNs);
     quorum = new TakeoverQuorum(register, promises);
     newProcesses = new NewProcesses(timeoutNs);
+    journalEnds = new JournalEnds(parts.nodes());
     failover = new OverdueFailover(parts.nodes(), OVERDUE_TIMEOUTS * timeoutNs, nowNs);
     discover(nowNs);
   }
@@ -88,6 +90,7 @@ final class StandbyRole implements Role {
   public void onClaim(RegistrationRequest request, long nowNs) {
     if (!request.isObserver() && register.nodeIds().contains(request.nodeId())) {
       newProcesses.onClaim(request, nowNs);
+      journalEnds.onClaim(request);
     }
     Registrar registrar = roles.active().registrar();
     String blocker = machine.blockerText();
@@ -322,6 +325,7 @@ final class StandbyRole implements Role {
         quorum.clusterId() != 0 && !promises.anyFresh(each -> each.view().version() > 0, nowNs);
     return promises
         .running(nodeId, nowNs)
+        .map(journalEnds::complete)
         .max(Comparator.comparing(RegistrationRequest::journal))
         .orElse(isUnused ? newProcesses.running(nodeId, nowNs) : null);
   }
@@ -369,6 +373,7 @@ final class StandbyRole implements Role {
     return List.of(
         new TableSize("promises", promises.all().size(), Promises.MAX_PER_NODE * nodes),
         new TableSize("new processes", newProcesses.size(), nodes),
+        journalEnds.tableSize(),
         new TableSize("accepted directories", quorum.acceptedCount(), nodes));
   }
 }

@@ -98,7 +98,8 @@ final class FakeProcess {
       directory.registerId = Math.max(directory.registerId, registerId);
     }
     long silentNs = nowNs - heardAtNs;
-    RegistrationRequest self = request().as(incarnation);
+    // As on the wire, the response does not contain the end of the journal.
+    RegistrationRequest self = request().as(incarnation).withJournal(Position.START);
     return new Promise(self, directory.registerId, silentNs, directory.kept, directory.newcomer);
   }
 

@@ -1,0 +1,49 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Tracks where the journals of running processes end, so that a standby watchdog can choose the
+ * newest journal for a forced promotion (P9). A response to a poll does not contain that position.
+ * A registered process reports it in heartbeats, and any other process in registration requests.
+ */
+final class JournalEnds {
+  private final NodeTable nodes;
+  private final int limit;
+
+  /** The position in each process's last registration request, from the oldest request on. */
+  private final Map<Long, Position> byProcess = new LinkedHashMap<>();
+
+  JournalEnds(NodeTable nodes) {
+    this.nodes = nodes;
+    limit = Promises.MAX_PER_NODE * nodes.all().length;
+  }
+
+  void onClaim(RegistrationRequest request) {
+    byProcess.remove(request.processId());
+    byProcess.put(request.processId(), request.journal());
+    if (byProcess.size() > limit) {
+      byProcess.remove(byProcess.keySet().iterator().next());
+    }
+  }
+
+  /** Returns the request from a poll response, with the last known end of the sender's journal. */
+  RegistrationRequest complete(RegistrationRequest polled) {
+    NodeReport report = nodes.get(polled.nodeId()).report();
+    boolean hasHeartbeat =
+        polled.incarnation() != 0 && polled.incarnation() == report.incarnation();
+    return polled.withJournal(
+        hasHeartbeat
+            ? report.journal()
+            : byProcess.getOrDefault(polled.processId(), Position.START));
+  }
+
+  TableSize tableSize() {
+    return new TableSize("journal ends", byProcess.size(), limit);
+  }
+}
