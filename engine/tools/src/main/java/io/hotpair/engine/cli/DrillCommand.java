@@ -8,6 +8,7 @@ import io.hotpair.engine.drill.Fault;
 import io.hotpair.engine.drill.KillTarget;
 import io.hotpair.engine.drill.RestoreDrill;
 import io.hotpair.engine.drill.TradingSystem;
+import io.hotpair.engine.drill.WarmUpPlan;
 import io.hotpair.engine.harness.SystemLayout;
 import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.internal.host.TopologySettings;
@@ -34,7 +35,7 @@ import picocli.CommandLine.ParameterException;
     name = "drill",
     description = {
       "Kills a process under load, and verifies that nothing was lost. Starts a watchdog, nodes and"
-          + " a client on this machine, and sends an order flow. Restarts the killed process, waits"
+          + " a client on this machine, warms them up, and sends an order flow. Restarts the killed process, waits"
           + " until the cluster is fully redundant again, then checks the clients' answers against"
           + " the journals.",
       "The exit code is 0 only if all checks pass."
@@ -48,6 +49,8 @@ final class DrillCommand extends Subcommand {
   private static final int MAX_REPEAT = 1_000;
   private static final int MAX_RESTART_MS = 600_000;
   private static final int FLOW_SECONDS = 20;
+  private static final int WARM_UP_SECONDS = 10;
+  private static final int MAX_WARM_UP_SECONDS = 3_600;
   private static final int SECONDS_PER_KILL = 6;
   private static final int SECONDS_PER_SUCCESSION = 20;
   private static final int MAX_CLIENTS = 16;
@@ -62,6 +65,7 @@ final class DrillCommand extends Subcommand {
           "--fault",
           "--fault-for",
           "--clients",
+          "--warm-up",
           "--at",
           "--restart-after",
           "--repeat",
@@ -79,14 +83,26 @@ final class DrillCommand extends Subcommand {
 
   @Option(
       names = "--rate",
-      description = "Operations per second. Default: 10000, or 1000 with --system.")
+      description =
+          "Operations per second. Default: the highest rate that the machine holds during the"
+              + " warm-up, up to 10000, or up to 1000 with --system.")
   private Long givenRate;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      description =
+          "Time limit for the warm-up load, which sends at most a quarter of the operations. 0 skips"
+              + " the warm-up and the choice of a rate. Default: 10, or 0 if both --rate and"
+              + " --count are given.")
+  private Long warmUpSeconds;
 
   @Option(
       names = "--count",
       description =
           "Number of operations. If the input file has fewer operations, the drill repeats "
-              + "the file. Default: enough for a drill of about 30 s.")
+              + "the file. Default: enough for 20 s at the drill's rate. With --seed, the"
+              + " default does not depend on the rate that the drill chooses.")
   private Long count;
 
   @Option(
@@ -319,8 +335,19 @@ final class DrillCommand extends Subcommand {
         settings,
         isNamespaced,
         clients,
-        done,
-        faultForMs);
+        done.stream().toList(),
+        faultForMs,
+        warmUp());
+  }
+
+  private WarmUpPlan warmUp() {
+    // Together, --rate and --count set the length of the drill, which a warm-up would exceed.
+    boolean isLengthGiven = givenRate != null && count != null;
+    long seconds = warmUpSeconds != null ? warmUpSeconds : isLengthGiven ? 0 : WARM_UP_SECONDS;
+    OptionChecks.requireIn(spec, "--warm-up", seconds, 0, MAX_WARM_UP_SECONDS);
+    // The same seed must send the same operations on every machine.
+    boolean isSeeded = spec.commandLine().getParseResult().hasMatchedOption("--seed");
+    return new WarmUpPlan(seconds, givenRate == null, count != null || isSeeded);
   }
 
   private long defaultCount(long rate, KillTarget killed) {

@@ -26,6 +26,9 @@ final class MatrixCommand extends Subcommand {
   private static final int MAX_RUNS = 10_000;
   private static final long MAX_RATE = 100_000;
 
+  /** Two faults must fit into the time by which a drill can extend its load. */
+  private static final long MAX_FAULT_MS = 20_000;
+
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
@@ -46,6 +49,27 @@ final class MatrixCommand extends Subcommand {
   @Option(names = "--quick", description = "Run only a few cells.")
   private boolean isQuick;
 
+  @Option(
+      names = "--chain",
+      description =
+          "Inject many faults into the same cluster, one after another, instead of starting a"
+              + " cluster for each cell. This is much faster, but the cells of a cluster share one"
+              + " verdict.")
+  private boolean isChained;
+
+  @Option(
+      names = "--fault-for",
+      paramLabel = "MS",
+      description = "Duration of a stop or a network fault, in milliseconds.",
+      defaultValue = "3000")
+  private long faultForMs;
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the results to this file as JSON.")
+  private Path json;
+
   @Option(names = "--rate", description = "Operations per second.", defaultValue = "2000")
   private long rate;
 
@@ -61,12 +85,26 @@ final class MatrixCommand extends Subcommand {
   public Integer call() throws Exception {
     OptionChecks.requireIn(spec, "--runs", runs, 1, MAX_RUNS);
     OptionChecks.requireIn(spec, "--rate", rate, 1, MAX_RATE);
+    OptionChecks.requireIn(spec, "--fault-for", faultForMs, 1, MAX_FAULT_MS);
+    OptionChecks.requireWritable("--json", json);
     EndSignals.handle(Thread.currentThread()::interrupt);
     Settings settings = service.over(options.settings());
     Optional<Path> played = operations.fileFor(ServiceKind.of(settings));
     FlowSources.check(ServiceKind.of(settings).flow(), played);
     Path kept = directory == null ? RunDirectory.fresh("matrix-") : directory;
-    Matrix matrix = new Matrix(runs, isQuick, cells, rate, seed, kept, settings, played);
+    Matrix matrix =
+        new Matrix(
+            runs,
+            isQuick,
+            cells,
+            rate,
+            seed,
+            kept,
+            settings,
+            played,
+            isChained,
+            faultForMs,
+            Optional.ofNullable(json));
     return matrix.run(out()) ? 0 : 1;
   }
 }

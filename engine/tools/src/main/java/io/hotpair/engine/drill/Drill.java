@@ -11,6 +11,7 @@ import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.harness.runqueue.RunQueueSampler;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.report.Json;
 import io.hotpair.engine.tools.Records;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.SystemNanoClock;
 
 /** Runs one drill, from starting the processes to printing the verdict. Not thread-safe. */
 public final class Drill {
@@ -43,13 +45,16 @@ public final class Drill {
     this.plan = plan;
     this.screen = screen;
     this.system = system;
+    DrillWarmUp warmUp =
+        new DrillWarmUp(plan.warmUp(), plan.rate(), plan.count(), screen, SystemNanoClock.INSTANCE);
     for (int i = 0; i < plan.clients(); i++) {
-      clients.add(new DrillClient(plan, i, system.site()));
+      boolean warmsUp = i == 0 && plan.warmUp().isEnabled();
+      clients.add(new DrillClient(plan, i, system.site(), warmsUp ? warmUp : null));
     }
     subscribers = new OutputSubscribers(listeners(), system.site());
     killableClients = new KillableClients(plan, system);
     kills = new KillDriver(plan, system, screen, clients.get(0));
-    faults = new FaultDriver(plan, system, killableClients, screen, this::trouble);
+    faults = new FaultDriver(plan, system, clients.get(0), killableClients, screen, this::trouble);
     progress = new ProgressView(plan, screen, system.entry());
   }
 
@@ -107,16 +112,27 @@ public final class Drill {
    * during the load.
    */
   private RunQueueLatency load() throws IOException, InterruptedException {
-    LoadRunner load = clients.get(0).load();
-    try (RunQueueSampler sampler = RunQueueSampler.start(system.fleet()::pids, load::isCounting)) {
+    DrillClient first = clients.get(0);
+    BooleanSupplier isMeasured = () -> first.isWarm() && first.load().isCounting();
+    try (RunQueueSampler sampler = RunQueueSampler.start(system.fleet()::pids, isMeasured)) {
       subscribers.start();
       if (!until(() -> kills.isSettled() && subscribers.isReady(), START_TIMEOUT_S)) {
         throw new CommandException(
             "not all nodes had their roles within " + START_TIMEOUT_S + " s of the start");
       }
-      clients.forEach(DrillClient::start);
-      if (plan.fault().filter(Fault::isOfClient).isPresent()) {
-        killableClients.start();
+      if (System.getenv("FULL") != null)
+        until(
+            () ->
+                system.entry().observer().events().stream().filter(e -> e.is("warm")).count() >= 2,
+      if (plan.warmUp().isEnabled()) {
+        // The nodes' own warm-up would compete with the first steps, and make the machine look slow.
+        until(system::isWarm, plan.warmUp().seconds());
+      }
+      first.start();
+      until(() -> first.isWarm() || first.load().isDone(), Polling.FOREVER);
+      clients.stream().skip(1).forEach(client -> client.startAt(first.pace()));
+      if (plan.faultKinds().stream().anyMatch(Fault::isOfClient)) {
+        killableClients.start(first.pace());
       }
       until(() -> clients.stream().allMatch(it -> it.load().isDone()), Polling.FOREVER);
       clients.forEach(it -> Optional.ofNullable(it.load().trouble()).ifPresent(this::trouble));
@@ -140,9 +156,9 @@ public final class Drill {
     system.poll();
     kills.step();
     if (!faults.isDone()) {
-      faults.step(load.isFlowing(), kills.isSettled(), answers);
+      faults.step(kills.isSettled());
     }
-    progress.show(load);
+    progress.show(clients.get(0));
     system.entry().printGaps(load, answers);
     clients.forEach(client -> client.load().setExtended(!kills.isDone() || !faults.isDone()));
   }
@@ -162,6 +178,16 @@ public final class Drill {
     }
   }
 
+  private Saturation saturation(DrillClient client) {
+    List<Saturation.Outage> outages = new ArrayList<>(faults.outages());
+    for (FailoverGap each : system.entry().failovers(client.answers())) {
+      if (each.gap().isKnown()) {
+        outages.add(new Saturation.Outage(each.gap().fromNs(), each.gap().toNs()));
+      }
+    }
+    return client.saturation(outages);
+  }
+
   private Verdict judge(List<ClientHistory> histories, RunQueueLatency runQueue)
       throws IOException {
     screen.line(
@@ -169,13 +195,19 @@ public final class Drill {
     DrillClient client = clients.get(0);
     Proof proof = new Proof(plan, system, histories, troubles);
     Verdict verdict =
-        proof.verdict(client.load().result(), runQueue, subscribers.taken(), faults.gaps());
+        proof.verdict(
+            client.load().result(),
+            saturation(client),
+            runQueue,
+            subscribers.taken(),
+            faults.gaps());
     if (plan.json().isPresent()) {
-      Files.writeString(plan.json().get(), verdict.json(plan, system.entry().site()) + "\n");
+      Json json = verdict.json(client.pace(), plan.seed(), system.entry().site());
+      Files.writeString(plan.json().get(), json + "\n");
     }
     List<String> summary = verdict.summary();
     if (plan.html().isPresent()) {
-      DrillPicture picture = new DrillPicture(client.answers(), client.load());
+      DrillPicture picture = new DrillPicture(client);
       Files.writeString(plan.html().get(), picture.html(verdict.failovers(), summary));
     }
     summary.forEach(screen::line);

@@ -6,9 +6,14 @@ import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.load.LoadObserver;
 import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.harness.load.LoadResult;
 import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.process.ServiceKind;
+import java.util.List;
+import java.util.function.Function;
+import org.agrona.DirectBuffer;
 
 /** A drill client, with its operations, its recorded answers and its thread. */
 final class DrillClient {
@@ -18,22 +23,34 @@ final class DrillClient {
   private final OperationSource source;
   private final LoadRunner load;
   private final Thread thread;
+  private final int mostCount;
+  private final DrillWarmUp warmUp;
+  private volatile Pace pace;
+
+  /** The number of operations in this client's earlier loads. Only the load thread writes it. */
+  private long sentBefore;
+
+  /** Prepares a client that does not warm up. */
+  DrillClient(DrillPlan plan, int index, Site site) {
+    this(plan, index, site, null);
+  }
 
   /**
    * Prepares a client. The first client sends the operations that the plan specifies. Every other
    * client generates operations from its own seed. The plan's rate and count are divided among the
    * clients.
+   *
+   * @param warmUp the warm-up that this client runs before its load, or null
    */
-  DrillClient(DrillPlan plan, int index, Site site) {
+  DrillClient(DrillPlan plan, int index, Site site, DrillWarmUp warmUp) {
     this.plan = plan;
     this.index = index;
-    int most = Math.toIntExact(plan.mostCount() / plan.clients() + 1);
-    answers = new AnswerLog(most);
+    this.warmUp = warmUp;
+    pace = warmUp == null ? Pace.of(plan) : null;
+    mostCount = Math.toIntExact(plan.mostCount() / plan.clients() + 1);
+    answers = new AnswerLog(Math.toIntExact(mostCount + (warmUp == null ? 0 : warmUp.mostCount())));
     source = openSource();
-    long count = Math.max(1, plan.count() / plan.clients());
-    long rate = Math.max(1, plan.rate() / plan.clients());
-    LoadPlan own = LoadPlan.of(count, rate).upTo(Math.max(count, most));
-    load = new LoadRunner(site.clientSettings(), source, own, answers);
+    load = new LoadRunner(site.clientSettings(), source, this::prepareLoad, new Numbering());
     thread =
         new Thread(
             () -> {
@@ -41,6 +58,69 @@ final class DrillClient {
               load.run();
             },
             "drill-client-" + index);
+  }
+
+  private LoadPlan prepareLoad(Function<LoadPlan, LoadResult> preliminary) {
+    if (warmUp != null) {
+      pace =
+          warmUp.run(
+              step -> {
+                LoadResult result = preliminary.apply(step);
+                sentBefore += result.offered();
+                return result;
+              });
+    }
+    LoadPlan share = pace.shareOf(plan.clients());
+    return share.upTo(Math.max(share.count(), mostCount));
+  }
+
+  /** Numbers the operations of the warm-up and of the load consecutively, as the session does. */
+  private final class Numbering implements LoadObserver {
+    @Override
+    public void onOffered(long number, long atNs) {
+      answers.onOffered(sentBefore + number, atNs);
+    }
+
+    @Override
+    public void onAnswer(
+        long number, int nodeId, long atNs, DirectBuffer buffer, int offset, int length) {
+      answers.onAnswer(sentBefore + number, nodeId, atNs, buffer, offset, length);
+    }
+  }
+
+  /** Returns whether the warm-up is over, or whether there is none. */
+  boolean isWarm() {
+    return pace != null;
+  }
+
+  /** Returns the pace of the load. It is the planned pace until the warm-up is over. */
+  Pace pace() {
+    return isWarm() ? pace : Pace.of(plan);
+  }
+
+  /** Returns whether the client is sending the load that follows the warm-up. */
+  boolean isFlowing() {
+    return isWarm() && load.isFlowing();
+  }
+
+  /** Returns the number of the first operation after the warm-up. Call this after the load. */
+  long firstOfLoad() {
+    return sentBefore + 1;
+  }
+
+  /** Returns the intended send time of an operation that followed the warm-up. */
+  long intendedNs(long clientSequence) {
+    return load.intendedNs(clientSequence - sentBefore);
+  }
+
+  /** Judges whether the machine kept up with this client. Call this after the load. */
+  Saturation saturation(List<Saturation.Outage> outages) {
+    return Saturation.of(
+        firstOfLoad() + pace().shareOf(plan.clients()).warmUpCount(),
+        isWarm() ? sentBefore + load.offered() : 0,
+        this::intendedNs,
+        number -> answers.isAnswered(number) ? answers.answeredAtNs(number) : Saturation.UNANSWERED,
+        outages);
   }
 
   /** Opens a new source that yields this client's operations from the beginning. */
@@ -65,6 +145,12 @@ final class DrillClient {
 
   void start() {
     thread.start();
+  }
+
+  /** Starts the client at the pace that another client's warm-up has set. */
+  void startAt(Pace given) {
+    pace = given;
+    start();
   }
 
   /** Stops the client without waiting for outstanding answers. */

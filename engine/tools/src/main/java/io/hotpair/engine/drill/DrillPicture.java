@@ -1,7 +1,6 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerLog;
-import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.report.Plot;
 import io.hotpair.engine.report.ReportPage;
 import java.util.ArrayList;
@@ -14,7 +13,7 @@ import java.util.Map;
  * Renders an HTML page that plots a client's latencies during a drill, with a close-up of each
  * kill.
  */
-record DrillPicture(AnswerLog answers, LoadRunner load) {
+record DrillPicture(DrillClient client) {
   private static final double NS_PER_MS = 1e6;
   private static final double US_PER_MS = 1_000;
 
@@ -33,8 +32,8 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
       }
     }
     page.heading("The whole run");
-    Plot whole = plot("Latency", "s since the first operation");
-    whole.line("latency", points(load.startNs(), 0, Double.MAX_VALUE, 1_000));
+    Plot whole = plot("Latency", "s since the start of the load");
+    whole.line("latency", points(client.load().startNs(), 0, Double.MAX_VALUE, 1_000));
     page.plot(whole.zoom());
     page.lines(String.join("\n", summary));
     return page.html();
@@ -80,10 +79,11 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
    */
   private List<double[]> points(long zeroNs, double fromMs, double toMs, double unitMs) {
     List<double[]> points = new ArrayList<>();
-    for (long i = 1; i <= answers.capacity() && answers.isOffered(i); i++) {
-      double atMs = (load.intendedNs(i) - zeroNs) / NS_PER_MS;
+    AnswerLog answers = client.answers();
+    for (long i = client.firstOfLoad(); i <= answers.capacity() && answers.isOffered(i); i++) {
+      double atMs = (client.intendedNs(i) - zeroNs) / NS_PER_MS;
       if (answers.isAnswered(i) && atMs >= fromMs && atMs <= toMs) {
-        double tookMs = (answers.answeredAtNs(i) - load.intendedNs(i)) / NS_PER_MS;
+        double tookMs = (answers.answeredAtNs(i) - client.intendedNs(i)) / NS_PER_MS;
         points.add(new double[] {rounded(atMs / unitMs), rounded(Math.max(0.001, tookMs))});
       }
     }

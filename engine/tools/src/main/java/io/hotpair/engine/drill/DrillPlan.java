@@ -27,8 +27,8 @@ import java.util.Optional;
  *     share of the operations.
  * @param directory the working directory. If no directory is given, the drill creates one. That
  *     directory is deleted after a successful drill unless {@code isKept} is true.
- * @param fault the fault to inject instead of a kill. For a network fault, the drill creates its
- *     own network.
+ * @param faultKinds the faults to inject instead of a kill, one after another. For a network fault,
+ *     the drill creates its own network.
  */
 public record DrillPlan(
     Optional<SystemLayout> system,
@@ -49,13 +49,14 @@ public record DrillPlan(
     Settings settings,
     boolean isNamespaced,
     int clients,
-    Optional<Fault> fault,
-    long faultForMs) {
+    List<Fault> faultKinds,
+    long faultForMs,
+    WarmUpPlan warmUp) {
 
   /**
    * How long the load may continue beyond the planned number of operations while a kill is still
    * pending. If the drill kills hosts, each kill gets this much time, because a host has many
-   * components to restart.
+   * components to restart. Each kind of fault also gets this much time.
    */
   private static final long GRACE_SECONDS = 60;
 
@@ -67,7 +68,7 @@ public record DrillPlan(
    */
   long mostCount() {
     int disturbances = kills() + faults();
-    int graces = target == KillTarget.HOST ? repeat : 1;
+    int graces = target == KillTarget.HOST ? repeat : Math.max(1, faultKinds.size());
     long grace = Math.min(rate * GRACE_SECONDS * graces, GRACE_COUNT);
     return disturbances == 0 ? count : count + grace;
   }
@@ -90,7 +91,7 @@ public record DrillPlan(
   }
 
   int faults() {
-    return fault.isPresent() ? repeat : 0;
+    return repeat * faultKinds.size();
   }
 
   /** Returns how many processes the drill kills in a row before it lets the cluster recover. */
@@ -103,11 +104,14 @@ public record DrillPlan(
   }
 
   /**
-   * Returns the number of operations that must be offered before the given kill is due. Kills are
-   * numbered from 0.
+   * Returns the number of operations that a client must offer before the given kill is due. Kills
+   * are numbered from 0.
+   *
+   * @param clientCount the number of operations that the client sends after the warm-up
    */
-  long dueAt(int kill) {
-    return (long) ((kill / killsInTurn() + at) / repeat * count);
+  long dueAt(int kill, long clientCount) {
+    int repetition = kill / killsInTurn();
+    return (long) ((repetition + at) / repeat * clientCount);
   }
 
   String title() {
@@ -131,7 +135,7 @@ public record DrillPlan(
         system
             .map(layout -> Testbed.hostsOf(settings, layout.hosts()))
             .orElseGet(() -> Testbed.hostsOf(settings));
-    if (fault.filter(Fault::isOfLinks).isPresent()) {
+    if (faultKinds.stream().anyMatch(Fault::isOfLinks)) {
       return Testbed.in(NetworkLab.create(hosts, seed));
     }
     try {

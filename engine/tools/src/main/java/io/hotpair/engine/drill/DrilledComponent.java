@@ -30,6 +30,9 @@ public final class DrilledComponent {
   private final List<Kill> kills = new ArrayList<>();
   private final Set<Kill> told = new HashSet<>();
 
+  /** The kills whose recovery is incomplete. Searching the events for all kills would be slow. */
+  private final List<Kill> recovering = new ArrayList<>();
+
   DrilledComponent(PairSite site, Screen screen) {
     this.site = site;
     observer = new PairObserver(site);
@@ -79,7 +82,9 @@ public final class DrilledComponent {
     int nodeId = PairObserver.nodeOf(name);
     String role = nodeId < 0 ? Site.WATCHDOG : observer.role(nodeId);
     long incarnation = nodeId < 0 ? 0 : observer.incarnation(nodeId);
-    kills.add(new Kill(name, role, incarnation, atNs, isExternal));
+    Kill kill = new Kill(name, role, incarnation, atNs, isExternal);
+    kills.add(kill);
+    recovering.add(kill);
     if (nodeId >= 0) {
       observer.onGone(nodeId, atNs);
     }
@@ -88,7 +93,18 @@ public final class DrilledComponent {
 
   /** Returns whether all nodes are members and every killed process has rejoined. */
   boolean isFullyRedundant() {
-    return observer.isFullyRedundant() && kills.stream().allMatch(kill -> failover(kill).isOver());
+    recovering.removeIf(kill -> failover(kill).isOver());
+    return observer.isFullyRedundant() && recovering.isEmpty();
+  }
+
+  /** Returns whether every node has ended its own warm-up, successfully or not. */
+  boolean isWarm() {
+    return site.nodeIds().stream().allMatch(this::isWarm);
+  }
+
+  private boolean isWarm(int nodeId) {
+    return observer.events().stream()
+        .anyMatch(event -> event.isFrom(nodeId) && (event.is("warm") || event.is("notRehearsed")));
   }
 
   /** Returns whether service has resumed after every kill. */
@@ -117,11 +133,13 @@ public final class DrilledComponent {
     long nowNs = System.nanoTime();
     boolean isAllAnswered = !load.isFlowing() && load.answered() == load.offered();
     for (Kill kill : kills) {
+      if (told.contains(kill)) {
+        continue;
+      }
       Failover failover = failover(kill);
       boolean isAnswering = isAllAnswered || answers.lastAnswerNs() > failover.settledAtNs();
       if (failover.isServiceResumed()
           && isAnswering
-          && !told.contains(kill)
           && nowNs - failover.settledAtNs() > NOTICE_NS) {
         told.add(kill);
         timeline.onGap(gap(failover, answers));

@@ -107,6 +107,11 @@ public final class DrilledSystem implements AutoCloseable {
         && components.stream().allMatch(DrilledComponent::isFullyRedundant);
   }
 
+  /** Returns whether every node has ended its own warm-up, successfully or not. */
+  boolean isWarm() {
+    return components.stream().allMatch(DrilledComponent::isWarm);
+  }
+
   /**
    * Stops all processes and reads their final events. The watchdogs are stopped first, so that the
    * shutdown does not trigger a failover. The other processes are then stopped together.

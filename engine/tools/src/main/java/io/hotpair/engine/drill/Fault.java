@@ -62,7 +62,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   }
 
   /** Returns whether this fault kills or stops a client process. */
-  boolean isOfClient() {
+  public boolean isOfClient() {
     return !isOfLinks() && targets.contains(CLIENT);
   }
 

@@ -9,13 +9,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Injects a fault repeatedly, and waits for full redundancy after each injection. {@link
+ * Injects the planned faults in turn, and waits for full redundancy after each injection. {@link
  * KillDriver} restarts the processes that a fault kills. Call {@link #step} regularly. Not
  * thread-safe.
  */
@@ -28,14 +27,15 @@ final class FaultDriver {
   private static final long NOTICE_NS = 300 * NS_PER_MS;
 
   private final DrillPlan plan;
-  private final Fault fault;
+  private final DrillClient client;
   private final DrilledSystem system;
   private final KillableClients killableClients;
   private final Screen screen;
   private final SplittableRandom random;
   private final Consumer<String> onProblem;
-  private final Optional<ProgressCheck> progress;
   private final List<AnswerGap> gaps = new ArrayList<>();
+  private final List<Saturation.Outage> outages = new ArrayList<>();
+  private Fault fault;
   private State state = State.CALM;
   private List<String> names = List.of();
   private long dueNs;
@@ -54,17 +54,16 @@ final class FaultDriver {
   FaultDriver(
       DrillPlan plan,
       DrilledSystem system,
+      DrillClient client,
       KillableClients killableClients,
       Screen screen,
       Consumer<String> onProblem) {
     this.plan = plan;
-    fault = plan.fault().orElse(null);
+    this.client = client;
     this.system = system;
     this.killableClients = killableClients;
     this.screen = screen;
     this.onProblem = onProblem;
-    long intervalNs = TimeUnit.SECONDS.toNanos(plan.clients()) / plan.rate();
-    progress = plan.fault().flatMap(it -> ProgressCheck.of(it, plan.settings(), intervalNs));
     random = new SplittableRandom(plan.seed());
   }
 
@@ -78,14 +77,21 @@ final class FaultDriver {
     return gaps;
   }
 
+  /** Returns the periods in which the faults may have delayed answers. */
+  List<Saturation.Outage> outages() {
+    return outages;
+  }
+
   /**
    * Starts or ends a fault if that is due. Call this method repeatedly until {@link #isDone}
    * returns true.
    *
-   * @param isFlowing whether the client is sending operations
    * @param isSettled whether all processes are running and the cluster is fully redundant
    */
-  void step(boolean isFlowing, boolean isSettled, AnswerLog answers) throws IOException {
+  void step(boolean isSettled) throws IOException {
+    boolean isFlowing = client.isFlowing();
+    AnswerLog answers = client.answers();
+    fault = plan.faultKinds().get(gaps.size() % plan.faultKinds().size());
     long nowNs = System.nanoTime();
     switch (state) {
       case CALM -> {
@@ -108,6 +114,7 @@ final class FaultDriver {
         if (isSettled && isAnswering && nowNs - healedAtNs > NOTICE_NS) {
           AnswerGap gap = answers.longestGap(startedAtNs, nowNs);
           gaps.add(gap);
+          outages.add(new Saturation.Outage(startedAtNs, resumedAtNs(gap)));
           screen.event(
               nowNs,
               "settled",
@@ -125,11 +132,17 @@ final class FaultDriver {
     }
   }
 
+  /** Returns when the fault had ended and the longest gap that it caused was over. */
+  private long resumedAtNs(AnswerGap gap) {
+    return gap.isKnown() ? Math.max(healedAtNs, gap.toNs()) : healedAtNs;
+  }
+
   private void checkProgress(AnswerLog answers) {
     // A kill is instantaneous, but its effect lasts until the process is restarted.
     long awayNs = fault.action() == Action.KILL ? plan.restartAfterMs() * NS_PER_MS : 0;
     long endNs = healedAtNs + awayNs;
-    progress
+    long intervalNs = TimeUnit.SECONDS.toNanos(plan.clients()) / client.pace().rate();
+    ProgressCheck.of(fault, plan.settings(), intervalNs)
         .flatMap(check -> check.problem(startedAtNs, endNs, answers.longestGap(endNs, endNs)))
         .ifPresent(onProblem);
   }
@@ -164,7 +177,7 @@ final class FaultDriver {
         }
         processes().forEach(ChildProcess::kill);
         if (fault.isOfClient()) {
-          killableClients.start();
+          killableClients.start(client.pace());
         }
         killsLeft--;
         dueNs = nowNs + random.nextInt(STORM_PAUSE_MS) * NS_PER_MS;

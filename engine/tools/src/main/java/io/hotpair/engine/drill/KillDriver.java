@@ -33,6 +33,7 @@ final class KillDriver {
   private final ProcessFleet fleet;
   private final DrilledComponent entry;
   private final Screen screen;
+  private final DrillClient client;
   private final LoadRunner load;
   private final AnswerLog answers;
   private final Succession succession;
@@ -49,6 +50,7 @@ final class KillDriver {
     this.screen = screen;
     fleet = system.fleet();
     entry = system.entry();
+    this.client = client;
     load = client.load();
     answers = client.answers();
     succession = new Succession(plan.killsInTurn());
@@ -69,7 +71,7 @@ final class KillDriver {
         screen.note("restarted", titleOf(name) + ", pid " + fleet.start(name).pid());
       }
     }
-    if (load.isFlowing() && isKillDue()) {
+    if (client.isFlowing() && isKillDue()) {
       plannedKills++;
       ChildProcess process = fleet.process(target());
       long atNs = System.nanoTime();
@@ -104,7 +106,7 @@ final class KillDriver {
 
   private boolean isKillDue() {
     return plannedKills < plan.kills()
-        && load.offered() >= plan.dueAt(plannedKills)
+        && load.offered() >= plan.dueAt(plannedKills, client.pace().count() / plan.clients())
         && (succession.isUnderWay() ? isSucceeded() : isSettled());
   }
 

@@ -31,11 +31,11 @@ final class KillableClients {
   }
 
   /** Starts the next client, with its own session and operations. */
-  void start() {
+  void start(Pace pace) {
     int index = processes.size();
     List<String> options = new ArrayList<>();
     options.addAll(List.of("--seed", Long.toString(seed(index))));
-    options.addAll(List.of("--rate", Long.toString(Math.max(1, plan.rate() / plan.clients()))));
+    options.addAll(List.of("--rate", Long.toString(Math.max(1, pace.rate() / plan.clients()))));
     options.addAll(List.of("--count", Integer.toString(MOST_OPERATIONS - 1)));
     options.addAll(List.of("--trace", trace(index).toString()));
     plan.othersOrders().ifPresent(file -> options.addAll(List.of("--operations", file.toString())));

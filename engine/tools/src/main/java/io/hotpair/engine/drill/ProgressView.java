@@ -28,15 +28,18 @@ final class ProgressView {
   }
 
   /** Updates the display. The status line is refreshed at most once every {@link #INTERVAL_NS}. */
-  void show(LoadRunner load) {
-    if (load.startNs() != 0 && !hasBegun) {
+  void show(DrillClient client) {
+    LoadRunner load = client.load();
+    if (!hasBegun && (client.isFlowing() || (load.isDone() && load.startNs() != 0))) {
+      Pace pace = client.pace();
       hasBegun = true;
       screen.zero(load.startNs());
       screen.note(
-          "load", String.format(Locale.ROOT, "%,d operations at %,d/s", plan.count(), plan.rate()));
+          "load", String.format(Locale.ROOT, "%,d operations at %,d/s", pace.count(), pace.rate()));
     }
     long nowNs = System.nanoTime();
-    if (nowNs - lastNs < INTERVAL_NS) {
+    boolean isWarmingUp = !hasBegun && load.startNs() != 0;
+    if (isWarmingUp || nowNs - lastNs < INTERVAL_NS) {
       return;
     }
     // Read in this order, so that the answered count never exceeds the offered count.
@@ -45,7 +48,8 @@ final class ProgressView {
     double rate = (offered - lastOffered) * NS_PER_S / (nowNs - lastNs);
     lastOffered = offered;
     lastNs = nowNs;
-    long percent = Math.min(100, 100 * offered / Math.max(1, plan.count() / plan.clients()));
+    long planned = Math.max(1, client.pace().count() / plan.clients());
+    long percent = Math.min(100, 100 * offered / planned);
     int done = (int) (WIDTH * percent / 100);
     String bar = "[" + "#".repeat(done) + ".".repeat(WIDTH - done) + "]";
     PairSite site = entry.site();

@@ -83,6 +83,7 @@ final class Proof {
 
   Verdict verdict(
       LoadResult load,
+      Saturation saturation,
       RunQueueLatency runQueue,
       List<ReceivedOutputs> taken,
       List<AnswerGap> faults)
@@ -107,6 +108,7 @@ final class Proof {
     troubles.addAll(runTroubles);
     return new Verdict(
         load,
+        saturation,
         runQueue,
         clients,
         components,

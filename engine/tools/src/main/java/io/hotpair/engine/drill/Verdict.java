@@ -7,7 +7,6 @@ import io.hotpair.engine.drill.proof.LinkProof;
 import io.hotpair.engine.drill.proof.OutputEvidence;
 import io.hotpair.engine.harness.PairSite;
 import io.hotpair.engine.harness.load.Latencies;
-import io.hotpair.engine.harness.load.LoadPlan;
 import io.hotpair.engine.harness.load.LoadResult;
 import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.report.Json;
@@ -20,6 +19,7 @@ import java.util.Optional;
  * The result of a drill, with all its evidence.
  *
  * @param load the result of the load that the drill's first client sent to the first component
+ * @param saturation how well the machine kept up with that load
  * @param clients the evidence for each client, starting with the drill's first client
  * @param outputs the evidence for the first component's outputs, or empty if its service publishes
  *     none
@@ -32,6 +32,7 @@ import java.util.Optional;
  */
 public record Verdict(
     LoadResult load,
+    Saturation saturation,
     RunQueueLatency runQueue,
     List<ClientEvidence> clients,
     List<NodeEvidence> components,
@@ -133,17 +134,11 @@ public record Verdict(
       lines.add("over links: " + String.join(", ", links.stream().map(LinkProof::text).toList()));
     }
     accounts.ifPresent(it -> lines.add(it.text()));
+    lines.addAll(saturation.describe(load));
     lines.add(
-        String.format(
-            Locale.ROOT,
-            "latency at %,.0f/s, from the intended send time: p50 %,.0f µs  p99 %,.0f µs  p99.9"
-                + " %,.0f µs  max %,.0f µs",
-            load.measuredRate(),
-            load.latencyMicros(50),
-            load.latencyMicros(99),
-            load.latencyMicros(99.9),
-            load.latencyMicros(100)));
-    lines.add("of which waiting for a core, caused by the machine: " + runQueue.text());
+        (saturation.isTailSaturated() ? "" : "of which ")
+            + "waiting for a core, caused by the machine: "
+            + runQueue.text());
     components.forEach(component -> lines.add(component.text()));
     if (counts().uncompared() > 0) {
       lines.add(
@@ -157,7 +152,7 @@ public record Verdict(
   }
 
   /** Returns the verdict as JSON. {@code site} is the component to which clients connect. */
-  Json json(DrillPlan plan, PairSite site) {
+  Json json(Pace pace, long seed, PairSite site) {
     Json json = counts().json();
     outputs.ifPresent(it -> json.put("outputs", it.json()));
     if (!links.isEmpty()) {
@@ -166,15 +161,18 @@ public record Verdict(
       json.put("links", counts);
     }
     accounts.ifPresent(it -> json.put("trades", it.trades()));
-    json.put("rate", plan.rate())
+    json.put("rate", pace.rate())
+        .put("rateChosen", pace.isChosen())
         .put("measuredRate", rounded(load.measuredRate()))
         .put("latencyMicros", Latencies.json(load.latencies()))
+        .put("saturated", saturation.isSaturated())
+        .put("latePercent", rounded(saturation.latePercent()))
         .put("runQueueMicros", runQueue.isKnown() ? json(runQueue) : "unknown")
-        .put("warmUp", LoadPlan.of(plan.count(), plan.rate()).warmUpCount())
+        .put("warmUp", pace.unmeasuredCount())
         .put("failovers", failovers.stream().map(each -> json(each, site)).toList())
         .put("falseSuspicions", falseSuspicions);
     components.get(0).addTo(json);
-    return json.put("seed", plan.seed()).put("ok", isOk()).put("problems", problems());
+    return json.put("seed", seed).put("ok", isOk()).put("problems", problems());
   }
 
   private static Json json(RunQueueLatency waits) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,31 @@ class DrillIT {
     assertEquals(1, failovers(verdict).size());
     assertEquals("primary", failovers(verdict).get(0).get("role"));
     assertTrue(((List<?>) verdict.get("epochs")).size() >= 2, verdict.toString());
+  }
+
+  @Test
+  void shouldVerifyTheWarmUpLikeTheLoadAndKeepTheGivenCount() throws IOException {
+    Path json = directory.resolve("verdict.json");
+    Path history = directory.resolve("history.jsonl");
+    CommandRun run =
+        CommandRun.of(
+            "drill",
+            "--kill=none",
+            "--count=3000",
+            "--clients=2",
+            "--json=" + json,
+            "--history=" + history,
+            "--html=" + directory.resolve("drill.html"),
+            "--dir=" + directory.resolve("drill"));
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    Map<String, Object> verdict = JsonReader.object(Files.readString(json).strip());
+    assertEquals(true, verdict.get("rateChosen"));
+    assertEquals(750L, verdict.get("warmUp"));
+    assertEquals(750L + 1125, verdict.get("answered"), "the warm-up, and half of the rest");
+    assertEquals(0L, verdict.get("uncompared"));
+    assertEquals(3000, Files.readAllLines(history).size());
+    String chosen = String.format(Locale.ROOT, "chose %,d/s", (long) verdict.get("rate"));
+    assertTrue(run.out().contains(chosen), run.out());
   }
 
   @Test

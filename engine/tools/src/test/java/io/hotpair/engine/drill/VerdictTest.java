@@ -184,6 +184,7 @@ class VerdictTest {
         new ReferenceRun.Result(0xff, digests, mismatched, appliedTwice, "operation 5", 0);
     return new Verdict(
         load,
+        new Saturation(100, 0),
         runQueue,
         List.of(ClientEvidence.of(client(), reference)),
         List.of(

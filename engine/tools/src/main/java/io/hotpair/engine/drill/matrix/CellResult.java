@@ -1,14 +1,14 @@
 package io.hotpair.engine.drill.matrix;
 
 import io.hotpair.engine.drill.Verdict;
-import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.ClientEvidence;
 import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * Accumulates the results of the drills for one combination of a fault and a service. Not
@@ -17,13 +17,25 @@ import java.util.stream.Stream;
 final class CellResult {
   private final MatrixCell cell;
   private final List<Verdict> verdicts = new ArrayList<>();
+  private final List<Double> gapsMs = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
 
   CellResult(MatrixCell cell) {
     this.cell = cell;
   }
 
-  void add(Verdict verdict) {
+  /**
+   * Adds the result of a drill that injected the faults of {@code cells} cells in turn.
+   *
+   * @param position the position of this cell among those cells
+   */
+  void add(Verdict verdict, int position, int cells) {
+    for (int i = position; i < verdict.faults().size(); i += cells) {
+      gapsMs.add(verdict.faults().get(i).lengthMs());
+    }
+    verdict.failovers().stream()
+        .filter(each -> !each.failover().kill().isExternal() && each.gap().isKnown())
+        .forEach(each -> gapsMs.add(each.gap().lengthMs()));
     verdicts.add(verdict);
     problems.addAll(verdict.problems());
   }
@@ -50,8 +62,6 @@ final class CellResult {
 
   /** Formats the result as a row of a Markdown table. */
   String row() {
-    List<Double> gapsMs = verdicts.stream().flatMap(CellResult::gapsMs).sorted().toList();
-    boolean isInOrder = verdicts.stream().allMatch(it -> it.misplaced().isEmpty());
     return String.format(
         Locale.ROOT,
         "| %s | %d | %d | %d | %d | %s | %s | %s |",
@@ -60,23 +70,28 @@ final class CellResult {
         sum(ClientEvidence::lost),
         sum(ClientEvidence::repeated),
         sum(ClientEvidence::mismatched),
-        isInOrder ? "yes" : "NO",
+        isLinearizable() ? "yes" : "NO",
         gapsMs.isEmpty()
             ? ""
             : String.format(
-                Locale.ROOT,
-                "%.1f / %.1f",
-                Latencies.median(gapsMs),
-                gapsMs.get(gapsMs.size() - 1)),
+                Locale.ROOT, "%.1f / %.1f", Latencies.median(gapsMs), Collections.max(gapsMs)),
         isOk() ? "ok" : "NOT ok");
   }
 
-  private static Stream<Double> gapsMs(Verdict verdict) {
-    return Stream.concat(
-        verdict.faults().stream().map(AnswerGap::lengthMs),
-        verdict.failovers().stream()
-            .filter(each -> !each.failover().kill().isExternal() && each.gap().isKnown())
-            .map(each -> each.gap().lengthMs()));
+  Json json() {
+    return new Json()
+        .put("cell", cell.name())
+        .put("gapsMillis", gapsMs)
+        .put("lost", sum(ClientEvidence::lost))
+        .put("repeated", sum(ClientEvidence::repeated))
+        .put("mismatched", sum(ClientEvidence::mismatched))
+        .put("linearizable", isLinearizable())
+        .put("ok", isOk())
+        .put("problems", problems);
+  }
+
+  private boolean isLinearizable() {
+    return verdicts.stream().allMatch(it -> it.misplaced().isEmpty());
   }
 
   private long sum(ToLongFunction<ClientEvidence> count) {

@@ -7,16 +7,23 @@ import io.hotpair.engine.drill.DrillPlan;
 import io.hotpair.engine.drill.Fault;
 import io.hotpair.engine.drill.KillTarget;
 import io.hotpair.engine.drill.Verdict;
+import io.hotpair.engine.drill.WarmUpPlan;
 import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 
 /**
@@ -29,6 +36,8 @@ import org.agrona.IoUtil;
  * @param rate the combined rate of both clients
  * @param operations the file of operations for a user's own service. If a file is given, every
  *     fault is tested on that service.
+ * @param isChained whether one drill injects the faults of several cells, one after another
+ * @param json the file for the results, if any
  */
 public record Matrix(
     int runs,
@@ -38,7 +47,10 @@ public record Matrix(
     long seed,
     Path directory,
     Settings settings,
-    Optional<Path> operations) {
+    Optional<Path> operations,
+    boolean isChained,
+    long faultForMs,
+    Optional<Path> json) {
   private static final int FAULTS_PER_DRILL = 2;
 
   /**
@@ -48,7 +60,6 @@ public record Matrix(
   private static final int STORMS_PER_DRILL = 1;
 
   private static final int CLIENTS = 2;
-  private static final long FAULT_FOR_MS = 3_000;
   private static final long RESTART_AFTER_MS = 300;
 
   /**
@@ -73,21 +84,29 @@ public record Matrix(
     Optional<String> noLab = NetworkLab.whyUnavailable();
     Files.createDirectories(directory);
     CellResult.header().forEach(out::println);
-    boolean isOk = true;
-    boolean isSkipping = false;
-    for (MatrixCell cell : chosen) {
-      if (cell.fault().filter(Fault::isOfLinks).isPresent() && noLab.isPresent()) {
-        out.println("| " + cell.name() + " | 0 | | | | | | skipped |");
-        isSkipping = true;
+    List<CellResult> results = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
+    for (List<MatrixCell> group : groups(chosen)) {
+      if (group.get(0).needsLab() && noLab.isPresent()) {
+        group.forEach(cell -> skipped.add(cell.name()));
+        group.forEach(cell -> out.println("| " + cell.name() + " | 0 | | | | | | skipped |"));
         continue;
       }
-      CellResult result = runCell(cell);
-      out.println(result.row());
-      result.problems().forEach(problem -> out.println("<!-- " + problem + " -->"));
+      List<CellResult> own = runGroup(group);
+      own.forEach(result -> out.println(result.row()));
+      own.get(0).problems().forEach(problem -> out.println("<!-- " + problem + " -->"));
       out.flush();
-      isOk &= result.isOk();
+      results.addAll(own);
     }
-    if (isSkipping) {
+    if (json.isPresent()) {
+      Json all =
+          new Json()
+              .put("cells", results.stream().map(CellResult::json).toList())
+              .put("skipped", skipped)
+              .put("whySkipped", skipped.isEmpty() ? "" : noLab.get());
+      Files.writeString(json.get(), all + "\n");
+    }
+    if (!skipped.isEmpty()) {
       out.println();
       out.println("Skipped: network faults cannot be injected here (" + noLab.get() + ").");
     }
@@ -99,7 +118,7 @@ public record Matrix(
       out.println("Failed runs are kept in " + directory);
     }
     out.flush();
-    return isOk;
+    return results.stream().allMatch(CellResult::isOk);
   }
 
   private List<MatrixCell> chosen() {
@@ -130,11 +149,21 @@ public record Matrix(
     return operations.isPresent() ? MatrixCell.of(service) : MatrixCell.all();
   }
 
-  private CellResult runCell(MatrixCell cell) throws IOException, InterruptedException {
-    CellResult result = new CellResult(cell);
+  /** Divides the cells into groups. The cells of a group share their drills. */
+  private Collection<List<MatrixCell>> groups(List<MatrixCell> chosen) {
+    Function<MatrixCell, Object> key = isChained ? MatrixCell::setup : MatrixCell::name;
+    return chosen.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private List<CellResult> runGroup(List<MatrixCell> group)
+      throws IOException, InterruptedException {
+    List<CellResult> results = group.stream().map(CellResult::new).toList();
+    MatrixCell cell = group.get(0);
     boolean isStorm =
         cell.fault().filter(fault -> fault.action() == Fault.Action.STORM).isPresent();
-    int atOnce = isStorm ? STORMS_PER_DRILL : FAULTS_PER_DRILL;
+    int atOnce = group.size() > 1 ? 1 : isStorm ? STORMS_PER_DRILL : FAULTS_PER_DRILL;
     int left = runs;
     for (int i = 0; left > 0; i++) {
       int faults = Math.min(left, atOnce);
@@ -142,28 +171,31 @@ public record Matrix(
       String name = cell.name().replace(">", "-to-").replaceAll("[^a-z]+", "-") + "-" + (seed + i);
       Path own = directory.resolve(name);
       Path log = directory.resolve(name + ".log");
-      boolean isOk = runDrill(drill(cell, faults, seed + i, own), log, result);
+      boolean isOk = runDrill(drill(group, faults, seed + i, own), log, results);
       if (isOk) {
         IoUtil.delete(own.toFile(), true);
         Files.delete(log);
       }
     }
-    return result;
+    return results;
   }
 
-  private boolean runDrill(DrillPlan drill, Path log, CellResult result)
+  private boolean runDrill(DrillPlan drill, Path log, List<CellResult> results)
       throws IOException, InterruptedException {
     try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(log))) {
       Verdict verdict = Drill.run(drill, writer, false);
-      result.add(verdict);
+      for (int i = 0; i < results.size(); i++) {
+        results.get(i).add(verdict, i, results.size());
+      }
       return verdict.isOk();
     } catch (CommandException e) {
-      result.fail(log + ": " + e.getMessage());
+      results.forEach(result -> result.fail(log + ": " + e.getMessage()));
       return false;
     }
   }
 
-  private DrillPlan drill(MatrixCell cell, int faults, long ownSeed, Path own) {
+  private DrillPlan drill(List<MatrixCell> group, int faults, long ownSeed, Path own) {
+    MatrixCell cell = group.get(0);
     return new DrillPlan(
         Optional.empty(),
         cell.service(),
@@ -186,7 +218,8 @@ public record Matrix(
             .with(Setting.SESSION_TIMEOUT_MS, SESSION_TIMEOUT_MS),
         false,
         CLIENTS,
-        cell.fault(),
-        FAULT_FOR_MS);
+        group.stream().flatMap(each -> each.fault().stream()).toList(),
+        faultForMs,
+        WarmUpPlan.NONE);
   }
 }

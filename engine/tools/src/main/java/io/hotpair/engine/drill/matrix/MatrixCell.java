@@ -100,6 +100,16 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
     return of(QUICK, service);
   }
 
+  /** Returns whether the fault needs network namespaces. */
+  boolean needsLab() {
+    return fault.filter(Fault::isOfLinks).isPresent();
+  }
+
+  /** Returns a value that is equal for cells that need the same processes and network. */
+  List<Object> setup() {
+    return List.of(service.name(), kill, needsLab(), fault.filter(Fault::isOfClient).isPresent());
+  }
+
   /** Returns the name used to display and select the cell, such as {@code kill:primary/kv}. */
   String name() {
     String what =

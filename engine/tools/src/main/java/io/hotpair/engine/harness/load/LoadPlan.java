@@ -65,6 +65,11 @@ public record LoadPlan(
         ratePerSecond, warmUpCount, count, mostCount, 0, answerTimeoutNs, isSettling);
   }
 
+  /** Returns a copy that records the latency of every operation. */
+  public LoadPlan withoutWarmUp() {
+    return new LoadPlan(ratePerSecond, 0, count, mostCount, mostLagNs, answerTimeoutNs, isSettling);
+  }
+
   /** Returns a copy that can be extended to {@code most} operations. */
   public LoadPlan upTo(long most) {
     return new LoadPlan(

@@ -5,6 +5,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.host.Host;
+import java.util.function.Function;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -13,8 +14,18 @@ import org.agrona.concurrent.SystemNanoClock;
  * dedicated thread.
  */
 public final class LoadRunner extends OpenLoop implements Runnable {
+  /** Decides on the load once the session is open. It is called on the load thread. */
+  public interface Planner {
+    /**
+     * Returns the plan.
+     *
+     * @param load runs a preliminary load in the same session, and waits for its answers
+     */
+    LoadPlan plan(Function<LoadPlan, LoadResult> load);
+  }
+
   private final Settings settings;
-  private final LoadPlan plan;
+  private final Planner planner;
   private volatile HotpairClient client;
   private volatile Throwable failure;
   private volatile boolean isDone;
@@ -24,9 +35,15 @@ public final class LoadRunner extends OpenLoop implements Runnable {
    */
   public LoadRunner(
       Settings settings, OperationSource source, LoadPlan plan, LoadObserver observer) {
+    this(settings, source, load -> plan, observer);
+  }
+
+  /** Creates a runner whose plan depends on preliminary loads. */
+  public LoadRunner(
+      Settings settings, OperationSource source, Planner planner, LoadObserver observer) {
     super(source, observer, SystemNanoClock.INSTANCE);
     this.settings = settings;
-    this.plan = plan;
+    this.planner = planner;
   }
 
   /**
@@ -44,7 +61,7 @@ public final class LoadRunner extends OpenLoop implements Runnable {
             client = target.client();
             return target;
           });
-      run(plan, idle);
+      run(planner.plan(step -> run(step, idle)), idle);
     } catch (RuntimeException | Error e) {
       failure = e;
     } finally {

@@ -1,17 +1,21 @@
 package io.hotpair.engine.drill.matrix;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.lab.NetworkLab;
+import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +30,9 @@ class FaultMatrixIT {
   private static final long RATE = 1_000;
 
   /** How long the matrix stops a process. */
-  private static final double STOPPED_FOR_MS = 3_000;
+  private static final long STOPPED_FOR_MS = 3_000;
+
+  private static final long CHAINED_FOR_MS = 500;
 
   /** Matches the median and maximum gap in a row. */
   private static final Pattern GAP = Pattern.compile("\\| ([0-9.]+) / [0-9.]+ \\|");
@@ -66,6 +72,34 @@ class FaultMatrixIT {
     assertTrue(Double.parseDouble(gap.group(1)) >= STOPPED_FOR_MS, row);
   }
 
+  @Test
+  void shouldGiveEachFaultOfAChainItsOwnGap() throws IOException, InterruptedException {
+    Path json = directory.resolve("matrix.json");
+    Matrix matrix =
+        new Matrix(
+            1,
+            false,
+            "stop:watchdog/kv,stop:primary+hot/kv",
+            RATE,
+            1,
+            directory.resolve("m"),
+            Settings.defaults().with(Setting.IDLE, "backoff"),
+            Optional.empty(),
+            true,
+            CHAINED_FOR_MS,
+            Optional.of(json));
+    StringWriter out = new StringWriter();
+    assertTrue(matrix.run(new PrintWriter(out)), out.toString());
+    List<?> cells = (List<?>) JsonReader.object(Files.readString(json).strip()).get("cells");
+    Map<?, ?> watchdog = (Map<?, ?>) cells.get(0);
+    Map<?, ?> nodes = (Map<?, ?>) cells.get(1);
+    assertEquals("stop:watchdog/kv", watchdog.get("cell"));
+    assertEquals(1, ((List<?>) watchdog.get("gapsMillis")).size());
+    List<?> gaps = (List<?>) nodes.get("gapsMillis");
+    assertEquals(1, gaps.size());
+    assertTrue(((Number) gaps.get(0)).doubleValue() >= CHAINED_FOR_MS, out.toString());
+  }
+
   /** Runs a cell once, and returns the output. */
   private String run(String cell, boolean isQuick) throws IOException, InterruptedException {
     Settings settings = Settings.defaults().with(Setting.IDLE, "backoff");
@@ -79,6 +113,9 @@ class FaultMatrixIT {
             Long.getLong("hotpair.test.seed", 1),
             directory.resolve("m"),
             settings,
+            Optional.empty(),
+            false,
+            STOPPED_FOR_MS,
             Optional.empty());
     assertTrue(matrix.run(new PrintWriter(out)), out.toString());
     return out.toString();
