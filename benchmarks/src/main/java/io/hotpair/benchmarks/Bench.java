@@ -30,6 +30,8 @@ import picocli.CommandLine.Command;
       RigCommand.Crowd.class,
       BackupCommands.Latency.class,
       BackupCommands.LargeState.class,
+      SetupsCommand.class,
+      ResultsCommand.class,
       ReportCommand.class
     })
 public final class Bench {

@@ -32,6 +32,9 @@ class ManualCommandsIT {
    */
   private static final Pattern ONLY = Pattern.compile(System.getProperty("manual.commands", ""));
 
+  /** This page's commands are only parsed, because they ran when the page was generated. */
+  private static final String RESULTS = "docs/results.md";
+
   private static final List<String> PAIR =
       List.of(
           "rm -rf watchdog node-0 node-1",
@@ -91,7 +94,11 @@ class ManualCommandsIT {
         run(before);
       }
     }
-    run(SmallerCommands.here(command.text()));
+    if (page.equals(RESULTS)) {
+      look(place.words(command.text()));
+    } else {
+      run(SmallerCommands.here(command.text()));
+    }
   }
 
   private void run(String text) throws IOException, InterruptedException {

@@ -59,6 +59,16 @@ final class ManualWorkspace implements AutoCloseable {
     write("operations", "\0\0\0\10count it");
     writeJar();
     Files.createDirectory(directory.resolve("lib")); // For the jar's dependencies.
+    Files.copy(home.resolve("README.md"), directory.resolve("README.md"));
+    commitLauncher();
+  }
+
+  /** Makes the directory a Git checkout, because {@code bench results} names its commit. */
+  private void commitLauncher() throws IOException {
+    String commit = "git -c user.name=test -c user.email=test@invalid commit -qnm launcher";
+    Process git = bash("git init -q && git add hotpair && " + commit).start();
+    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
+    assertTrue(git.onExit().join().exitValue() == 0, output);
   }
 
   private void write(String name, String content) throws IOException {

@@ -36,7 +36,6 @@ final class SmallerCommands {
           ".* (soak|matrix) .*", // take minutes; FaultMatrixIT
           ".* (soak|matrix)",
           // These take longer than the similar commands that do run.
-          ".* bench (backup|state|durability|floor|outputs|stages|throughput|report).*",
           ".* bench .*(--against|--blow|--measure (failover|throughput|cost)) .*",
           "HOTPAIR_CHILD_OPTIONS=.*",
           "\\./hotpair (follow|move|snapshot|status --check) .*--config .*"); // run with --system
@@ -74,6 +73,8 @@ final class SmallerCommands {
     LOADS.put("bench report", "");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 0.2 --warm-up 0 --start 1 --p99-us 0.001");
+    LOADS.put("bench results", "--profile smoke --only idle");
+    LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500");
     LOADS.put("bench crowd", "--runs 1 --count 2");
     // With this seed, the random delay before the fault is short.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");

@@ -120,12 +120,9 @@ public final class Drill {
         throw new CommandException(
             "not all nodes had their roles within " + START_TIMEOUT_S + " s of the start");
       }
-      if (System.getenv("FULL") != null)
-        until(
-            () ->
-                system.entry().observer().events().stream().filter(e -> e.is("warm")).count() >= 2,
       if (plan.warmUp().isEnabled()) {
-        // The nodes' own warm-up would compete with the first steps, and make the machine look slow.
+        // The nodes' own warm-up would compete with the first steps, and make the machine look
+        // slow.
         until(system::isWarm, plan.warmUp().seconds());
       }
       first.start();

@@ -53,7 +53,6 @@ final class DrillWarmUp {
       if (step.offered() == 0 || step.lost() > 0) {
         break; // The drill was stopped or the cluster does not answer. The verdict reports that.
       }
-      screen.note(
       probe.onStep(step.latencyMicros(50), step.latencyMicros(90));
     }
     long chosen = plan.choosesRate() ? probe.chosenRate() : rate;

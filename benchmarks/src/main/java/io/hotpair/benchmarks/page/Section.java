@@ -1,0 +1,95 @@
+package io.hotpair.benchmarks.page;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The sections of the results page, in order, with the command that measures each. */
+public enum Section {
+  HEADLINE(
+      "bench compare --peer aeron-cluster OLDER WORKLOAD --measure cost",
+      "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
+      "--rate 10000 --runs 1 --warm-up 20 --seconds 6",
+      "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  THROUGHPUT(
+      "bench compare --peer aeron-cluster OLDER WORKLOAD --measure throughput",
+      "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
+      "--start 40000 --precision 15 --runs 1 --warm-up 10 --seconds 2",
+      "--start 1 --p99-us 0.001 --runs 1 --warm-up 0 --seconds 1"),
+  COLD(
+      "bench compare --peer aeron-cluster WORKLOAD --warm-up 0",
+      "--rate 5000 --runs 5 --seconds 5",
+      "--rate 5000 --runs 1 --seconds 5",
+      "--rate 500 --runs 1 --seconds 0.2"),
+  BURST(
+      "bench burst WORKLOAD",
+      "--rate 10000 --runs 5 --warm-up 40 --seconds 10",
+      "--rate 10000 --runs 1 --warm-up 10 --seconds 3",
+      "--rate 500 --runs 1 --warm-up 0 --seconds 0.2 --idle 0"),
+  IDLE(
+      "bench idle WORKLOAD",
+      "--rate 10000 --runs 3 --warm-up 40 --seconds 15",
+      "--rate 10000 --runs 1 --warm-up 6 --seconds 3",
+      "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  // The nodes' own warm-up is skipped where a load follows that warms them up anyway.
+  SETUPS(
+      "bench setups --size 100 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
+      "--rate 10000 --runs 1 --warm-up 12 --seconds 3",
+      "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  KILLED(
+      "bench compare --peer aeron-cluster --peer-timeout-ms 100 WORKLOAD --measure failover",
+      "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
+      "--rate 10000 --runs 1 --warm-up 1 --repeat 2",
+      "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
+  STOPPED(
+      "bench failover --blow stop WORKLOAD",
+      "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
+      "--rate 10000 --runs 1 --warm-up 1 --repeat 2",
+      "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
+  FAULTS(
+      "matrix",
+      "--runs 10",
+      "--runs 1 --chain --fault-for 1500",
+      "--runs 1 --chain --fault-for 200 --cells stop:watchdog,cut:watchdog/");
+
+  private final String command;
+  private final String full;
+  private final String shortSize;
+  private final String smoke;
+
+  Section(String command, String full, String shortSize, String smoke) {
+    this.command = command;
+    this.full = full;
+    this.shortSize = shortSize;
+    this.smoke = smoke;
+  }
+
+  /** Returns the arguments of {@code hotpair}. The command must also accept {@code --json}. */
+  List<String> arguments(Profile profile, Inputs inputs) {
+    boolean isCompared = this == IDLE && inputs.olderBuild().isPresent();
+    String words = isCompared ? "bench compare OLDER WORKLOAD --measure idle" : command;
+    List<String> arguments = new ArrayList<>();
+    for (String word : (words + " " + size(profile)).split(" ", -1)) {
+      switch (word) {
+        case "WORKLOAD" -> arguments.addAll(inputs.workloadOptions());
+        case "OLDER" -> arguments.addAll(inputs.olderBuildOptions());
+        default -> arguments.add(word);
+      }
+    }
+    return arguments;
+  }
+
+  private String size(Profile profile) {
+    return switch (profile) {
+      case FULL -> full;
+      case SHORT -> shortSize;
+      case SMOKE -> smoke;
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,168 @@
+package io.hotpair.benchmarks.page;
+
+import java.util.List;
+
+/** The heading, the description of the method and the table rows of a section. */
+record SectionLayout(String title, String method, List<Row> rows) {
+  static final Row P50 = Row.of("Latency p50, µs", "p50 µs");
+  static final Row P99 = Row.of("Latency p99, µs", "p99 µs");
+  static final Row HIGHEST_RATE =
+      Row.of("Highest rate, operations per second", "highest sustained/s");
+  static final Row GAP = Row.millis("Gap between answers, ms", "gap µs");
+
+  private static final Row P90 = Row.of("Latency p90, µs", "p90 µs");
+  private static final Row RUN_QUEUE = Row.count("Run-queue delay p99, µs", "run queue p99 µs");
+  private static final Row STALLED = Row.count("Machine stalls, ms", "machine stood still ms");
+  private static final Row NETWORK = Row.of("Network bytes per operation", "wire bytes/op");
+  private static final Row MEMORY = Row.of("Nodes' resident memory, MiB", "nodes RSS MiB");
+  private static final Row UNANSWERED = Row.count("Unanswered operations", "unanswered");
+  private static final List<Row> FAILOVER =
+      List.of(
+          GAP,
+          Row.millis("Detection of the failure, ms", "detection µs"),
+          Row.millis("From detection to the first answer, ms", "all after detection µs"),
+          Row.of("Until the node has rejoined, ms", "rejoin ms"),
+          Row.count("Operations offered", "offered"),
+          Row.count("Operations that the client gave up", "given up by the client"),
+          Row.count("Other unanswered operations", "never answered"),
+          Row.count("Acknowledged operations lost", "answered and lost"));
+
+  static SectionLayout of(Section section) {
+    return switch (section) {
+      case HEADLINE -> headline();
+      case THROUGHPUT -> throughput();
+      case COLD -> cold();
+      case BURST -> burst();
+      case IDLE -> idle();
+      case SETUPS -> setups();
+      case KILLED -> killed();
+      case STOPPED -> stopped();
+      case FAULTS -> faults();
+    };
+  }
+
+  private static SectionLayout headline() {
+    return new SectionLayout(
+        "Warm latency and cost",
+        """
+        The headline workload is the sample order book with its outputs and a subscriber, at an Ethernet MTU. Aeron Cluster runs the
+        same order book on three nodes, and sends the same outputs through its egress. *Run-queue delay* is the time for which a thread
+        was ready to run but had no core.
+        """,
+        List.of(
+            P50,
+            P90,
+            P99,
+            Row.of("From order to subscriber, p50, µs", "output p50 µs"),
+            Row.of("From order to subscriber, p99, µs", "output p99 µs"),
+            Row.of("Nodes' CPU time per 100,000 operations, ms", "nodes CPU ms/100k"),
+            MEMORY,
+            NETWORK,
+            Row.of("Disk bytes per operation", "disk bytes/op"),
+            UNANSWERED,
+            RUN_QUEUE,
+            STALLED));
+  }
+
+  private static SectionLayout throughput() {
+    return new SectionLayout(
+        "Throughput",
+        """
+        The benchmark searches for the highest rate of the headline workload at which the system keeps up, and at which p99 latency
+        stays below 20 ms for the client and the subscriber. The result is within `--precision` percent of the limit.
+        """,
+        List.of(
+            HIGHEST_RATE,
+            Row.count("Latency p50 at that rate, µs", "p50 µs"),
+            Row.count("Latency p99 at that rate, µs", "p99 µs")));
+  }
+
+  private static SectionLayout cold() {
+    return new SectionLayout(
+        "Cold start",
+        """
+        The headline workload starts as soon as the new cluster accepts a session. Only the client has been warmed up.
+        """,
+        List.of(
+            Row.of("From launch to the first answer, ms", "launch to first answer ms"),
+            P50,
+            P90,
+            P99,
+            UNANSWERED));
+  }
+
+  private static SectionLayout burst() {
+    return new SectionLayout(
+        "Bursts",
+        """
+        The cluster warms itself up, stays idle, and then receives its first orders. Later, the benchmark kills the primary. It compares
+        the first second of the burst, and the first second after the failover gap, with the steady state of the same processes.
+        """,
+        List.of(
+            Row.of("First second, p50, µs", "first second p50 µs"),
+            Row.of("Steady state, p50, µs", "steady p50 µs"),
+            Row.of("Ratio of p50", "p50 / steady"),
+            Row.of("First second, p99, µs", "first second p99 µs"),
+            Row.of("Steady state, p99, µs", "steady p99 µs"),
+            Row.of("Ratio of p99", "p99 / steady"),
+            Row.count("False suspicions", "false suspicions"),
+            UNANSWERED,
+            GAP));
+  }
+
+  private static SectionLayout idle() {
+    return new SectionLayout(
+        "An idle cluster",
+        "Two warm nodes and their watchdog have a connected client, but no load.",
+        List.of(Row.of("CPU time, % of one core", "idle CPU % of a core"), MEMORY));
+  }
+
+  private static SectionLayout setups() {
+    return new SectionLayout(
+        "Channels, keys and embedding",
+        """
+        The load is puts to the sample key-value service. The first three columns have a remote client. The third column adds a
+        [key](security.md) to multicast. In the last column, the load comes from [inside the primary's process](in-process.md).
+        """,
+        List.of(
+            P50,
+            P90,
+            P99,
+            Row.of("CPU time of nodes and client per 100,000 operations, ms", "all CPU ms/100k"),
+            NETWORK,
+            UNANSWERED,
+            RUN_QUEUE));
+  }
+
+  private static SectionLayout killed() {
+    return new SectionLayout(
+        "The primary is killed",
+        """
+        The benchmark sends SIGKILL to the primary, or to Aeron Cluster's leader, under the headline workload. It then restarts the node.
+        Aeron Cluster's timeouts are reduced from 10 s to 100 ms. Times are medians over the kills.
+        """,
+        FAILOVER);
+  }
+
+  private static SectionLayout stopped() {
+    return new SectionLayout(
+        "The primary is stopped",
+        """
+        The benchmark freezes the primary with SIGSTOP, as if its host had hung. The watchdog must wait for the
+        [failure-detection timeout](tuning.md#the-failure-detection-timeout). The node is resumed after the failover.
+        """,
+        FAILOVER);
+  }
+
+  private static SectionLayout faults() {
+    return new SectionLayout(
+        "Faults",
+        """
+        The [fault matrix](drill.md#the-fault-matrix) injects each fault while two clients send operations. A fault passes if no operation
+        was lost, repeated or answered wrongly, the history is linearizable, and the cluster became fully redundant again. The gap is the
+        longest time without an answer. It includes the whole outage if the fault leaves no cluster that may serve. With `--chain`, many
+        faults hit the same cluster in turn, so earlier faults can lengthen its adaptive failure-detection timeout.
+        """,
+        List.of());
+  }
+}

@@ -1,0 +1,99 @@
+package io.hotpair.benchmarks.page;
+
+import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.Spread;
+import io.hotpair.benchmarks.result.Table;
+import io.hotpair.engine.harness.load.Latencies;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Renders results as Markdown tables. */
+final class Tables {
+  static final String HOTPAIR = "hotpair";
+  static final String PEER = "aeron-cluster";
+  static final String OLDER = "hotpair other build";
+
+  private static final Map<String, String> TITLES =
+      Map.of(HOTPAIR, "Hotpair", PEER, "Aeron Cluster", OLDER, "Older build");
+
+  private Tables() {}
+
+  /** Returns a system's name for readers. A variant of Hotpair is named after the variant. */
+  static String titleOf(String system) {
+    String variant = system.replaceFirst("^" + HOTPAIR + " ", "");
+    return TITLES.getOrDefault(
+        system, variant.substring(0, 1).toUpperCase(Locale.ROOT) + variant.substring(1));
+  }
+
+  /** Returns a column for each system, and the ratios of Hotpair to each other system. */
+  static String bySystem(BenchResult result, List<Row> rows) {
+    List<String> systems = List.copyOf(result.settings().keySet());
+    List<String> heads = new ArrayList<>(List.of("Measurement"));
+    systems.forEach(system -> heads.add(titleOf(system)));
+    Table table = new Table(heads.toArray(String[]::new));
+    for (Row row : rows) {
+      List<String> key = List.of(row.title());
+      Optional<Spread> own = row.in(result, HOTPAIR);
+      for (String system : systems) {
+        Optional<Spread> spread = row.in(result, system);
+        spread.ifPresent(it -> table.put(key, titleOf(system), cell(it)));
+        boolean isComparable = row.hasRatio() && own.isPresent() && !system.equals(HOTPAIR);
+        if (isComparable && spread.isPresent() && spread.get().median() > 0) {
+          String ratio = Table.number(own.get().median() / spread.get().median());
+          table.put(key, "Hotpair / " + titleOf(system), ratio);
+        }
+      }
+    }
+    return table.toString();
+  }
+
+  /** Returns a column of Hotpair's results for each label, with the given heading. */
+  static String byLabel(BenchResult result, List<Map.Entry<String, String>> heads, List<Row> rows) {
+    Table table = new Table("Measurement");
+    for (Map.Entry<String, String> head : heads) {
+      for (Row row : rows) {
+        row.at(head.getKey())
+            .in(result, HOTPAIR)
+            .ifPresent(it -> table.put(List.of(row.title()), head.getValue(), cell(it)));
+      }
+    }
+    return table.toString();
+  }
+
+  static String faults(MatrixResult result) {
+    Table table = new Table("Fault and service", "Faults", "Longest gap, ms", "Verdict");
+    for (MatrixResult.Cell cell : result.cells()) {
+      List<String> key = List.of("`" + cell.cell() + "`");
+      List<Double> gaps = cell.gapsMillis();
+      table.put(key, "Faults", Integer.toString(gaps.size()));
+      if (!gaps.isEmpty()) {
+        String gap =
+            cell(Latencies.median(gaps), Collections.min(gaps), Collections.max(gaps), gaps.size());
+        table.put(key, "Longest gap, ms", gap);
+      }
+      table.put(key, "Verdict", cell.ok() ? "passed" : "**FAILED**");
+    }
+    return table.toString();
+  }
+
+  private static String cell(Spread spread) {
+    return cell(spread.median(), spread.least(), spread.most(), spread.runs());
+  }
+
+  private static String cell(double median, double least, double most, int runs) {
+    return runs == 1 || least == most
+        ? number(median)
+        : number(median) + " (" + number(least) + " to " + number(most) + ")";
+  }
+
+  /** Formats a number. Counts get no decimals. */
+  static String number(double value) {
+    return value == Math.rint(value)
+        ? String.format(Locale.ROOT, "%,.0f", value)
+        : Table.number(value);
+  }
+}

@@ -1,0 +1,124 @@
+package io.hotpair.benchmarks.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.benchmarks.Bench;
+import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.engine.cli.Hotpair;
+import io.hotpair.engine.process.CommandException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class ResultsPageTest {
+  private static final Origin ORIGIN = new Origin("abc123", "", "Z80, 2 cores", "17 Acme", "1");
+  private static final String README =
+      "a\n" + ReadmeResults.BEGIN + "x\n" + ReadmeResults.END + "z";
+
+  @Test
+  void shouldNameTheOriginAndShowMediansRangesAndRatios() {
+    String page = page(Map.of(Section.HEADLINE, headline("")));
+    assertContains(page, "**Commit:** abc123");
+    assertContains(page, "**Machine:** Z80, 2 cores");
+    assertContains(page, "**JDK:** 17 Acme");
+    assertContains(page, "| Older build | Hotpair / Aeron Cluster | Hotpair / Older build |");
+    assertContains(page, "| Latency p50, µs | 110 (100 to 120) | 440 | 220 | 0.250 | 0.500 |");
+    assertContains(page, "The orders are generated");
+    assertContains(page, "## Bursts\n\nThis section has not been measured.");
+  }
+
+  @Test
+  void shouldPlotALineForEachSystem() {
+    Map<String, String> files = ResultsPage.render(Map.of(Section.HEADLINE, headline("")));
+    assertContains(files.get(ResultsPage.FILE), "](results-headline.svg)");
+    String svg = files.get("results-headline.svg");
+    assertEquals(3, svg.lines().filter(line -> line.startsWith("<polyline")).count());
+    // The axis spans 0.1 to 1 ms, and the curve is at 0.1 ms for p90 and at 1 ms for p99.
+    assertContains(svg, "points='290.0,292.0 510.0,64.0'");
+  }
+
+  @Test
+  void shouldGiveTheReadmeTheSameFigures() {
+    String readme = ReadmeResults.update(README, Map.of(Section.HEADLINE, headline("")));
+    assertContains(readme, "| Median round trip at 10,000 orders per second | 110 µs | 440 µs |");
+    assertTrue(readme.startsWith("a\n") && readme.endsWith("z") && !readme.contains("\nx\n"));
+    assertThrows(CommandException.class, () -> ReadmeResults.update("no block", Map.of()));
+  }
+
+  @Test
+  void shouldMarkAFailedSectionAndKeepItOutOfTheReadme() {
+    Map<Section, SectionResult> results = Map.of(Section.HEADLINE, headline("a node exited"));
+    assertContains(page(results), "results may be missing:** a node exited");
+    assertFalse(ReadmeResults.update(README, results).contains("110"));
+  }
+
+  @Test
+  void shouldReportFailedAndSkippedFaults() {
+    MatrixResult matrix =
+        new MatrixResult(
+            List.of(new MatrixResult.Cell("kill:hot/kv", List.of(7.0), false, List.of("1 lost"))),
+            List.of("cut:hot/kv"),
+            "needs root");
+    SectionResult result = new SectionResult(ORIGIN, "", Profile.SHORT, "", "", null, matrix);
+    String page = page(Map.of(Section.FAULTS, result));
+    assertContains(page, "| `kill:hot/kv` | 1 | 7 | **FAILED** |");
+    assertContains(page, "**Problem:** 1 lost");
+    assertContains(page, "1 network faults, which need network namespaces (needs root)");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldUseOnlyCommandsAndOptionsThatExist() {
+    Optional<Path> path = Optional.of(Path.of("x"));
+    for (Inputs inputs :
+        List.of(new Inputs(path, path), new Inputs(Optional.empty(), Optional.empty()))) {
+      for (Section section : Section.values()) {
+        for (Profile profile : Profile.values()) {
+          List<String> words = new ArrayList<>(section.arguments(profile, inputs));
+          words.addAll(List.of("--json", "x"));
+          CommandLine line =
+              words.remove("bench") ? new CommandLine(Bench.class) : Hotpair.commandLine();
+          line.setCaseInsensitiveEnumValuesAllowed(true).parseArgs(words.toArray(String[]::new));
+        }
+      }
+    }
+  }
+
+  private static SectionResult headline(String failure) {
+    Map<String, Map<String, String>> systems = new LinkedHashMap<>();
+    List.of(Tables.HOTPAIR, Tables.PEER, Tables.OLDER).forEach(it -> systems.put(it, Map.of()));
+    List<RunResult> runs =
+        List.of(
+            run(Tables.HOTPAIR, 1, 100),
+            run(Tables.HOTPAIR, 2, 120),
+            run(Tables.HOTPAIR, 3, 110),
+            run(Tables.PEER, 1, 440),
+            run(Tables.OLDER, 1, 220));
+    String command = "./hotpair bench compare --rate 10000";
+    BenchResult bench = BenchResult.of(command, null, systems, runs);
+    return new SectionResult(ORIGIN, "2026-01-02", Profile.SHORT, command, failure, bench, null);
+  }
+
+  private static RunResult run(String system, int number, double p50) {
+    List<double[]> curve = List.of(new double[] {90, 100}, new double[] {99, 1_000});
+    return new RunResult(system, "10,000/s", number, Map.of("p50 µs", p50), curve, List.of());
+  }
+
+  private static String page(Map<Section, SectionResult> results) {
+    return ResultsPage.render(results).get(ResultsPage.FILE).replaceAll(" +", " ");
+  }
+
+  private static void assertContains(String text, String part) {
+    assertTrue(text.contains(part), text);
+  }
+}
