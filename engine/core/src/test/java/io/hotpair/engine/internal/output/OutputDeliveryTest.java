@@ -306,6 +306,19 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   }
 
   @Test
+  void shouldNotLetTheBackgroundThreadSleepWhileItReadsPastOtherStreams() {
+    first.publish(1, Long.BYTES);
+    for (int i = 0; i < 2_000; i++) {
+      first.outputs.toOwner(OWNER + 1, 0);
+    }
+    first.publish(100, Long.BYTES);
+    follow(first, true);
+    assertEquals(1, received);
+    assertTrue(first.late.work() > 0);
+    assertEquals(1, received);
+  }
+
+  @Test
   void shouldUseTheAnswerChannelOnceTheOwnChannelHasDeliveredEverything() {
     first.answers = new Channel(0);
     run(1, 10);
