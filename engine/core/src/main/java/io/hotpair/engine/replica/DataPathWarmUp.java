@@ -1,20 +1,24 @@
 package io.hotpair.engine.replica;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.session.OutputStreams;
 import io.hotpair.engine.internal.warmup.CompilerWatch;
 import io.hotpair.engine.internal.warmup.EchoService;
+import io.hotpair.engine.internal.warmup.HeapRoom;
 import io.hotpair.engine.internal.warmup.RealLoad;
 import io.hotpair.engine.internal.warmup.RecentOperations;
 import io.hotpair.engine.internal.warmup.ScratchSettings;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -32,10 +36,16 @@ final class DataPathWarmUp implements AutoCloseable {
   private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /** A scratch cluster closes much faster than this, unless the user's code hangs. */
-  private static final long CLOSE_TIMEOUT_MS = 5_000;
+  private static final long CLOSE_TIMEOUT_MS = 2_500;
 
   /** Several times the disk space that a scratch cluster needs. */
   private static final long DISK_BYTES = 1L << 30;
+
+  /** A scratch cluster maps up to 200 MiB of files, which count against a container's limit. */
+  private static final long MIN_MEMORY_BYTES = 500 << 20;
+
+  /** The heap that a scratch cluster needs apart from its services. */
+  private static final long HEAP_BYTES = 7 << 20;
 
   private final ReplicaContext context;
   private final Node node;
@@ -43,6 +53,7 @@ final class DataPathWarmUp implements AutoCloseable {
   private final Path directory;
   private final List<String> streams;
   private RealLoad load;
+  private HeapRoom heap;
   private long deadlineNs;
   private long operations;
   private int runs;
@@ -54,7 +65,11 @@ final class DataPathWarmUp implements AutoCloseable {
    * @param why what ended the warm-up.
    * @param service where the service's operations came from, or why the service took no part.
    */
-  record Result(long operations, String why, String service) {}
+  record Result(long operations, String why, String service) {
+    static Result skipped(String why) {
+      return new Result(0, why, "not warmed up");
+    }
+  }
 
   /** Call this before the node's threads start. */
   DataPathWarmUp(ReplicaContext context, Node node, Journal journal, Path directory) {
@@ -76,40 +91,66 @@ final class DataPathWarmUp implements AutoCloseable {
     long nowNs = System.nanoTime();
     deadlineNs = nowNs + TIME_LIMIT_NS;
     load = new RealLoad(node.applied(), nowNs);
+    heap = new HeapRoom();
+    Semaphore turn = context.process == null ? new Semaphore(1) : context.process.warmUpTurn();
+    while (!turn.tryAcquire()) {
+      sample();
+    }
+    try {
+      String lack = lack();
+      Result result = lack == null ? warmUp() : Result.skipped(lack);
+      IoUtil.delete(directory.toFile(), true);
+      return result;
+    } finally {
+      turn.release();
+    }
+  }
+
+  /** Returns what the host lacks for a scratch cluster, or null. */
+  private String lack() {
     long freeBytes = context.checked.directory.toFile().getUsableSpace();
     if (freeBytes - DISK_BYTES < context.settings.getLong(Setting.DISK_LOW_BYTES)) {
-      return new Result(0, "too little disk space", "not warmed up");
+      return "too little disk space";
     }
-    String service;
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+        && system.getTotalMemorySize() < MIN_MEMORY_BYTES) {
+      return "too little memory";
+    }
+    return heap.bytes() < HEAP_BYTES ? "too little heap" : null;
+  }
+
+  private Result warmUp() {
+    if (context.serviceFactory == null) {
+      return withStandIn("not warmed up: there is no service factory");
+    }
+    if (HEAP_BYTES + ScratchCluster.NODES * context.serviceFactory.initialBytes() > heap.bytes()) {
+      return withStandIn("not warmed up: the heap has no room for two more instances");
+    }
     try {
-      Supplier<OperationGenerator> generator = context.warmUpGenerator;
-      service = whyNotTheService();
-      if (service == null) {
-        OperationGenerator recent = generator == null ? recentOperations() : null;
-        if (generator != null || recent != null) {
-          String why = runWith(context.serviceFactory, recent == null ? generator : () -> recent);
-          return new Result(operations, why, recent == null ? "generator" : "journal");
-        }
-        service = "not warmed up: there is no generator, and the journal has no recent operations";
+      if (context.warmUpGenerator != null) {
+        return withService(context.warmUpGenerator, "generator");
+      }
+      OperationGenerator recent = recentOperations();
+      if (recent != null) {
+        return withService(() -> recent, "journal");
       }
     } catch (CancellationException e) {
       throw e;
     } catch (RuntimeException e) {
-      service = "not fully warmed up: " + e.getMessage();
+      return withStandIn("not fully warmed up: " + e.getMessage());
     }
-    List<String> echoed = standInStreams();
-    String why = runWith(() -> new EchoService(echoed), () -> EchoService::generate);
-    return new Result(operations, why, service);
+    return withStandIn("not warmed up: there is no generator, and the journal has no operations");
   }
 
-  /** Returns why the user's service cannot take part, or null if it can. */
-  private String whyNotTheService() {
-    if (context.serviceFactory == null) {
-      return "not warmed up: there is no service factory";
-    }
-    // Large instances would cause long garbage collections, on both nodes at the same time.
-    long neededBytes = ScratchCluster.NODES * context.serviceFactory.initialBytes();
-    return neededBytes > freeHeapBytes() / 4 ? "not warmed up: its instances are too large" : null;
+  private Result withService(Supplier<OperationGenerator> generator, String source) {
+    String why = runWith(context.serviceFactory, generator, streams);
+    return new Result(operations, why, source);
+  }
+
+  private Result withStandIn(String reason) {
+    List<String> echoed = streams.stream().limit(1).toList();
+    String why = runWith(() -> new EchoService(echoed), () -> EchoService::generate, echoed);
+    return new Result(operations, why, reason);
   }
 
   private OperationGenerator recentOperations() {
@@ -117,21 +158,22 @@ final class DataPathWarmUp implements AutoCloseable {
     return RecentOperations.of(journal, node.applied(), maxLength).orElse(null);
   }
 
-  /** The stand-in needs only the stream that the scratch subscriber reads. */
-  private List<String> standInStreams() {
-    return streams.isEmpty() ? streams : List.of(streams.get(streams.size() - 1));
-  }
-
   /** Supervises one scratch run, and returns what ended it. */
   private String runWith(
-      Supplier<ReplicatedService> services, Supplier<OperationGenerator> generator) {
+      Supplier<ReplicatedService> services,
+      Supplier<OperationGenerator> generator,
+      List<String> outputs) {
     String why;
     do {
       why = sample();
     } while (why == null && load.isBusy());
     if (why == null) {
       ScratchRun.Workload workload =
-          new ScratchRun.Workload(services, generator, clients -> clients.connectForNode(streams));
+          new ScratchRun.Workload(
+              services,
+              generator,
+              clients -> clients.connectForNode(outputs),
+              () -> context.hasIngress);
       current = ScratchRun.start(context.settings, directory.resolve("run-" + ++runs), workload);
       try {
         why = supervise(current);
@@ -156,6 +198,7 @@ final class DataPathWarmUp implements AutoCloseable {
       }
       run.pause(load.isBusy());
       if (run.stalledNs(System.nanoTime()) > STALL_NS) {
+        run.abandon();
         throw new IllegalStateException(
             "the scratch cluster made no progress for "
                 + TimeUnit.NANOSECONDS.toSeconds(STALL_NS)
@@ -185,22 +228,18 @@ final class DataPathWarmUp implements AutoCloseable {
     if (load.isEnough()) {
       return "real load";
     }
-    if (freeHeapBytes() < Runtime.getRuntime().maxMemory() / 2) {
-      return "too little heap";
+    if (heap.bytes() < 0) {
+      return "heap limit";
     }
     return nowNs - deadlineNs >= 0 ? "time limit" : null;
   }
 
   private void awaitCompiler() {
     CompilerWatch compiler = new CompilerWatch();
-    while (!compiler.isQuiet(System.nanoTime()) && System.nanoTime() - deadlineNs < 0) {
+    while (!compiler.isQuiet() && System.nanoTime() - deadlineNs < 0) {
       sample();
+      compiler.onTime(System.nanoTime());
     }
-  }
-
-  private static long freeHeapBytes() {
-    Runtime runtime = Runtime.getRuntime();
-    return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
   }
 
   /**
@@ -209,13 +248,18 @@ final class DataPathWarmUp implements AutoCloseable {
   @Override
   public void close() {
     if (current != null) {
-      current
-          .end()
-          .copy()
-          .orTimeout(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-          .exceptionally(e -> null)
-          .join();
+      if (!awaitEnd(current)) {
+        current.abandon();
+        awaitEnd(current);
+      }
       IoUtil.delete(directory.toFile(), true);
     }
+  }
+
+  private static boolean awaitEnd(ScratchRun run) {
+    return run.end()
+        .handle((end, error) -> true)
+        .completeOnTimeout(false, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .join();
   }
 }

@@ -101,6 +101,7 @@ public final class Replica implements AutoCloseable {
    */
   public InProcessIngress ingress(InProcessAnswers answers) {
     Objects.requireNonNull(answers, "answers");
+    context.hasIngress = true;
     return node.inProcessIngress(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
   }
 
@@ -116,6 +117,7 @@ public final class Replica implements AutoCloseable {
   public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(answers, "answers");
+    context.hasIngress = true;
     return node.namedIngress(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
   }
 

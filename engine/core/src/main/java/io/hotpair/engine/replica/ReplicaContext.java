@@ -62,6 +62,11 @@ public final class ReplicaContext {
    */
   boolean isScratch;
 
+  /**
+   * Whether the application has opened an in-process ingress, whose code is then warmed up, too.
+   */
+  volatile boolean hasIngress;
+
   /** The validated settings. Null until {@link #conclude} has run. */
   ReplicaSettings checked;
 

@@ -10,16 +10,18 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 
 /**
  * A watchdog and two replicas that exist only for the warm-up. They are instances of the production
- * classes, because the JIT compiler specializes code for the classes that it has seen. Not
- * thread-safe.
+ * classes, because the JIT compiler specializes code for the classes that it has seen. One thread
+ * uses the cluster, and any thread may close it.
  */
 final class ScratchCluster implements AutoCloseable {
   static final int NODES = 2;
@@ -36,10 +38,10 @@ final class ScratchCluster implements AutoCloseable {
 
   private final Settings settings;
   private final Path directory;
-  private final List<Replica> replicas = new ArrayList<>();
+  private final List<Replica> replicas = new CopyOnWriteArrayList<>();
+  private final Deque<AutoCloseable> unclosed = new ConcurrentLinkedDeque<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private EventLog log;
-  private RunningWatchdog watchdog;
 
   ScratchCluster(Settings settings, Path directory) {
     this.settings = settings;
@@ -48,13 +50,14 @@ final class ScratchCluster implements AutoCloseable {
 
   void startWatchdog() throws IOException {
     log = EventLog.open(directory.resolve("events.jsonl"), "warm-up");
+    unclosed.push(log);
     Settings own =
         settings
             .with(Setting.DIR, directory.resolve("watchdog"))
             .with(Setting.REGISTER_CREATE, true);
-    watchdog =
+    unclosed.push(
         RunningWatchdog.launchScratch(
-            WatchdogSettings.read(own), log, new WatchdogErrors(log, this::onFailure));
+            WatchdogSettings.read(own), log, new WatchdogErrors(log, this::onFailure)));
   }
 
   void startNode(ReplicatedService service) {
@@ -70,7 +73,9 @@ final class ScratchCluster implements AutoCloseable {
             .failureHandler(this::onFailure);
     context.isInTest = true;
     context.isScratch = true;
-    replicas.add(Replica.launch(context));
+    Replica replica = Replica.launch(context);
+    replicas.add(replica);
+    unclosed.push(replica);
   }
 
   private void onFailure(Throwable error) {
@@ -86,13 +91,21 @@ final class ScratchCluster implements AutoCloseable {
   }
 
   boolean isRedundant() {
-    return watchdog.view().members().size() == NODES
+    return primary() != null
         && replicas.stream().anyMatch(replica -> replica.role() == ReplicaRole.HOT);
+  }
+
+  /** Returns the primary, or null during a failover. */
+  Replica primary() {
+    return replicas.stream()
+        .filter(replica -> replica.role() == ReplicaRole.PRIMARY)
+        .findAny()
+        .orElse(null);
   }
 
   /** Stops the primary as a crash would, so that the standby takes over and serves alone. */
   void failOver() {
-    Replica primary = replicas.get(watchdog.view().primaryId());
+    Replica primary = primary();
     primary.simulateCrash();
     CloseHelper.quietClose(primary);
   }
@@ -100,8 +113,8 @@ final class ScratchCluster implements AutoCloseable {
   @Override
   public void close() {
     replicas.forEach(Replica::simulateCrash);
-    CloseHelper.quietClose(watchdog);
-    CloseHelper.quietCloseAll(replicas);
-    CloseHelper.quietClose(log);
+    while (!unclosed.isEmpty()) {
+      CloseHelper.quietClose(unclosed.poll());
+    }
   }
 }

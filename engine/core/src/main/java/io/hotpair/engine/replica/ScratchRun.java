@@ -46,14 +46,16 @@ final class ScratchRun {
   }
 
   /**
-   * What a run executes. The run calls all three on its own thread.
+   * What a run executes. The run calls everything on its own thread.
    *
    * @param connector connects the clients that suit the purpose of the run.
+   * @param isInProcess whether some operations are also submitted in the primary's process.
    */
   record Workload(
       Supplier<ReplicatedService> services,
       Supplier<OperationGenerator> generator,
-      Consumer<ScratchClients> connector) {}
+      Consumer<ScratchClients> connector,
+      BooleanSupplier isInProcess) {}
 
   private final Settings real;
   private final Path directory;
@@ -63,6 +65,7 @@ final class ScratchRun {
   private volatile boolean isCancelled;
   private volatile long progressNs = System.nanoTime();
   private volatile long operations;
+  private volatile ScratchCluster started;
 
   private ScratchRun(Settings real, Path directory, Workload workload) {
     this.real = real;
@@ -73,10 +76,14 @@ final class ScratchRun {
   /** Starts a run, which creates the directory and deletes it at the end. */
   static ScratchRun start(Settings real, Path directory, Workload workload) {
     ScratchRun run = new ScratchRun(real, directory, workload);
-    Thread thread = new Thread(run::complete, "warm-up-load");
+    startDaemon(run::complete, "warm-up-load");
+    return run;
+  }
+
+  private static void startDaemon(Runnable task, String name) {
+    Thread thread = new Thread(task, name);
     thread.setDaemon(true); // the scratch cluster's threads inherit this
     thread.start();
-    return run;
   }
 
   /** Returns the future that completes once the scratch cluster and its files are gone. */
@@ -90,6 +97,18 @@ final class ScratchRun {
 
   void cancel() {
     isCancelled = true;
+  }
+
+  /**
+   * Closes the scratch cluster although the run is stuck in the user's code. Closing a node blocks
+   * if the service is stuck, so there is one more closing thread than there are nodes.
+   */
+  void abandon() {
+    cancel();
+    ScratchCluster stuck = started;
+    for (int i = 0; stuck != null && i <= ScratchCluster.NODES; i++) {
+      startDaemon(stuck::close, "warm-up-close");
+    }
   }
 
   long operations() {
@@ -116,6 +135,7 @@ final class ScratchRun {
     } catch (CancellationException e) {
       return End.CANCELLED;
     } finally {
+      started = null; // the node keeps this run, but must not keep the scratch services
       IoUtil.delete(directory.toFile(), true);
     }
   }
@@ -123,6 +143,7 @@ final class ScratchRun {
   private End run(Settings settings) throws IOException {
     try (ScratchCluster cluster = new ScratchCluster(settings, directory);
         ScratchClients clients = new ScratchClients(settings, workload.generator().get())) {
+      started = cluster;
       nextStep(clients);
       cluster.startWatchdog();
       for (int i = 0; i < ScratchCluster.NODES; i++) {
@@ -137,15 +158,19 @@ final class ScratchRun {
         return End.SIZE_LIMIT;
       }
       cluster.failOver();
+      await(cluster, () -> cluster.primary() != null, WAIT_NS);
       return load(cluster, clients, CALLS_PER_CHECK) ? End.COMPILED : End.SIZE_LIMIT;
     }
   }
 
   /** Sends batches until the compiler is quiet. Returns false if a size limit came first. */
   private boolean load(ScratchCluster cluster, ScratchClients clients, int minBatches) {
+    if (workload.isInProcess().getAsBoolean()) {
+      clients.connectInProcess(cluster.primary()::ingress);
+    }
     CompilerWatch compiler = new CompilerWatch();
     BooleanSupplier isAnswered = clients::poll;
-    for (int batch = 0; !compiler.isQuiet(System.nanoTime()) || batch < minBatches; batch++) {
+    for (int batch = 0; !compiler.isQuiet() || batch < minBatches; batch++) {
       if (clients.operations() >= MAX_OPERATIONS || clients.bytes() >= MAX_BYTES) {
         return false;
       }
@@ -155,6 +180,12 @@ final class ScratchRun {
       clients.startBatch(sizeOf(batch));
       await(cluster, isAnswered, POLL_NS);
       operations = clients.operations();
+      compiler.onTime(System.nanoTime());
+      if (compiler.isBehind()) {
+        // More calls would only take the core from the compiler. The load must not stop entirely,
+        // because the JVM drops the queued methods that are no longer called.
+        LockSupport.parkNanos(WAIT_NS);
+      }
     }
     return true;
   }

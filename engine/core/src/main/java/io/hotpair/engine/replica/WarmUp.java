@@ -5,14 +5,19 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.warmup.EchoService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +32,10 @@ import org.jspecify.annotations.NullMarked;
 public final class WarmUp {
   private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
   private static final String STREAM = "echo";
+  private static final String PREFIX = "hotpair-warm-up-";
+
+  /** Far longer than a scratch cluster can run before it reaches its size limit. */
+  private static final Duration LEFT_BEHIND = Duration.ofHours(1);
 
   private WarmUp() {}
 
@@ -59,7 +68,8 @@ public final class WarmUp {
         new ScratchRun.Workload(
             () -> new EchoService(List.of(STREAM)),
             () -> EchoService::generate,
-            clients -> clients.connectForClient(STREAM));
+            clients -> clients.connectForClient(STREAM),
+            () -> false);
     ScratchRun run = ScratchRun.start(settings, newDirectory(), workload);
     try {
       run.end().get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
@@ -78,11 +88,29 @@ public final class WarmUp {
 
   private static Path newDirectory() {
     try {
-      return Files.createTempDirectory("hotpair-warm-up-");
+      Path directory = Files.createTempDirectory(PREFIX);
+      removeLeftBehind(directory, Instant.now());
+      return directory;
     } catch (IOException e) {
       throw new UncheckedIOException(
           "the warm-up cannot create a temporary directory. Set java.io.tmpdir to a writable one",
           e);
+    }
+  }
+
+  /** Removes the directories beside {@code own} that this user's killed programs have left. */
+  static void removeLeftBehind(Path own, Instant now) {
+    try (DirectoryStream<Path> others = Files.newDirectoryStream(own.getParent(), PREFIX + "*")) {
+      UserPrincipal user = Files.getOwner(own);
+      for (Path other : others) {
+        if (Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)
+            && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(user)
+            && Files.getLastModifiedTime(other).toInstant().isBefore(now.minus(LEFT_BEHIND))) {
+          IoUtil.delete(other.toFile(), true);
+        }
+      }
+    } catch (IOException e) {
+      // Another program is removing the same directories. The next warm-up removes the rest.
     }
   }
 }

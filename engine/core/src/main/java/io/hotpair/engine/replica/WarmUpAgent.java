@@ -42,7 +42,6 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 final class WarmUpAgent implements Agent {
   private static final int CPU_PERCENT = 25;
-  private static final String NO_SERVICE = "not warmed up";
 
   private final Path directory;
   private final EpochNanoClock epochClock;
@@ -68,7 +67,7 @@ final class WarmUpAgent implements Agent {
     this.mode = mode;
     this.dataPath = dataPath;
     if (mode == WarmUpMode.OFF) {
-      onWarm(new DataPathWarmUp.Result(0, "off", NO_SERVICE), System.nanoTime());
+      onWarm(DataPathWarmUp.Result.skipped("off"), System.nanoTime());
     }
   }
 
@@ -90,10 +89,7 @@ final class WarmUpAgent implements Agent {
       long fromNs = System.nanoTime();
       rehearse();
       DataPathWarmUp.Result result =
-          mode == WarmUpMode.FULL
-              ? dataPath.get()
-              : new DataPathWarmUp.Result(0, "failover only", NO_SERVICE);
-      IoUtil.delete(directory.toFile(), true);
+          mode == WarmUpMode.FULL ? dataPath.get() : DataPathWarmUp.Result.skipped("failover only");
       onWarm(result, fromNs);
     } catch (IOException | RuntimeException | Error e) {
       // Stopping the node cancels the warm-up, which is not a failure.
@@ -101,8 +97,6 @@ final class WarmUpAgent implements Agent {
         log.event("notRehearsed", "why", String.valueOf(e.getMessage()));
         new IsolatedFaults(log).onTaskFailed(roleName(), e);
       }
-    } finally {
-      IoUtil.delete(directory.toFile(), true);
     }
     throw new AgentTerminationException("the warm-up has finished or failed");
   }
@@ -135,6 +129,8 @@ final class WarmUpAgent implements Agent {
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         log.event("rehearsed", "operations", answered, "tookMs", tookMs);
       }
+    } finally {
+      IoUtil.delete(directory.toFile(), true);
     }
   }
 

@@ -8,6 +8,7 @@ import io.hotpair.transport.MediaDriverLauncher;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -24,6 +25,7 @@ public final class HostProcess implements AutoCloseable {
 
   private final List<ErrorHandler> listeners = new CopyOnWriteArrayList<>();
   private final CloseOnce closer = new CloseOnce(this::release);
+  private final Semaphore warmUpTurn = new Semaphore(1);
   private boolean isClosed;
   private final MediaDriverLauncher driver;
 
@@ -65,6 +67,11 @@ public final class HostProcess implements AutoCloseable {
         onError -> host.driver().forWatchdogs(components, onError),
         IdleMode.of(settings, Setting.WATCHDOG_IDLE),
         PinnedAgent.ANY_CORE);
+  }
+
+  /** Returns the permit that lets one component at a time run a scratch cluster. */
+  public Semaphore warmUpTurn() {
+    return warmUpTurn;
   }
 
   /** Returns whether all components share one duty thread. */

@@ -17,14 +17,16 @@ public final class CompilerWatch {
   /** A tenth of the window. Rarely called methods keep the compiler from ever stopping entirely. */
   static final long QUIET_MS = 150;
 
-  private static final int SAMPLES = 6;
+  /** A third of the window's second half. */
+  static final long BEHIND_MS = 250;
+
+  private static final int INTERVALS = 6;
   private static final int USUAL_CALLS = 5_000;
 
   private final LongSupplier compiledMs;
-  private final long[] samples = new long[SAMPLES];
-  private long count;
+  private final long[] samples = new long[INTERVALS + 1];
+  private int count;
   private long nextSampleNs;
-  private boolean isQuiet;
 
   /** Watches this JVM. A JVM that does not report its compilation time always counts as quiet. */
   public CompilerWatch() {
@@ -55,19 +57,26 @@ public final class CompilerWatch {
     }
   }
 
-  /**
-   * Returns whether the compiler was nearly idle during the last window. Call this often, and only
-   * while the code in question is running.
-   */
-  public boolean isQuiet(long nowNs) {
+  /** Takes a sample if one is due. Call this often, and only while the code in question runs. */
+  public void onTime(long nowNs) {
     if (count == 0 || nowNs - nextSampleNs >= 0) {
-      nextSampleNs = nowNs + WINDOW_NS / SAMPLES;
-      int oldest = (int) (count % SAMPLES);
-      long totalMs = compiledMs.getAsLong();
-      isQuiet = count >= SAMPLES && totalMs - samples[oldest] <= QUIET_MS;
-      samples[oldest] = totalMs;
-      count++;
+      nextSampleNs = nowNs + WINDOW_NS / INTERVALS;
+      samples[count++ % samples.length] = compiledMs.getAsLong();
     }
-    return isQuiet;
+  }
+
+  /** Returns whether the compiler was nearly idle during the whole window. */
+  public boolean isQuiet() {
+    return count > INTERVALS && compiledMsIn(INTERVALS) <= QUIET_MS;
+  }
+
+  /** Returns whether the compiler has recently had more work than it could do at once. */
+  public boolean isBehind() {
+    return count > INTERVALS / 2 && compiledMsIn(INTERVALS / 2) > BEHIND_MS;
+  }
+
+  private long compiledMsIn(int intervals) {
+    int last = count - 1;
+    return samples[last % samples.length] - samples[(last - intervals) % samples.length];
   }
 }

@@ -11,13 +11,18 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.ThreadingMode;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.service.OperationGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -33,6 +38,7 @@ public final class ScratchClients implements AutoCloseable {
   private static final ErrorHandler IGNORE = error -> {};
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
+  private static final int BATCHES_PER_STREAM = 256;
 
   private final Settings settings;
   private final OperationGenerator generator;
@@ -42,9 +48,17 @@ public final class ScratchClients implements AutoCloseable {
   private final UnsafeBuffer wrapped = new UnsafeBuffer(0, 0);
   private final List<HotpairClient> clients = new ArrayList<>();
   private final List<StreamFollower> subscribers = new ArrayList<>();
+  private Iterator<String> untriedStreams = Collections.emptyIterator();
+  private ScratchIngress inProcess;
   private AsyncClient asyncClient;
   private CompletableFuture<?> lastFuture = CompletableFuture.completedFuture(null);
+  private int batches;
+
+  /**
+   * The index of the sending client, or the number of clients for the one other kind of session.
+   */
   private int turn;
+
   private int unsent;
 
   /** The length of the generated operation that has not been sent yet, or 0. */
@@ -65,10 +79,23 @@ public final class ScratchClients implements AutoCloseable {
    */
   public void connectForNode(List<String> streams) {
     connect(new Answers());
-    if (!streams.isEmpty()) {
-      // The warm-up cannot know which stream is the busiest, but one stream runs all the code.
-      subscribe(streams.get(streams.size() - 1), output -> {});
+    untriedStreams = streams.iterator();
+    trySubscribeToNextStream();
+  }
+
+  /** One stream runs all the code, but only if the service publishes on it. */
+  private void trySubscribeToNextStream() {
+    if (untriedStreams.hasNext()) {
+      CloseHelper.quietCloseAll(subscribers);
+      subscribers.clear();
+      subscribe(untriedStreams.next(), output -> {});
     }
+  }
+
+  /** Adds an in-process session on the primary, or replaces it after a failover. */
+  public void connectInProcess(Function<InProcessAnswers, InProcessIngress> primary) {
+    CloseHelper.quietClose(inProcess);
+    inProcess = ScratchIngress.open(primary);
   }
 
   /**
@@ -104,7 +131,13 @@ public final class ScratchClients implements AutoCloseable {
 
   /** Starts a batch of operations on the next client. */
   public void startBatch(int count) {
-    turn = (turn + 1) % (clients.size() + (asyncClient == null ? 0 : 1));
+    if (++batches % BATCHES_PER_STREAM == 0
+        && untriedStreams.hasNext()
+        && subscribers.get(0).number() == 0) {
+      trySubscribeToNextStream();
+    }
+    // Sizes repeat in powers of two, so a fixed rotation would give one session all the bursts.
+    turn = random.nextInt(clients.size() + (asyncClient == null && inProcess == null ? 0 : 1));
     unsent = count;
   }
 
@@ -121,7 +154,8 @@ public final class ScratchClients implements AutoCloseable {
       length = 0;
       unsent--;
     }
-    boolean isAnswered = unsent == 0 && lastFuture.isDone();
+    boolean isAnswered =
+        unsent == 0 && lastFuture.isDone() && (inProcess == null || inProcess.isAnswered());
     for (int i = 0; i < clients.size(); i++) {
       clients.get(i).poll();
       isAnswered &= clients.get(i).unanswered() == 0;
@@ -135,6 +169,9 @@ public final class ScratchClients implements AutoCloseable {
   private boolean trySend() {
     if (length == 0) {
       length = generate();
+    }
+    if (turn == clients.size() && inProcess != null) {
+      return inProcess.trySend(generated, length);
     }
     if (turn == clients.size()) {
       lastFuture = asyncClient.submit(Arrays.copyOf(generated.byteArray(), length), ANSWER_TIMEOUT);
@@ -168,7 +205,7 @@ public final class ScratchClients implements AutoCloseable {
   public void close() {
     CloseHelper.quietCloseAll(subscribers);
     CloseHelper.quietCloseAll(clients);
-    CloseHelper.quietClose(asyncClient);
+    CloseHelper.quietCloseAll(asyncClient, inProcess);
   }
 
   private static class Answers implements AnswerListener {

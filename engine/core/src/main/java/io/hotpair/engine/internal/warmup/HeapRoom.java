@@ -1,0 +1,49 @@
+package io.hotpair.engine.internal.warmup;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
+import java.util.Set;
+
+/**
+ * The heap that a scratch cluster may still take. Both nodes warm up at the same time, so a long
+ * garbage collection or an {@link OutOfMemoryError} would hit both.
+ */
+public final class HeapRoom {
+  /** The serial and the parallel collector pause for a full collection when these pools grow. */
+  private static final Set<String> OLD_POOLS = Set.of("Tenured Gen", "PS Old Gen");
+
+  /** Room for the objects that one young collection promotes. */
+  private static final long MARGIN_BYTES = 3 << 20;
+
+  private static final int SHARE_OF_FREE_HEAP = 4;
+
+  private final Runtime runtime = Runtime.getRuntime();
+  private final long limitBytes;
+
+  /** Null with any other collector. */
+  private final MemoryPoolMXBean oldPool;
+
+  /** Grants a quarter of the heap that is free now. */
+  public HeapRoom() {
+    limitBytes = usedBytes() + (runtime.maxMemory() - usedBytes()) / SHARE_OF_FREE_HEAP;
+    oldPool =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool -> OLD_POOLS.contains(pool.getName()))
+            .findAny()
+            .orElse(null);
+  }
+
+  /** Returns the remaining room, which is negative once it is used up. */
+  public long bytes() {
+    if (oldPool == null) {
+      return limitBytes - usedBytes();
+    }
+    MemoryUsage old = oldPool.getUsage();
+    return Math.min(limitBytes, old.getCommitted() - MARGIN_BYTES) - old.getUsed();
+  }
+
+  private long usedBytes() {
+    return runtime.totalMemory() - runtime.freeMemory();
+  }
+}

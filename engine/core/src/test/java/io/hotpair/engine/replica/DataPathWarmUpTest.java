@@ -1,0 +1,249 @@
+package io.hotpair.engine.replica;
+
+import static io.hotpair.engine.replica.PairHarness.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.KeyFile;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.warmup.EchoService;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.OperationGenerator;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the warm-up of a real node. The node is alone in its cluster, which halves the cost. */
+@Tag("slow")
+class DataPathWarmUpTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @TempDir private Path directory;
+  private final AtomicLong scratchOperations = new AtomicLong();
+  private final AtomicInteger servedOperations = new AtomicInteger();
+  private volatile Consumer<Operation> onScratchOperation = operation -> {};
+  private PairHarness cluster;
+
+  @AfterEach
+  void stop() {
+    CloseHelper.close(cluster);
+  }
+
+  @Test
+  void shouldRunTheServiceWithoutLeavingATrace() throws IOException {
+    Path key = directory.resolve("key");
+    KeyFile.write(key, List.of(KeyFile.newKey()));
+    Set<String> seen = ConcurrentHashMap.newKeySet();
+    onScratchOperation =
+        operation -> {
+          seen.add(operation.sessionId() < 0 ? "in-process" : "remote");
+          seen.add(operation.possibleRepeat() ? "possible repeat" : "first time");
+          if (scratchOperations.get() == 1 && isShownToTools(stage().resolve("run-1"))) {
+            seen.add("shown to tools");
+          }
+        };
+    newCluster(settings -> settings.with(Setting.KEY_FILE, key));
+    Replica node = launch("full", () -> EchoService::generate);
+    node.ingress(new NoAnswers()).close();
+    await("the warm-up runs", () -> scratchOperations.get() > 0);
+    long held = node.held();
+
+    await("the node is warm", () -> node.status().isWarm());
+
+    assertEquals(Set.of("in-process", "remote", "possible repeat"), seen);
+    assertEquals(0, servedOperations.get());
+    assertEquals(held, node.held());
+    assertEquals(List.of(), node.status().notices());
+    assertNoScratchCluster();
+    assertEvent("\"service\":\"generator\"");
+    assertEquals(1, events("rehearsed").size());
+    assertEquals(1, events("recovered").size(), "events of scratch nodes");
+  }
+
+  @Test
+  void shouldRepeatTheJournalAndOutliveAServiceThatThrows() throws IOException {
+    newCluster(UnaryOperator.identity());
+    submit(launch("off", null), (byte) 42);
+    cluster.stop(0);
+    Files.delete(cluster.journal(0).resolve("events.jsonl"));
+    onScratchOperation =
+        operation -> {
+          throw new IllegalStateException(
+              "no order " + operation.buffer().getByte(operation.offset()));
+        };
+
+    Replica node = launch("full", null);
+    await("the node is warm", () -> node.status().isWarm());
+
+    submit(node, (byte) 1);
+    assertEquals(List.of(), node.status().notices());
+    assertNoScratchCluster();
+    assertEvent("no order 42");
+    assertFalse(events("warm").get(0).contains("\"operations\":0"), "the stand-in service ran");
+  }
+
+  @Test
+  void shouldRemoveTheScratchClusterWhenTheNodeIsClosed() throws IOException {
+    newCluster(UnaryOperator.identity());
+    launch("full", () -> EchoService::generate);
+    await("the warm-up runs", () -> scratchOperations.get() > 0);
+
+    cluster.stop(0);
+
+    assertNoScratchCluster();
+    assertEquals(List.of(), events("notRehearsed"));
+  }
+
+  @Test
+  void shouldServeAndCloseWhileTheGeneratorHangs() {
+    Semaphore end = new Semaphore(0);
+    OperationGenerator hanging =
+        (random, operation) -> {
+          end.acquireUninterruptibly();
+          return 0;
+        };
+    newCluster(UnaryOperator.identity());
+    try {
+      Replica node = launch("full", () -> hanging);
+      await("the generator hangs", end::hasQueuedThreads);
+      submit(node, (byte) 1);
+      cluster.stop(0);
+      await(
+          "only the stuck thread is left", () -> scratchThreads().equals(List.of("warm-up-load")));
+    } finally {
+      end.release();
+    }
+    await("the scratch threads end", () -> scratchThreads().isEmpty());
+  }
+
+  @Test
+  void shouldBeWarmAtOnceAndRemoveWhatAKilledProcessLeftIfTheWarmUpIsOff() throws IOException {
+    newCluster(UnaryOperator.identity());
+    Files.createDirectories(stage().resolve("run-1"));
+
+    assertTrue(launch("off", null).status().isWarm());
+
+    await("the files are removed", () -> !Files.exists(stage()));
+    assertEvent("\"why\":\"off\"");
+    assertEquals(List.of(), events("rehearsed"));
+  }
+
+  private void newCluster(UnaryOperator<Settings> changes) {
+    cluster =
+        new PairHarness(directory, "unicast", 1, Service::new, TIMEOUT.toNanos() / 2, changes);
+  }
+
+  private Replica launch(String mode, Supplier<OperationGenerator> generator) {
+    System.gc(); // the garbage of earlier tests would count against the warm-up's heap
+    Settings settings =
+        cluster.settings(0).with(Setting.WARM_UP, mode).with(Setting.DISK_LOW_BYTES, 0);
+    cluster.launch(0, new ReplicaContext().settings(settings).warmUpGenerator(generator));
+    return cluster.replica(0);
+  }
+
+  private static void submit(Replica node, byte operation) {
+    try (AsyncClient client = node.client()) {
+      assertEquals(operation, client.submit(new byte[] {operation}, TIMEOUT).join().bytes()[0]);
+    }
+  }
+
+  private Path stage() {
+    return cluster.journal(0).resolve("rehearsal");
+  }
+
+  private static boolean isShownToTools(Path run) {
+    return !ProcessFile.of(run.resolve("node-0")).isEmpty()
+        || !ProcessFile.of(run.resolve("watchdog")).isEmpty();
+  }
+
+  private void assertNoScratchCluster() {
+    assertFalse(Files.exists(stage()));
+    await("the scratch threads end", () -> scratchThreads().isEmpty());
+  }
+
+  private static List<String> scratchThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(Thread::getName)
+        .filter(name -> name.contains("warm-up"))
+        .toList();
+  }
+
+  /** Stops the node, which completes its event log. */
+  private void assertEvent(String text) throws IOException {
+    cluster.stop(0);
+    List<String> warm = events("warm");
+    assertTrue(warm.size() == 1 && warm.get(0).contains(text), warm.toString());
+  }
+
+  private List<String> events(String name) throws IOException {
+    return Files.readAllLines(cluster.journal(0).resolve("events.jsonl")).stream()
+        .filter(line -> line.contains("\"event\":\"" + name + "\""))
+        .toList();
+  }
+
+  /** Echoes operations on its second stream, and reports which instance applied them. */
+  private final class Service implements ReplicatedService {
+    private Outputs outputs;
+
+    @Override
+    public void onStart(ServiceContext context) {
+      outputs = context.outputs("silent", "echo");
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      if (Thread.currentThread().getName().startsWith("warm-up-")) {
+        scratchOperations.incrementAndGet();
+        onScratchOperation.accept(operation);
+      } else {
+        servedOperations.incrementAndGet();
+      }
+      byte first = operation.buffer().getByte(operation.offset());
+      outputs.buffer().putByte(0, first);
+      outputs.toStream(2, 1);
+      answer.putByte(0, first);
+      return 1;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {}
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {}
+  }
+
+  private static final class NoAnswers implements InProcessAnswers {
+    @Override
+    public void onAnswer(long number, long sequence, DirectBuffer buffer, int offset, int length) {}
+
+    @Override
+    public void onDropped(long number) {}
+  }
+}

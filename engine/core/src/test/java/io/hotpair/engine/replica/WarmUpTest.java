@@ -1,0 +1,73 @@
+package io.hotpair.engine.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.config.WarmUpMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WarmUpTest {
+  @TempDir private Path directory;
+
+  @Test
+  @Tag("slow")
+  void shouldWarmUpAClientWithoutARunningCluster() {
+    Settings settings =
+        Settings.defaults()
+            .with(Setting.THREADS, "dedicated")
+            .with(Setting.KEY_FILE, directory.resolve("never read"));
+    assertTrue(WarmUp.client(settings, Duration.ofMinutes(3)));
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldEndAClientsWarmUpAtItsLimitOrOnAnInterrupt() {
+    assertFalse(WarmUp.client(Settings.defaults(), Duration.ZERO));
+    Thread.currentThread().interrupt();
+    assertFalse(WarmUp.client(Settings.defaults()));
+    assertTrue(Thread.interrupted());
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> WarmUp.client(Settings.defaults(), Duration.ofSeconds(-1)));
+  }
+
+  @Test
+  void shouldRemoveOnlyOldScratchDirectories() throws IOException {
+    Path own = Files.createDirectory(directory.resolve("own"));
+    Path left = Files.createDirectory(directory.resolve("hotpair-warm-up-1"));
+    Path kept = Files.createFile(own.resolve("kept"));
+    Files.createSymbolicLink(directory.resolve("hotpair-warm-up-2"), own);
+
+    WarmUp.removeLeftBehind(own, Instant.now());
+    assertTrue(Files.exists(left));
+    WarmUp.removeLeftBehind(own, Instant.now().plus(Duration.ofHours(2)));
+    assertFalse(Files.exists(left));
+    assertTrue(Files.exists(kept));
+  }
+
+  @Test
+  void shouldPreferTheSettingToTheEnvironment() {
+    Settings unset = Settings.defaults();
+    assertEquals(WarmUpMode.FULL, ReplicaSettings.readWarmUp(unset, ""));
+    assertEquals(WarmUpMode.OFF, ReplicaSettings.readWarmUp(unset, "off"));
+    assertEquals(
+        WarmUpMode.FULL, ReplicaSettings.readWarmUp(unset.with(Setting.WARM_UP, "full"), "off"));
+    assertEquals(
+        "HOTPAIR_WARM_UP='no' must be one of full, failover, off. Correct the environment variable,"
+            + " or unset it.",
+        assertThrows(SettingsException.class, () -> ReplicaSettings.readWarmUp(unset, "no"))
+            .getMessage());
+  }
+}
