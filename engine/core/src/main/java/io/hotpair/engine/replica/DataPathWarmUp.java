@@ -31,9 +31,15 @@ import org.agrona.IoUtil;
  * <p>One thread calls {@link #run}. Call {@link #close} after that thread has ended.
  */
 final class DataPathWarmUp implements AutoCloseable {
-  private static final long TIME_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
-  private static final long STALL_NS = TimeUnit.SECONDS.toNanos(20);
   private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /**
+   * About 60 seconds. Time is counted in samples, so that a pause of the process does not count.
+   */
+  private static final int MAX_SAMPLES = 3000;
+
+  /** About 20 seconds. */
+  private static final int MAX_STUCK_SAMPLES = 1000;
 
   /** A scratch cluster closes much faster than this, unless the user's code hangs. */
   private static final long CLOSE_TIMEOUT_MS = 2_500;
@@ -54,7 +60,7 @@ final class DataPathWarmUp implements AutoCloseable {
   private final List<String> streams;
   private RealLoad load;
   private HeapRoom heap;
-  private long deadlineNs;
+  private int samples;
   private long operations;
   private int runs;
   private volatile ScratchRun current;
@@ -88,9 +94,7 @@ final class DataPathWarmUp implements AutoCloseable {
    * @throws IllegalStateException if the scratch cluster fails even with the stand-in service.
    */
   Result run() {
-    long nowNs = System.nanoTime();
-    deadlineNs = nowNs + TIME_LIMIT_NS;
-    load = new RealLoad(node.applied(), nowNs);
+    load = new RealLoad(node.applied(), System.nanoTime());
     heap = new HeapRoom();
     Semaphore turn = context.process == null ? new Semaphore(1) : context.process.warmUpTurn();
     while (!turn.tryAcquire()) {
@@ -190,6 +194,8 @@ final class DataPathWarmUp implements AutoCloseable {
 
   private String supervise(ScratchRun run) {
     String why = null;
+    long steps = 0;
+    int stuckSamples = 0;
     while (!run.end().isDone()) {
       String reason = sample();
       if (why == null && reason != null) {
@@ -197,12 +203,11 @@ final class DataPathWarmUp implements AutoCloseable {
         run.cancel();
       }
       run.pause(load.isBusy());
-      if (run.stalledNs(System.nanoTime()) > STALL_NS) {
+      stuckSamples = run.steps() == steps ? stuckSamples + 1 : 0;
+      steps = run.steps();
+      if (stuckSamples == MAX_STUCK_SAMPLES) {
         run.abandon();
-        throw new IllegalStateException(
-            "the scratch cluster made no progress for "
-                + TimeUnit.NANOSECONDS.toSeconds(STALL_NS)
-                + " s");
+        throw new IllegalStateException("the scratch cluster stopped making progress");
       }
     }
     try {
@@ -219,6 +224,7 @@ final class DataPathWarmUp implements AutoCloseable {
   /** Waits for the next sample. Returns why the scratch cluster must end, or null. */
   private String sample() {
     LockSupport.parkNanos(SAMPLE_NS);
+    samples++;
     if (node.sharedRole().isStopped() || Thread.currentThread().isInterrupted()) {
       throw new CancellationException();
     }
@@ -231,12 +237,12 @@ final class DataPathWarmUp implements AutoCloseable {
     if (heap.bytes() < 0) {
       return "heap limit";
     }
-    return nowNs - deadlineNs >= 0 ? "time limit" : null;
+    return samples >= MAX_SAMPLES ? "time limit" : null;
   }
 
   private void awaitCompiler() {
     CompilerWatch compiler = new CompilerWatch();
-    while (!compiler.isQuiet() && System.nanoTime() - deadlineNs < 0) {
+    while (!compiler.isQuiet() && samples < MAX_SAMPLES) {
       sample();
       compiler.onTime(System.nanoTime());
     }

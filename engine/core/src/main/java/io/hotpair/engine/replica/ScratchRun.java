@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -63,7 +64,7 @@ final class ScratchRun {
   private final CompletableFuture<End> end = new CompletableFuture<>();
   private volatile boolean isPaused;
   private volatile boolean isCancelled;
-  private volatile long progressNs = System.nanoTime();
+  private final AtomicLong steps = new AtomicLong();
   private volatile long operations;
   private volatile ScratchCluster started;
 
@@ -115,9 +116,9 @@ final class ScratchRun {
     return operations;
   }
 
-  /** Returns for how long the run has been waiting for one step, unless it is paused. */
-  long stalledNs(long nowNs) {
-    return nowNs - progressNs;
+  /** Returns a count that keeps rising unless the run is stuck. It also rises during a pause. */
+  long steps() {
+    return steps.get();
   }
 
   private void complete() {
@@ -201,12 +202,12 @@ final class ScratchRun {
   /** Waits while the run is paused, and returns whether it was. */
   private boolean nextStep(ScratchClients clients) {
     boolean wasPaused = false;
-    progressNs = System.nanoTime();
+    steps.incrementAndGet();
     while (isPaused && !isCancelled) {
       wasPaused = true;
       clients.poll();
       LockSupport.parkNanos(WAIT_NS);
-      progressNs = System.nanoTime();
+      steps.incrementAndGet();
     }
     checkCancelled();
     return wasPaused;
