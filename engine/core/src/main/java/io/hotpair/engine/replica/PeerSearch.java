@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.repair.RepairProbe;
 import io.hotpair.journal.Membership;
 import io.hotpair.transport.ClusterId;
@@ -41,7 +42,8 @@ final class PeerSearch {
     ClusterId cluster = new ClusterId(new OtherClusters(context.eventLog));
     cluster.set(membership.clusterId());
     RepairProbe probe =
-        new RepairProbe(settings.nodeId, membership.registerId(), membership.version());
+        new RepairProbe(
+            settings.nodeId, membership.registerId(), membership.version(), storedView());
     if (context.process != null) {
       MediaDriverLauncher driver = context.process.driver();
       ControlListener listener = context.process.call(() -> listen(driver, probe, cluster));
@@ -65,6 +67,12 @@ final class PeerSearch {
             driver.invoke();
             listener.poll();
           });
+    }
+  }
+
+  private StoredView storedView() {
+    try (StoredViewFile file = StoredViewFile.open(settings.directory)) {
+      return file.found();
     }
   }
 

@@ -105,7 +105,8 @@ final class SimRepair {
   private void begin(SimDisk disk) {
     sim.network().restart(node.endpoint(), sim.nowNs());
     ClusterId cluster = new ClusterId((other, source) -> {});
-    RepairProbe probe = new RepairProbe(node.id(), disk.registerId(), disk.ownVersion());
+    RepairProbe probe =
+        new RepairProbe(node.id(), disk.registerId(), disk.ownVersion(), disk.kept().view());
     if (disk.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(disk.clusterId());
     }

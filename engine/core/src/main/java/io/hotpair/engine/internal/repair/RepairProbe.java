@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.repair;
 
+import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ControlHandler;
@@ -41,13 +42,18 @@ public final class RepairProbe implements ControlHandler {
    * Creates the probe.
    *
    * @param registerId the id of the watchdog register that is stored in this node's directory
-   * @param version the version of the last view stored in the directory; the probe ignores older
-   *     views
+   * @param version the version of the last view that the node is known to have installed; the probe
+   *     ignores older views
+   * @param stored the node's copy of the register, which the node writes before it acts on a view
    */
-  public RepairProbe(int nodeId, long registerId, long version) {
+  public RepairProbe(int nodeId, long registerId, long version, StoredView stored) {
     this.nodeId = nodeId;
-    this.registerId = registerId;
-    this.version = version;
+    // The node may have promised a ballot whose takeover failed. It has no records from that
+    // ballot,
+    // and the serving watchdog cannot learn of the promise until the node is repaired.
+    boolean isStoredCurrent = stored.view().version() >= Math.max(1, version);
+    this.registerId = isStoredCurrent ? stored.registerId() : registerId;
+    this.version = Math.max(version, stored.view().version());
   }
 
   @Override
