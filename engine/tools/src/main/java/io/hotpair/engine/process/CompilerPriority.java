@@ -2,10 +2,7 @@ package io.hotpair.engine.process;
 
 import com.sun.jna.Function;
 import com.sun.jna.Platform;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.hotpair.engine.internal.warmup.CompilerThreads;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,22 +21,16 @@ public final class CompilerPriority {
    */
   static final int NICE_INCREMENT = 10;
 
-  private static final Path THREADS = Path.of("/proc/self/task");
-  private static final String THREAD_NAME = "C2 CompilerThre"; // Linux keeps 15 characters
   private static final int PRIO_PROCESS = 0;
 
   private CompilerPriority() {}
 
   /** Lowers the priority of this process's C2 threads. Does nothing if that is not possible. */
   public static void lower() {
-    try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
-      for (Path thread : threads) {
-        if (isCompiler(thread)) {
-          lower(Integer.parseInt(thread.getFileName().toString()));
-        }
-      }
-    } catch (IOException | LinkageError e) {
-      // Without /proc or JNA, the process only answers more slowly while it is cold.
+    try {
+      CompilerThreads.ids().forEach(CompilerPriority::lower);
+    } catch (LinkageError e) {
+      // Without JNA, the process only answers more slowly while it is cold.
     }
   }
 
@@ -51,13 +42,5 @@ public final class CompilerPriority {
 
   private static Function libc(String name) {
     return Function.getFunction(Platform.C_LIBRARY_NAME, name);
-  }
-
-  static boolean isCompiler(Path thread) {
-    try {
-      return Files.readString(thread.resolve("comm")).startsWith(THREAD_NAME);
-    } catch (IOException e) {
-      return false; // The thread has ended.
-    }
   }
 }

@@ -38,7 +38,7 @@ class CompilerPriorityIT {
     Map<String, Set<Integer>> values = new TreeMap<>();
     try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
       for (Path thread : threads.toList()) {
-        String kind = CompilerPriority.isCompiler(thread) ? "C2" : "others";
+        String kind = Files.readString(thread.resolve("comm")).startsWith("C2") ? "C2" : "others";
         values.computeIfAbsent(kind, key -> new TreeSet<>()).add(niceOf(thread));
       }
     }

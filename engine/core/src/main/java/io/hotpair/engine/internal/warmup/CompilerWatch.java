@@ -3,15 +3,13 @@ package io.hotpair.engine.internal.warmup;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Detects that the JIT compiler has gone quiet. Not thread-safe. */
 public final class CompilerWatch {
-  /**
-   * The JVM adds a compilation's time only when the compilation ends. The window is therefore
-   * longer than the compilation of a large method.
-   */
+  /** Longer than the compilation of a large method on a free core. */
   static final long WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(1500);
 
   /** A tenth of the window. Rarely called methods keep the compiler from ever stopping entirely. */
@@ -37,7 +35,15 @@ public final class CompilerWatch {
     this.compiledMs = compiledMs;
   }
 
+  /**
+   * Prefers the kernel's account of the first C2 thread. The JVM counts a compilation only when it
+   * ends, so a compiler that is short of CPU time would look quiet for seconds.
+   */
   private static LongSupplier ofThisJvm() {
+    List<Integer> ids = CompilerThreads.ids();
+    if (!ids.isEmpty() && CompilerThreads.busyMs(ids.get(0)) > 0) {
+      return () -> CompilerThreads.busyMs(ids.get(0));
+    }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     return compiler != null && compiler.isCompilationTimeMonitoringSupported()
         ? compiler::getTotalCompilationTime
