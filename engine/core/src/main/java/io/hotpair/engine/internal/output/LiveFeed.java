@@ -19,6 +19,11 @@ final class LiveFeed {
   private final OutputRecord output = new OutputRecord();
   private boolean prefersOtherNode;
 
+  /**
+   * True once the subscriber's checksums have differed from this node's. Nothing is delayed then.
+   */
+  private boolean isDiverged;
+
   /** The highest number that the subscriber is known to have. */
   private long received;
 
@@ -47,6 +52,7 @@ final class LiveFeed {
    */
   void reset() {
     prefersOtherNode = false;
+    isDiverged = false;
     received = 0;
     ackNumber = 0;
   }
@@ -70,7 +76,7 @@ final class LiveFeed {
       isWaiting = false;
       return true;
     }
-    long delayNs = prefersOtherNode ? clients.secondCopyDelayNs() : 0;
+    long delayNs = prefersOtherNode && !isDiverged ? clients.secondCopyDelayNs() : 0;
     if (delayNs > 0) {
       skipAcknowledged(feed);
       last = lastDue(last, delayNs, nowNs);
@@ -125,7 +131,8 @@ final class LiveFeed {
         sum += wrap(position).number() > ackAfter ? output.checksum() : 0;
         if (output.number() == number) {
           boolean isComparable = ackAfter + 1 >= feed.next();
-          if (!isComparable || sum == ackChecksumSum) {
+          isDiverged = isComparable && sum != ackChecksumSum;
+          if (!isDiverged) {
             feed.skipTo(output);
           }
           return;
