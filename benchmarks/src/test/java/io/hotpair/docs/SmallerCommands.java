@@ -78,6 +78,7 @@ final class SmallerCommands {
     LOADS.put("bench crowd", "--runs 1 --count 2");
     // With this seed, the random delay before the fault is short.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
+    LOADS.put("bench burst", bench + " --idle 0");
     LOADS.put("bench", bench);
     LOADS.put("drill .*--system", "--count 1000 --rate 500 --repeat 1");
     LOADS.put("drill .*succession", "--count 6000 --rate 500");

@@ -31,6 +31,7 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
   private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long SECOND_MS = 1_000;
   private static final double BURST_SECONDS = 2;
+  private static final int ALONE_SECONDS = 3;
   private static final double MAX_CLIENT_WARM_UP_S = 15;
 
   /** The load lasts at most this long, which covers Aeron Cluster's default timeout of 10 s. */
@@ -68,9 +69,13 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
       trial.idle(idleSeconds);
       LoadPlan plan = LoadPlan.ofSeconds(rate, 0, BURST_SECONDS);
       LatencyLog log = new LatencyLog(plan);
+      JitActivity nodesJit = JitActivity.of(trial.pids());
+      JitActivity clientJit = JitActivity.ofClient();
       LoadResult burst = trial.load(plan, log);
       List<double[]> series = trial.series().rows();
       Map<String, Double> trouble = trouble(trial, burst, NO_NODE);
+      trouble.put("nodes JIT ms", (double) nodesJit.sampleMs());
+      trouble.put("client JIT ms", (double) clientJit.sampleMs());
 
       trial.warmUp(rate);
       Histogram steady = trial.load(options.measured(rate)).latencies();
@@ -104,6 +109,10 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
     long killedNs = gap.killedNs() - trial.loop().startNs();
     long resumedNs = gap.resumedNs() - trial.loop().startNs();
     Map<String, Double> figures = compare(log.between(resumedNs, resumedNs + SECOND_NS), steady);
+    // A lone primary waits for no standby, so its own steady state is the stricter reference.
+    Histogram alone = log.between(resumedNs + SECOND_NS, resumedNs + ALONE_SECONDS * SECOND_NS);
+    figures.put("later p50 µs", Latencies.micros(alone, 50));
+    figures.put("later p99 µs", Latencies.micros(alone, 99));
     figures.put("gap µs", (resumedNs - killedNs) / NS_PER_US);
     figures.put(
         "with the gap p99 µs", Latencies.micros(log.between(killedNs, resumedNs + SECOND_NS), 99));
@@ -113,7 +122,7 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
     return figures;
   }
 
-  /** Kills the primary, and returns once its successor has answered for at least a second. */
+  /** Kills the primary, and returns once its successor has answered for long enough. */
   private static Gap killPrimary(Trial trial, Future<LoadResult> load) {
     RunningSystem running = trial.system();
     Tasks.pause(SECOND_MS);
@@ -121,8 +130,8 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
     long earlierFailovers = running.leaders().size() - 1L;
     long killedNs = System.nanoTime();
     running.node(victim).kill();
-    // Reading the event logs right away would take a core from the measured second.
-    Tasks.pause(2 * SECOND_MS);
+    // Reading the event logs right away would take a core from the measured seconds.
+    Tasks.pause(ALONE_SECONDS * SECOND_MS);
     Tasks.await(
         "answers after the kill",
         load,
@@ -134,7 +143,7 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
             .mapToDouble(Double::doubleValue)
             .sum();
     long resumedNs = killedNs + (long) (gapUs * NS_PER_US);
-    long remainingNs = resumedNs + SECOND_NS - System.nanoTime();
+    long remainingNs = resumedNs + ALONE_SECONDS * SECOND_NS - System.nanoTime();
     Tasks.pause(Math.max(0, TimeUnit.NANOSECONDS.toMillis(remainingNs) + 1));
     return new Gap(victim, killedNs, resumedNs, earlierFailovers);
   }

@@ -22,11 +22,11 @@ final class ClientWarmUp {
     for (BenchSystem system : systems) {
       findings.note(system.name() + ": warming up the client on a separate cluster");
       try (Trial trial = new Trial(system, options.cold(), YieldingIdleStrategy.INSTANCE)) {
-        trial.loadUntilQuiet(RATE, seconds, JitActivity.ofClientAnd(List.of()));
+        trial.loadUntilQuiet(RATE, seconds, JitActivity.ofClient());
       }
     }
     // Methods that are still queued for compilation would take a core from the first run.
-    JitActivity jit = JitActivity.ofClientAnd(List.of());
+    JitActivity jit = JitActivity.ofClient();
     long waitedMs = 0;
     do {
       Tasks.pause(POLL_MS);

@@ -21,10 +21,12 @@ public record IdleRig(LoadOptions options, long rate) implements Rig {
       trial.warmUp(rate);
       // Idling takes other branches than the load did, which causes further compilation.
       trial.idleUntilQuiet(SETTLING_SHARE * options.warmUpSeconds());
+      JitActivity jit = JitActivity.of(trial.pids());
       ResourceUse before = trial.resources();
       long fromNs = System.nanoTime();
       trial.idle(options.seconds());
       Map<String, Double> figures = trial.resources().idleSince(before, System.nanoTime() - fromNs);
+      figures.put("nodes JIT ms", (double) jit.sampleMs());
       findings.add(new RunResult(system.name(), "idle", run, figures, List.of(), List.of()));
     }
   }

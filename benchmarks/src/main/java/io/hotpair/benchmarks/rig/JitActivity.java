@@ -37,27 +37,33 @@ final class JitActivity {
     activeNs = nowNs;
   }
 
-  /** Starts observing this process and the given processes. */
-  static JitActivity ofClientAnd(List<Long> pids) {
-    return new JitActivity(
-        Stream.concat(Stream.of("self"), pids.stream().map(String::valueOf))
-            .map(Path.of("/proc")::resolve)
-            .toList(),
-        System.nanoTime());
+  /** Starts observing the processes with the given ids. */
+  static JitActivity of(Stream<Long> pids) {
+    return new JitActivity(pids.map(pid -> Path.of("/proc/" + pid)).toList(), System.nanoTime());
   }
 
-  /** Returns whether the compilers have been inactive for a while. Call it about once a second. */
-  boolean isQuiet(long nowNs) {
+  /** Starts observing this process, which runs the clients. */
+  static JitActivity ofClient() {
+    return of(Stream.of(ProcessHandle.current().pid()));
+  }
+
+  /** Returns the compilers' CPU time since the start, or since the previous call of any method. */
+  long sampleMs() {
     Map<Path, Long> now = read();
     long usedMs = 0;
     for (Map.Entry<Path, Long> thread : now.entrySet()) {
       usedMs += thread.getValue() - cpuMs.getOrDefault(thread.getKey(), 0L);
     }
-    if (now.isEmpty()
-        || TimeUnit.MILLISECONDS.toNanos(usedMs) > ACTIVE_SHARE * (nowNs - sampledNs)) {
+    cpuMs = now;
+    return usedMs;
+  }
+
+  /** Returns whether the compilers have been inactive for a while. Call it about once a second. */
+  boolean isQuiet(long nowNs) {
+    long usedNs = TimeUnit.MILLISECONDS.toNanos(sampleMs());
+    if (cpuMs.isEmpty() || usedNs > ACTIVE_SHARE * (nowNs - sampledNs)) {
       activeNs = nowNs;
     }
-    cpuMs = now;
     sampledNs = nowNs;
     return nowNs - activeNs >= QUIET_NS;
   }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
@@ -144,7 +145,12 @@ final class Trial implements LoadObserver, AutoCloseable {
   }
 
   private JitActivity jitActivity() {
-    return JitActivity.ofClientAnd(system.processes().stream().map(ChildProcess::pid).toList());
+    return JitActivity.of(Stream.concat(Stream.of(ProcessHandle.current().pid()), pids()));
+  }
+
+  /** Returns the process ids of the nodes and watchdogs. */
+  Stream<Long> pids() {
+    return system.processes().stream().map(ChildProcess::pid);
   }
 
   /** Sends no operations for the given time, but keeps the sessions alive. */

@@ -5,7 +5,7 @@ import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-/** A client and a subscriber that one thread polls in turn. Each has its own media driver. */
+/** A client and a subscriber that one thread polls alternately. Each has its own media driver. */
 record SubscribedTarget(LoadTarget client, AutoCloseable subscriber, IntSupplier pollSubscriber)
     implements LoadTarget {
 
