@@ -79,13 +79,20 @@ final class ReadmeResults {
       // The README has no room for caveats, so it omits failed and meaningless runs.
       if (result != null && result.failure().isEmpty() && result.profile() != Profile.SMOKE) {
         text.append("| ").append(line.title().replace("RATE", rateOf(result)));
-        for (String system : List.of(Tables.HOTPAIR, Tables.PEER)) {
+        for (String system : List.of(Tables.HOTPAIR, peerIn(result.bench()))) {
           text.append(" | ").append(cell(line, result.bench(), system).orElse("Not measured"));
         }
         text.append(" |\n");
       }
     }
     return text.append('\n').toString();
+  }
+
+  private static String peerIn(BenchResult result) {
+    return result.settings().keySet().stream()
+        .filter(system -> system.startsWith(Tables.PEER))
+        .findFirst()
+        .orElse(Tables.PEER);
   }
 
   private static Optional<String> cell(Line line, BenchResult result, String system) {

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The sections of the results page, in order, with the command that measures each. */
+/**
+ * The sections of the results page, in order, with the command that measures each. Where time is
+ * short and a load warms up the nodes anyway, a section skips their own warm-up of the data path.
+ */
 public enum Section {
   HEADLINE(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure cost",
@@ -31,21 +34,20 @@ public enum Section {
       "--rate 10000 --runs 3 --warm-up 40 --seconds 15",
       "--rate 10000 --runs 1 --warm-up 6 --seconds 3",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
-  // The nodes' own warm-up is skipped where a load follows that warms them up anyway.
   SETUPS(
-      "bench setups --size 100 --set hotpair.warm.up=failover",
+      "bench setups --size 100",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 1 --warm-up 12 --seconds 3",
+      "--rate 10000 --runs 1 --warm-up 12 --seconds 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   KILLED(
       "bench compare --peer aeron-cluster --peer-timeout-ms 100 WORKLOAD --measure failover",
       "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 1 --repeat 2",
+      "--rate 10000 --runs 1 --warm-up 3 --repeat 2 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   STOPPED(
       "bench failover --blow stop WORKLOAD",
       "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 1 --repeat 2",
+      "--rate 10000 --runs 1 --warm-up 3 --repeat 2 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   FAULTS(
       "matrix",

@@ -32,7 +32,7 @@ record SectionRunner(Path checkout, Profile profile, Inputs inputs, PrintWriter 
       command.addAll(arguments);
       command.addAll(List.of("--json", file.toString()));
       String failure = forPublication(execute(command));
-      String json = forPublication(Files.readString(file));
+      String json = forPublication(Files.readString(file).replace(" --json " + file, ""));
       if (json.isEmpty()) {
         String why = failure.isEmpty() ? "the command wrote no results" : failure;
         return new SectionResult(origin, date, profile, shown, why, null, null);

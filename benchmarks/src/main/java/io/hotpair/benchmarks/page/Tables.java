@@ -18,12 +18,15 @@ final class Tables {
   static final String OLDER = "hotpair other build";
 
   private static final Map<String, String> TITLES =
-      Map.of(HOTPAIR, "Hotpair", PEER, "Aeron Cluster", OLDER, "Older build");
+      Map.of(HOTPAIR, "Hotpair", OLDER, "Older build");
 
   private Tables() {}
 
   /** Returns a system's name for readers. A variant of Hotpair is named after the variant. */
   static String titleOf(String system) {
+    if (system.startsWith(PEER)) {
+      return "Aeron Cluster"; // The system's name may end in its timeout.
+    }
     String variant = system.replaceFirst("^" + HOTPAIR + " ", "");
     return TITLES.getOrDefault(
         system, variant.substring(0, 1).toUpperCase(Locale.ROOT) + variant.substring(1));

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class ResultsPageTest {
+  /** Aeron Cluster has this name if its timeouts are reduced. */
+  private static final String PEER = "aeron-cluster-100ms";
+
   private static final Origin ORIGIN = new Origin("abc123", "", "Z80, 2 cores", "17 Acme", "1");
   private static final String README =
       "a\n" + ReadmeResults.BEGIN + "x\n" + ReadmeResults.END + "z";
@@ -96,13 +99,13 @@ class ResultsPageTest {
 
   private static SectionResult headline(String failure) {
     Map<String, Map<String, String>> systems = new LinkedHashMap<>();
-    List.of(Tables.HOTPAIR, Tables.PEER, Tables.OLDER).forEach(it -> systems.put(it, Map.of()));
+    List.of(Tables.HOTPAIR, PEER, Tables.OLDER).forEach(it -> systems.put(it, Map.of()));
     List<RunResult> runs =
         List.of(
             run(Tables.HOTPAIR, 1, 100),
             run(Tables.HOTPAIR, 2, 120),
             run(Tables.HOTPAIR, 3, 110),
-            run(Tables.PEER, 1, 440),
+            run(PEER, 1, 440),
             run(Tables.OLDER, 1, 220));
     String command = "./hotpair bench compare --rate 10000";
     BenchResult bench = BenchResult.of(command, null, systems, runs);
