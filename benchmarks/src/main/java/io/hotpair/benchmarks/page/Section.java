@@ -52,7 +52,7 @@ public enum Section {
   FAULTS(
       "matrix",
       "--runs 10",
-      "--runs 1 --chain --fault-for 1500",
+      "--runs 1 --chain --fault-for 2000",
       "--runs 1 --chain --fault-for 200 --cells stop:watchdog,cut:watchdog/");
 
   private final String command;
