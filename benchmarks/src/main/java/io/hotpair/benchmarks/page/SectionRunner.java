@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.engine.process.CommandException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,8 +72,14 @@ record SectionRunner(Path checkout, Profile profile, Inputs inputs, PrintWriter 
       }
     }
     int exitCode = process.onExit().join().exitValue();
-    // This throws during a shutdown, so an interrupted section is not stored.
-    Runtime.getRuntime().removeShutdownHook(stopper);
+    try {
+      Runtime.getRuntime().removeShutdownHook(stopper);
+    } catch (IllegalStateException shuttingDown) {
+      throw new CommandException(
+          "interrupted. The finished sections are stored. To measure the others, repeat this"
+              + " command with --resume",
+          shuttingDown);
+    }
     return exitCode == 0 ? "" : "exit code " + exitCode + ": " + last;
   }
 
