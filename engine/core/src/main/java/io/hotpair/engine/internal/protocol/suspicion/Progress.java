@@ -94,8 +94,8 @@ public final class Progress {
     long adoptionNs = node.adoptionStall.look(isDeaf, 0, own.version(), audibleNs);
     long longestNs = Math.max(journalNs, Math.max(applyNs, adoptionNs));
     boolean isNew = longestNs > timeoutNs && !node.isStuck();
-    if (isNew && isOnlyReachableMember(node, view)) {
-      return blameOthers(node, view, longestNs, nowNs);
+    if (isNew && (isOnlyReachableMember(node, view) || hasCutOffPrimary(node, view))) {
+      return blameCutOffMembers(view, longestNs, nowNs);
     }
     node.stuck(longestNs > timeoutNs || (isLiving && node.isStuck() && isCutOff(node)), nowNs);
     if (isNew) {
@@ -122,10 +122,20 @@ public final class Progress {
     return !isCutOff(node);
   }
 
-  private boolean blameOthers(NodeWatch spared, View view, long stalledNs, long nowNs) {
+  /**
+   * Returns whether this stalled node receives views from the watchdog, but its primary does not.
+   * The primary's network is then the likelier cause. Dropping the standbys one by one could leave
+   * only a broken one (L1).
+   */
+  private boolean hasCutOffPrimary(NodeWatch node, View view) {
+    NodeWatch primary = nodes.get(view.primaryId());
+    return !isCutOff(node) && isLiving(primary, view) && !primary.isStuck() && isCutOff(primary);
+  }
+
+  private boolean blameCutOffMembers(View view, long stalledNs, long nowNs) {
     boolean isNew = false;
     for (NodeWatch other : nodes.all()) {
-      if (other != spared && isLiving(other, view) && !other.isStuck()) {
+      if (isLiving(other, view) && !other.isStuck() && isCutOff(other)) {
         other.stuck(true, nowNs);
         events.stuck(
             other.nodeId(), other.report().incarnation(), StuckReason.VIEW, stalledNs, nowNs);

@@ -123,6 +123,17 @@ class GrayFailureTest {
   }
 
   @Test
+  void shouldKeepBothStandbysIfTheirPrimaryIsCutOff() {
+    FakeCluster three = FakeCluster.allHot(3);
+    three.node(0).held += 10;
+    three.node(0).hearsWatchdog = false;
+    three.node(0).watchdogSilentNs = 5_000 * MS;
+    three.run(1_100 * MS);
+
+    assertEquals(FakeCluster.members(three.node(1), three.node(2)), three.view().members());
+  }
+
+  @Test
   void shouldRestartTheTimeoutWhenTheViewChanges() {
     runMoving(900, primary);
     cluster.watchdog.onAdmitRequest(
