@@ -23,9 +23,9 @@ final class Focuses {
           detectedBy("members-hold-what-is-committed").scenario(Scenarios::interruptAdmission);
       case ADMIT_BY_AN_EARLIER_VIEWS_REQUEST ->
           detectedBy("members-hold-what-is-committed").scenario(Scenarios::repeatAdmitRequest);
-      case CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH,
-          ASK_FOR_THE_PREFIX_ONCE,
-          COUNT_A_HOLD_BEFORE_IT_IS_ALIGNED ->
+      case ASK_FOR_THE_PREFIX_ONCE ->
+          detectedBy("one-operation-per-sequence").scenario(Scenarios::interleaveEpochs);
+      case CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH, COUNT_A_HOLD_BEFORE_IT_IS_ALIGNED ->
           detectedBy("one-operation-per-sequence").scenario(Scenarios::divergeJournals);
       case PROMOTE_A_NODE_THAT_IS_NOT_A_MEMBER ->
           detectedBy(

@@ -53,6 +53,24 @@ final class Scenarios {
   }
 
   /**
+   * Gives each node epochs that the other lacks, so that alignment needs two requests. The old
+   * primary then rejoins after the other node has committed its own records.
+   */
+  void interleaveEpochs() {
+    partition(primary.endpoint(), standby.endpoint());
+    for (SimNode next : List.of(standby, primary, standby)) {
+      run(10);
+      watchdog.reassignPrimary(next);
+    }
+    run(10);
+    primary.crash(false, MS);
+    await(() -> !isMember(primary));
+    run(10);
+    connect(primary.endpoint(), standby.endpoint());
+    run(60);
+  }
+
+  /**
    * Delays the old primary's acks for its uncommitted records until they reach the new primary.
    * Then makes the old primary the primary again.
    */
