@@ -72,7 +72,7 @@ final class SmallerCommands {
     String bench = "--runs 1 --seconds 0.2 --warm-up 0 --size 0 --mtu 1408 --rate 500";
     LOADS.put("bench report", "");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
-    LOADS.put("bench throughput", "--runs 1 --seconds 0.2 --warm-up 0 --start 1 --p99-us 0.001");
+    LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
     LOADS.put("bench results", "--profile smoke --only idle");
     LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500");
     LOADS.put("bench crowd", "--runs 1 --count 2");
