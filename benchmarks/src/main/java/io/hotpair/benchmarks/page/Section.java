@@ -40,9 +40,9 @@ public enum Section {
       "--rate 10000 --runs 1 --warm-up 12 --seconds 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   KILLED(
-      "bench compare --peer aeron-cluster --peer-timeout-ms 100 WORKLOAD --measure failover",
+      "bench compare --peer aeron-cluster --peer-timeout-ms 100 OLDER WORKLOAD --measure failover",
       "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 3 --repeat 2 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 1 --warm-up 6 --repeat 3",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   STOPPED(
       "bench failover --blow stop WORKLOAD",

@@ -262,15 +262,6 @@ public enum Setting {
       "-1",
       "Core to pin the sequencing thread to. -1 disables pinning.",
       "you have isolated cores for the node"),
-  WARM_UP(
-      Task.THREADS,
-      "hotpair.warm.up",
-      choice(WarmUpMode.class),
-      "full",
-      "What a node warms up after it has started. `full` runs the failover code and the whole data"
-          + " path, with scratch instances of the service. If it is not set, the environment"
-          + " variable `HOTPAIR_WARM_UP` applies.",
-      "instances of your service have side effects, or tests start many nodes (`failover`)"),
   OUTPUT_LOG_BYTES(
       Task.DISK,
       "hotpair.output.log.bytes",
@@ -325,6 +316,15 @@ public enum Setting {
       whole(-1, 1023),
       "-1",
       "Core to pin the apply thread to, with dedicated threads. -1 disables pinning."),
+  WARM_UP(
+      Task.EXPERT,
+      "hotpair.warm.up",
+      choice(WarmUpMode.class),
+      "full",
+      "What a node warms up after it has started. `full` runs the failover code and the whole data"
+          + " path, with scratch instances of the service. Use `failover` if those instances would"
+          + " have side effects. If this is not set, the environment variable `HOTPAIR_WARM_UP`"
+          + " applies."),
   RING_SIZE(
       Task.EXPERT,
       "hotpair.ring.size",

@@ -142,7 +142,7 @@ final class StatusCommand extends Subcommand {
   private void printNode(NodeStatus own) {
     printf(
         ": %s in view %s, epoch %s (%s, rules version %d.%d); appended %s, committed %s, applied"
-            + " %s, lag %s; watchdog %s%s%n",
+            + " %s, lag %s%s; watchdog %s%n",
         own.role(),
         shortForm(own, "version"),
         shortForm(own, "epoch"),
@@ -153,10 +153,10 @@ final class StatusCommand extends Subcommand {
         grouped(own, "committed"),
         grouped(own, "applied"),
         grouped(own, "lag"),
+        warmth(own),
         own.known("watchdog silent ns").isEmpty()
             ? "never seen"
-            : "seen " + ms(own, "watchdog silent ns") + " ms ago",
-        warmth(own));
+            : "seen " + ms(own, "watchdog silent ns") + " ms ago");
   }
 
   /** Returns an empty string for a node whose build does not report whether it is warm. */
