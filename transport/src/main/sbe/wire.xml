@@ -351,15 +351,6 @@
     <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
   </sbe:message>
 
-  <sbe:message name="OutputsReceived" id="7196" sinceVersion="5" description="Subscriber to all nodes: acknowledges outputs, so that a second node need not send them.">
-    <field name="followerId" id="1" type="int64"/>
-    <field name="after" id="2" type="int64" description="The number in the previous acknowledgement."/>
-    <field name="number" id="3" type="int64" description="The subscriber has received all outputs up to this number."/>
-    <field name="checksumSum" id="4" type="int32" description="The sum of the checksums of the outputs from after + 1 to number, modulo 2^32."/>
-    <field name="ask" id="5" type="int32" description="The ask of the subscriber's latest Follow."/>
-    <field name="nodeId" id="6" type="int32" description="The node that was first to deliver the last output."/>
-  </sbe:message>
-
   <sbe:message name="Answer" id="7710" description="Node to client: a response, a session event or an output.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="status" id="2" type="AnswerStatus"/>

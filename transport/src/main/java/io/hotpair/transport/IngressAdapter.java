@@ -9,7 +9,6 @@ import io.hotpair.transport.sbe.AnsweredDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
-import io.hotpair.transport.sbe.OutputsReceivedDecoder;
 import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
 import io.hotpair.transport.sbe.SessionNameDecoder;
@@ -59,7 +58,6 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private final AnsweredDecoder answered = new AnsweredDecoder();
   private final FollowDecoder follow = new FollowDecoder();
   private final SessionNameDecoder sessionName = new SessionNameDecoder();
-  private final OutputsReceivedDecoder outputsReceived = new OutputsReceivedDecoder();
   private final SessionCloseDecoder sessionClose = new SessionCloseDecoder();
 
   /**
@@ -167,7 +165,6 @@ public final class IngressAdapter implements ControlledFragmentHandler {
           case SessionNameDecoder.TEMPLATE_ID -> onSessionName(buffer, offset, length);
           case SessionCloseDecoder.TEMPLATE_ID -> onSessionClose(buffer, offset, length);
           case FollowDecoder.TEMPLATE_ID -> onFollow(buffer, offset, length);
-          case OutputsReceivedDecoder.TEMPLATE_ID -> onOutputsReceived(buffer, offset, length);
           default -> {
             check.unknownTemplate(templateId);
             yield true;
@@ -211,15 +208,6 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private boolean isPayload(DirectBuffer buffer, int offset, int length, int blockLength) {
     return check.blockAndData(buffer, offset, length, blockLength)
         && check.field(check.dataLength(buffer, offset) <= Topology.MAX_PAYLOAD_LENGTH);
-  }
-
-  private boolean onOutputsReceived(DirectBuffer buffer, int offset, int length) {
-    if (!check.block(length, OutputsReceivedDecoder.BLOCK_LENGTH)) {
-      return true;
-    }
-    outputsReceived.wrap(
-        buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
-    return !check.node(outputsReceived.nodeId()) || handler.onOutputsReceived(outputsReceived);
   }
 
   private boolean onKeepAlive(DirectBuffer buffer, int offset, int length) {

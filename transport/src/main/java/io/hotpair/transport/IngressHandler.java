@@ -1,7 +1,6 @@
 package io.hotpair.transport;
 
 import io.hotpair.transport.sbe.FollowDecoder;
-import io.hotpair.transport.sbe.OutputsReceivedDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -132,17 +131,6 @@ public interface IngressHandler {
    * @return false to receive the message again.
    */
   default boolean onFollow(FollowDecoder follow) {
-    return true;
-  }
-
-  /**
-   * Handles a subscriber's acknowledgement of outputs. The default implementation ignores the
-   * message.
-   *
-   * @param received a decoder that is valid only during the call.
-   * @return false to receive the message again.
-   */
-  default boolean onOutputsReceived(OutputsReceivedDecoder received) {
     return true;
   }
 }

@@ -6,7 +6,6 @@ import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
-import io.hotpair.transport.sbe.OutputsReceivedEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
@@ -40,7 +39,6 @@ public final class IngressPublisher implements AutoCloseable {
   private final AnsweredEncoder answered = new AnsweredEncoder();
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
   private final FollowEncoder follow = new FollowEncoder();
-  private final OutputsReceivedEncoder outputsReceived = new OutputsReceivedEncoder();
   private final SessionNameEncoder sessionName = new SessionNameEncoder();
   private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
 
@@ -197,28 +195,6 @@ public final class IngressPublisher implements AutoCloseable {
   /** Sends the message from {@link #beginFollow} to all nodes. */
   public SendResult follow() {
     return send(follow.encodedLength());
-  }
-
-  /**
-   * Acknowledges a subscriber's outputs to all nodes.
-   *
-   * @param ask the ask of the subscriber's latest Follow message.
-   * @param nodeId the node that was first to deliver the last output.
-   * @param after the number in the previous acknowledgement.
-   * @param number the subscriber has received all outputs up to this number.
-   * @param checksumSum the sum of the checksums of the outputs between the two acknowledgements.
-   */
-  public SendResult outputsReceived(
-      long followerId, int ask, int nodeId, long after, long number, int checksumSum) {
-    outputsReceived
-        .wrapAndApplyHeader(scratch, 0, header)
-        .followerId(followerId)
-        .after(after)
-        .number(number)
-        .checksumSum(checksumSum)
-        .ask(ask)
-        .nodeId(nodeId);
-    return send(outputsReceived.encodedLength());
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.hotpair.transport.FrameRejections.Reason;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
-import io.hotpair.transport.sbe.OutputsReceivedDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
@@ -200,13 +199,7 @@ class FrameRefusalTest {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[frame.length + 2 * MARGIN]);
     buffer.putBytes(MARGIN, frame);
     switch (stream) {
-      case "SessionOpen",
-          "Offer",
-          "KeepAlive",
-          "Answered",
-          "SessionName",
-          "SessionClose",
-          "OutputsReceived" ->
+      case "SessionOpen", "Offer", "KeepAlive", "Answered", "SessionName", "SessionClose" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer" -> answers.onFrame(buffer, MARGIN, frame.length);
       case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest" ->
@@ -355,12 +348,6 @@ class FrameRefusalTest {
     @Override
     public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
       hear(sessionId);
-      return true;
-    }
-
-    @Override
-    public boolean onOutputsReceived(OutputsReceivedDecoder ack) {
-      hear(ack.followerId());
       return true;
     }
 

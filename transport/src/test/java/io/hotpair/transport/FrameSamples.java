@@ -14,7 +14,6 @@ import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
-import io.hotpair.transport.sbe.OutputsReceivedEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.RelayRequestEncoder;
@@ -240,10 +239,6 @@ final class FrameSamples {
     keep("Answered", buffer, answered.sessionId(1).clientSequence(2).nodeId(1).encodedLength());
     SessionNameEncoder name = new SessionNameEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionName", buffer, name.sessionId(1).putRequest(new byte[] {6}, 0, 1).encodedLength());
-    OutputsReceivedEncoder received =
-        new OutputsReceivedEncoder().wrapAndApplyHeader(buffer, 0, header);
-    received.followerId(1).after(2).number(3).checksumSum(4).ask(5).nodeId(1);
-    keep("OutputsReceived", buffer, received.encodedLength());
     SessionCloseEncoder close = new SessionCloseEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionClose", buffer, close.sessionId(1).encodedLength());
     AnswerEncoder answer = new AnswerEncoder().wrapAndApplyHeader(buffer, 0, header);

@@ -54,8 +54,6 @@ import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
-import io.hotpair.transport.sbe.OutputsReceivedDecoder;
-import io.hotpair.transport.sbe.OutputsReceivedEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
@@ -338,10 +336,6 @@ public final class MessageTargets {
                     .streamName("")
                     .clusterName("pair")),
         encode(
-            new OutputsReceivedEncoder()::wrapAndApplyHeader,
-            OutputsReceivedEncoder::limit,
-            e -> e.followerId(2).number(3).ask(1).nodeId(1)),
-        encode(
             new SessionNameEncoder()::wrapAndApplyHeader,
             SessionNameEncoder::limit,
             e -> e.sessionId(1).putRequest(NAME_REQUEST, 0, NAME_REQUEST.capacity())),
@@ -459,11 +453,6 @@ public final class MessageTargets {
     @Override
     public boolean onAnswered(long sessionId, long clientSequence, int nodeId) {
       return take();
-    }
-
-    @Override
-    public boolean onOutputsReceived(OutputsReceivedDecoder ack) {
-      return take(ack.followerId(), ack.after(), ack.number(), ack.checksumSum(), ack.ask());
     }
 
     @Override

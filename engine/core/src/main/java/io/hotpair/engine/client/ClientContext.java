@@ -190,8 +190,7 @@ public final class ClientContext {
     String pair = clusterName(settings);
     OutputListenerAdapter taker = new OutputListenerAdapter(outputListener, deliveries);
     Following following =
-        new Following(
-            sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport, settings);
+        new Following(sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport);
     taker.existing(following.merge()::existing);
     return following;
   }

@@ -100,8 +100,7 @@ public final class StreamFollower implements AutoCloseable {
             isKept ? positionFile.number() : context.lastNumber,
             isKept ? positionFile.epoch() : context.lastEpoch,
             taker,
-            transport,
-            context.settings);
+            transport);
     merge = following.merge();
     taker.existing(merge::existing);
   }

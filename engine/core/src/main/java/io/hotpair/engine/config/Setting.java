@@ -191,8 +191,8 @@ public enum Setting {
       "hotpair.second.answer.us",
       time(MICROSECONDS, 0, 100_000),
       "10000",
-      "Delay after which the primary also sends an answer or an output that the client has not"
-          + " confirmed. With 0, both nodes send at once.",
+      "Delay after which the primary also sends an answer that the client has not confirmed. With"
+          + " 0, both nodes answer at once.",
       "the network to the clients loses datagrams. In that case, set it to 0. You can "
           + "do so on the nodes, or only in an affected client's settings"),
   PATIENCE_FLOOR_US(

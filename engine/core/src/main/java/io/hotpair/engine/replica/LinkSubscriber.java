@@ -58,16 +58,7 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     if (following == null) {
       String pair = source.settings().get(Setting.CLUSTER);
       following =
-          new Following(
-              followerId,
-              0,
-              source.stream(),
-              pair,
-              number,
-              epoch,
-              next,
-              transport,
-              source.settings());
+          new Following(followerId, 0, source.stream(), pair, number, epoch, next, transport);
     } else {
       following.restart(number, epoch);
     }

@@ -4,7 +4,6 @@ import io.hotpair.engine.internal.output.OutputInbox;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.transport.IngressPublisher;
-import io.hotpair.transport.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
@@ -30,7 +29,6 @@ final class SimSubscriber implements OutputMerge.Taker {
   private final OutputRecord output = new OutputRecord();
   private OutputMerge merge;
   private OutputInbox inbox;
-  private IngressPublisher ingress;
   private long followerId;
   private long startedNs;
   private long number;
@@ -56,21 +54,14 @@ final class SimSubscriber implements OutputMerge.Taker {
     followerId = id;
     startedNs = sim.nowNs();
     merge = new OutputMerge(number, epoch, this);
-    inbox = new OutputInbox(merge, sim.parameters().secondAnswerNs(), this::sendAck);
+    inbox = new OutputInbox(merge);
     nextNs = sim.nowNs();
     asked = 0;
   }
 
-  private boolean sendAck(int ask, int nodeId, long after, long upTo, int checksumSum) {
-    return ingress.outputsReceived(followerId, ask, nodeId, after, upTo, checksumSum)
-        == SendResult.SENT;
-  }
-
   /** Sends the subscriber's position to the nodes if a report is due. */
-  void onTime(IngressPublisher publisher, String channel) {
+  void onTime(IngressPublisher ingress, String channel) {
     long nowNs = sim.nowNs();
-    ingress = publisher;
-    inbox.acknowledge(nowNs);
     merge.onTime(nowNs);
     if (nowNs < nextNs && merge.ask() == asked) {
       return;

@@ -4,7 +4,6 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
-import io.hotpair.transport.sbe.OutputsReceivedDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -122,22 +121,6 @@ final class ClientAdapter implements IngressHandler {
                   follow.responseStreamId(),
                   channel,
                   follow.actingVersion() >= FIRST_VERSION_WITH_PACKS));
-    }
-    return true;
-  }
-
-  @Override
-  public boolean onOutputsReceived(OutputsReceivedDecoder received) {
-    if (!unserved.isWaiting()) {
-      node.outputs()
-          .acks()
-          .add(
-              received.followerId(),
-              received.ask(),
-              received.nodeId() == node.protocol().self().nodeId(),
-              received.after(),
-              received.number(),
-              received.checksumSum());
     }
     return true;
   }

@@ -1,7 +1,5 @@
 package io.hotpair.engine.internal.client;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.output.OutputInbox;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.transport.ClientTransport;
@@ -32,7 +30,6 @@ public final class Following {
    *
    * @param stream the name of a public stream, or empty for the owner's stream.
    * @param clusterName the cluster to subscribe to, or empty for any cluster.
-   * @param settings the subscriber's settings.
    */
   public Following(
       long followerId,
@@ -42,21 +39,14 @@ public final class Following {
       long number,
       long epoch,
       OutputMerge.Taker taker,
-      ClientTransport transport,
-      Settings settings) {
+      ClientTransport transport) {
     this.followerId = followerId;
     this.owner = owner;
     this.stream = stream;
     this.clusterName = clusterName;
     this.transport = transport;
     merge = new OutputMerge(number, epoch, taker);
-    long delayNs = TimeUnit.MICROSECONDS.toNanos(settings.getLong(Setting.SECOND_ANSWER_US));
-    inbox = new OutputInbox(merge, delayNs, this::sendAck);
-  }
-
-  private boolean sendAck(int ask, int nodeId, long after, long number, int checksumSum) {
-    return transport.ingress().outputsReceived(followerId, ask, nodeId, after, number, checksumSum)
-        == SendResult.SENT;
+    inbox = new OutputInbox(merge);
   }
 
   /** Returns whether a status is addressed to a subscriber. */
@@ -102,7 +92,6 @@ public final class Following {
 
   /** Reports the subscriber's position to the nodes if a report is due. */
   public void onTime(long nowNs) {
-    inbox.acknowledge(nowNs);
     isReportDue |= merge.onTime(nowNs);
     if (merge.isStopped() || (!isReportDue && nowNs - nextReportNs < 0)) {
       return;

@@ -79,12 +79,7 @@ final class DelayedAnswers {
    * reach that client first.
    */
   boolean shouldDelay(SessionEgress egress) {
-    return egress.prefersOtherNode() && delayNs() > 0;
-  }
-
-  /** Returns how long this node delays a duplicate, which is 0 if it is the first to answer. */
-  long delayNs() {
-    return sharedRole.isFirstToAnswer() ? 0 : afterNs;
+    return afterNs > 0 && egress.prefersOtherNode() && !sharedRole.isFirstToAnswer();
   }
 
   /**

@@ -81,11 +81,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         : egress.channelTo(subscriber.responseStreamId(), subscriber.responseChannel());
   }
 
-  @Override
-  public long secondCopyDelayNs() {
-    return delayedAnswers.delayNs();
-  }
-
   /** Returns whether the outputs of all applied records are in the output log. */
   boolean areOutputsLogged() {
     return outputs == null || outputs.isFlushed();

@@ -113,26 +113,20 @@ final class Feed {
     return pack != null && !pack.isEmpty();
   }
 
-  /** Continues after an output that the subscriber has received from another node. */
-  void skipTo(OutputRecord output) {
-    pack.clear();
-    next = output.number() + 1;
-    epoch = output.epoch();
-    position = output.position();
-  }
-
   /**
-   * Sets where to look for the subscriber's answer channel. Outputs that are sent on that channel
-   * share a datagram with the answers. Only the apply thread may use it, so pass {@link
-   * OutputSender.Clients#NONE} before another thread gets the feed.
+   * Lets this feed use the subscriber's answer channel, where outputs share a datagram with the
+   * answers. The two channels are not ordered, so the feed switches only when its own channel has
+   * delivered everything. Call this on the apply thread.
+   *
+   * @param received the last number that the subscriber has reported.
    */
-  void share(OutputSender.Clients clients) {
-    shared = clients;
+  void share(OutputSender.Clients clients, long received) {
+    shared = received >= lastOnOwnChannel ? clients : OutputSender.Clients.NONE;
   }
 
-  /** Returns the number of the last output that was sent on this feed's own channel, or 0. */
-  long lastOnOwnChannel() {
-    return lastOnOwnChannel;
+  /** Returns to this feed's own channel. Call this before another thread gets the feed. */
+  void stopSharing() {
+    shared = OutputSender.Clients.NONE;
   }
 
   private boolean sendOutputs(

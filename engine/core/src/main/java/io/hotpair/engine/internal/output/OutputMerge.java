@@ -75,8 +75,6 @@ public final class OutputMerge {
   private long known;
   private long existing;
   private int ask;
-  private int firstNodeId;
-  private int checksumSum;
   private long timeoutNs = MIN_TIMEOUT_NS;
   private long progressNs;
   private long goneSinceNs;
@@ -121,8 +119,6 @@ public final class OutputMerge {
     number = next;
     epoch = output.epoch();
     checksums[(int) next & (CHECKED - 1)] = output.checksum();
-    checksumSum += output.checksum();
-    firstNodeId = nodeId;
     onProgress(nowNs);
     taker.onOutput(output);
   }
@@ -264,16 +260,6 @@ public final class OutputMerge {
 
   public long epoch() {
     return epoch;
-  }
-
-  /** Returns the id of the node whose copy of the last delivered output arrived first. */
-  int firstNodeId() {
-    return firstNodeId;
-  }
-
-  /** Returns the sum of the checksums of all delivered outputs, which wraps around. */
-  int checksumSum() {
-    return checksumSum;
   }
 
   /**

@@ -52,20 +52,11 @@ public final class OutputSender {
     default AnswerChannel answerChannel(FollowRequest subscriber) {
       return null;
     }
-
-    /**
-     * Returns how long this node delays outputs that another node usually delivers first. The
-     * result is 0 on the node that is first to answer.
-     */
-    default long secondCopyDelayNs() {
-      return 0;
-    }
   }
 
   /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
   private static final class Follower {
     private final AheadCheck ahead = new AheadCheck();
-    private LiveFeed live;
     private Feed feed;
     private FollowRequest latest;
     private boolean isLate;
@@ -105,7 +96,7 @@ public final class OutputSender {
   private final List<Follower> followers = new ArrayList<>();
   private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
   private final RecentOutputs recent = new RecentOutputs();
-  private final OutputAcks acks = new OutputAcks(this::onAck);
+  private final OutputRecord output = new OutputRecord();
   private final AtomicLong said = new AtomicLong();
 
   /**
@@ -163,20 +154,6 @@ public final class OutputSender {
     requests.add(request);
   }
 
-  /** Returns the queue for the subscribers' acknowledgements. */
-  public OutputAcks acks() {
-    return acks;
-  }
-
-  private void onAck(long id, int ask, boolean isOwn, long after, long number, int checksumSum) {
-    Follower follower = byId.get(id);
-    if (follower != null
-        && follower.feed.request().ask() == ask
-        && follower.feed.request().acceptsPacks()) {
-      follower.live.onAck(isOwn, after, number, checksumSum);
-    }
-  }
-
   /** Notes the epoch of a view that the active watchdog has published. Thread-safe. */
   public void onCurrentEpoch(long epoch) {
     publishedEpoch.lazySet(epoch);
@@ -216,7 +193,6 @@ public final class OutputSender {
       log.flush(); // an output is logged before it is sent (O4)
       log.pollCopies();
     }
-    acks.poll();
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {
         onRequest(request, nowNs);
@@ -229,7 +205,7 @@ public final class OutputSender {
       return;
     }
     if (isAnswering) {
-      sendInTurn(nowNs);
+      sendInTurn();
     }
     if (nowNs - nextStatusNs >= 0) {
       nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, followers.size() * STATUS_SHARE_NS);
@@ -241,25 +217,45 @@ public final class OutputSender {
    * Serves the subscribers round-robin, until each has had a turn or {@link #MAX_PER_CYCLE} is
    * reached.
    */
-  private void sendInTurn(long nowNs) {
+  private void sendInTurn() {
     long looked = 0;
     for (int i = 0; i < followers.size() && looked < MAX_PER_CYCLE; i++) {
       nextInTurn = (nextInTurn + 1) % followers.size();
       Follower follower = followers.get(nextInTurn);
       if (!follower.isLate && !follower.feed.isStopped()) {
         long before = follower.feed.position();
-        if (!follower.live.send(follower.feed, clients, nowNs)) {
-          handOver(follower);
-        }
+        send(follower);
         looked += follower.isLate ? 1 : follower.feed.position() - before;
       }
     }
   }
 
+  /** Sends a caught-up subscriber its new outputs, until there is back pressure. */
+  private void send(Follower follower) {
+    Feed feed = follower.feed;
+    feed.share(clients, follower.latest.number());
+    for (long position = feed.position() + 1; position <= streams.position(); position++) {
+      if (!recent.contains(position)) {
+        feed.flush();
+        handOver(follower);
+        return;
+      }
+      if (recent.stream(position) == feed.streamId()) {
+        DirectBuffer record = recent.record(position);
+        int length = recent.length(position);
+        if (!feed.send(output.wrap(record, 0, length), record, 0, length)) {
+          return;
+        }
+      }
+      feed.position(position);
+    }
+    feed.flush();
+  }
+
   private void handOver(Follower follower) {
     long streamId = follower.feed.streamId();
     follower.isLate = true;
-    follower.feed.share(Clients.NONE);
+    follower.feed.stopSharing();
     late.take(
         new LaggingFeed(
             follower.feed,
@@ -309,7 +305,6 @@ public final class OutputSender {
       nextStatusNs = nowNs;
     }
     Follower follower = new Follower();
-    follower.live = new LiveFeed(streams, recent);
     follower.heardNs = nowNs;
     follower.latest = request;
     follower.feed =
@@ -339,7 +334,6 @@ public final class OutputSender {
     } else if (follower.latest.ask() > follower.feed.request().ask()) {
       follower.feed = follower.feed.restarted(follower.latest);
       follower.ahead.reset();
-      follower.live.reset();
       begin(follower);
     }
   }

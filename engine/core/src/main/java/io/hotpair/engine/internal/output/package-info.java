@@ -10,8 +10,7 @@
  * </pre>
  *
  * <p>A subscriber periodically reports the last output number that it has. Every node that answers
- * clients sends it the later outputs that it has not acknowledged, and the subscriber uses the
- * first copy of each number. The apply thread must never wait for a subscriber, so slow subscribers
- * are served from the log.
+ * clients sends it all later outputs, and the subscriber uses the first copy of each number. The
+ * apply thread must never wait for a subscriber, so slow subscribers are served from the log.
  */
 package io.hotpair.engine.internal.output;

@@ -27,23 +27,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what two nodes send to one subscriber. Node 0 is the first to answer. */
+/** Tests what two nodes send to one subscriber. */
 @Tag("slow")
 class OutputDeliveryTest implements OutputMerge.Taker {
-  private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long OWNER = 7;
   private static final int PLAIN_RECORD_LENGTH = 100;
 
   @TempDir private Path directory;
   private final OutputMerge merge = new OutputMerge(0, 0, this);
-  private final OutputInbox inbox = new OutputInbox(merge, DELAY_NS, this::sendAck);
+  private final OutputInbox inbox = new OutputInbox(merge);
   private final List<TestNode> nodes = new ArrayList<>();
   private TestNode first;
   private TestNode second;
   private long nowNs;
   private long received;
-  private int acks;
   private String stopped = "";
 
   /** A channel to the subscriber that counts its messages with outputs. */
@@ -80,7 +78,6 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   }
 
   private final class TestNode implements ReplicatedService, AnswerOutput, OutputSender.Clients {
-    private final int id;
     private final Channel own;
     private final LaggingFeeds late = new LaggingFeeds(() -> {}, why -> stopped = why);
     private final ChronicleJournal journal;
@@ -88,14 +85,11 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     private final OutputSender sender;
     private Channel answers;
     private Outputs outputs;
-    private long delayNs;
     private long published;
     private long wrongAt;
 
     TestNode(int id) {
-      this.id = id;
       own = new Channel(id);
-      delayNs = id * DELAY_NS;
       journal =
           ChronicleJournal.open(
               new ChronicleJournal.Context()
@@ -128,11 +122,6 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     @Override
     public AnswerChannel answerChannel(FollowRequest subscriber) {
       return answers;
-    }
-
-    @Override
-    public long secondCopyDelayNs() {
-      return delayNs;
     }
 
     @Override
@@ -197,14 +186,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
         node.publish(outputsEach, Long.BYTES);
         node.poll();
       }
-      inbox.acknowledge(nowNs);
     }
-  }
-
-  private boolean sendAck(int ask, int nodeId, long after, long number, int checksumSum) {
-    acks++;
-    nodes.forEach(n -> n.sender.acks().add(1, ask, n.id == nodeId, after, number, checksumSum));
-    return true;
   }
 
   @Test
@@ -236,31 +218,20 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     follow(second, false);
     run(20, 50);
     assertEquals(List.of(1_000, 1_000), List.of(first.own.records, second.own.records));
-    assertEquals(0, first.own.packs + second.own.packs + acks);
+    assertEquals(0, first.own.packs + second.own.packs);
   }
 
   @Test
-  void shouldNotAcknowledgeWhileAnOlderNodeSends() {
+  void shouldMergeThePacksOfOneNodeWithTheRecordsOfAnOlderNode() {
     follow(first, true);
     follow(second, false);
     run(20, 50);
     assertEquals(1_000, received);
-    assertEquals(0, acks);
+    assertEquals("", stopped);
   }
 
   @Test
-  void shouldNotSendWhatTheSubscriberHasAcknowledged() {
-    followBoth();
-    run(5, 20);
-    int packs = second.own.packs;
-    run(100, 20);
-    assertEquals(packs, second.own.packs);
-    assertEquals(2_100, received);
-    assertTrue(acks <= 27, acks + " acks");
-  }
-
-  @Test
-  void shouldSendAfterTheDelayAndThenAtOnceIfTheOtherNodeIsSilent() {
+  void shouldDeliverWithoutAPauseIfOneNodeFallsSilent() {
     followBoth();
     run(50, 20);
     first.own.isLosing = true;
@@ -269,19 +240,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldSendDelayedOutputsAtOnceAfterAFailover() {
-    followBoth();
-    run(50, 20);
-    first.own.isLosing = true;
-    run(2, 20);
-    assertEquals(1_000, received);
-    second.delayNs = 0;
-    second.poll();
-    assertEquals(1_040, received);
-  }
-
-  @Test
-  void shouldRevealADivergenceInOutputsThatWouldBeSkipped() {
+  void shouldRevealADivergenceInsideAPack() {
     followBoth();
     second.wrongAt = 510;
     run(50, 20);
@@ -328,7 +287,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     first.poll();
     assertEquals(List.of(2, 0), List.of(first.own.packs, first.answers.packs));
 
-    run(5, 0);
+    first.sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", received, 1, 1, "", true));
     run(3, 1);
     assertEquals(List.of(2, 3), List.of(first.own.packs, first.answers.packs));
     assertEquals(14, received);
