@@ -16,8 +16,10 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -25,7 +27,9 @@ import org.agrona.concurrent.SystemNanoClock;
  * exercises all of a node's code and none of Aeron's. A single thread drives all nodes.
  */
 public final class PipelinePair implements AutoCloseable {
-  private static final long SESSION = 1;
+  static final long SESSION = 1;
+  static final String CHANNEL = "aeron:ipc";
+
   private static final long TIMEOUT_NS = 10_000_000_000L;
 
   /** Acks are not delayed for batching, because there are no datagrams that they could share. */
@@ -35,6 +39,7 @@ public final class PipelinePair implements AutoCloseable {
   private final DirectNetwork network =
       // All nodes are members from the start, so there are no admission requests.
       new DirectNetwork((version, newcomerId) -> {}, SystemNanoClock.INSTANCE);
+  private final Long2LongHashMap lastOutputs = new Long2LongHashMap(-1);
   private long opened;
   private long answers;
   private long clientSequence;
@@ -45,6 +50,12 @@ public final class PipelinePair implements AutoCloseable {
    * @param journals one journal per node, which the caller must close
    */
   public PipelinePair(List<Journal> journals, Supplier<ReplicatedService> services) {
+    this(journals, services, (node, id) -> {});
+  }
+
+  /** Like the public constructor, but passes each node and its id to {@code setUp} first. */
+  PipelinePair(
+      List<Journal> journals, Supplier<ReplicatedService> services, ObjIntConsumer<Node> setUp) {
     List<Member> members = new ArrayList<>();
     for (int id = 0; id < journals.size(); id++) {
       members.add(new Member(id, 1));
@@ -57,6 +68,7 @@ public final class PipelinePair implements AutoCloseable {
               network.output(id, CountingChannel::new),
               new QuietEvents(),
               new NodeClocks(new HostClocks(id), SystemNanoClock.INSTANCE)));
+      setUp.accept(nodes.get(id), id);
       nodes.get(id).onRegistered(1);
       network.join(nodes.get(id));
     }
@@ -69,7 +81,7 @@ public final class PipelinePair implements AutoCloseable {
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     while (opened < nodes.size()) {
       duty(); // The nodes need the current time before they can handle a client.
-      nodes.forEach(node -> node.ingress().onSessionOpen(SESSION, 1, "aeron:ipc"));
+      nodes.forEach(node -> node.ingress().onSessionOpen(SESSION, 1, CHANNEL));
       if (System.nanoTime() - deadlineNs > 0) {
         throw new IllegalStateException("no session was opened: " + opened);
       }
@@ -117,6 +129,14 @@ public final class PipelinePair implements AutoCloseable {
   }
 
   /**
+   * Returns the number of the last output that was sent to a subscriber. The result is -1 until a
+   * node has reported the stream's position to that subscriber.
+   */
+  long lastOutputTo(long subscriberId) {
+    return lastOutputs.get(subscriberId);
+  }
+
+  /**
    * Returns how often the primary has tried to send a live record, including attempts that were
    * back-pressured.
    */
@@ -145,6 +165,12 @@ public final class PipelinePair implements AutoCloseable {
         int length) {
       if (status == Status.SESSION_OPENED) {
         opened++;
+      } else if (status == Status.OUTPUT || status == Status.OUTPUT_PACK) {
+        lastOutputs.put(sessionId, operation);
+      } else if (status == Status.OUTPUTS_UP_TO) {
+        lastOutputs.put(sessionId, Math.max(0, lastOutputTo(sessionId)));
+      } else if (status.isAboutOutputs()) {
+        throw new IllegalStateException("a subscription has ended: " + status);
       } else {
         answers++;
       }
