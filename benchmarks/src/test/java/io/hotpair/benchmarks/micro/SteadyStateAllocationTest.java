@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.hotpair.benchmarks.system.Recipients;
+import io.hotpair.benchmarks.system.ServiceCall;
+import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kv.KeyValueService;
@@ -12,6 +15,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class SteadyStateAllocationTest {
   private static final int WINDOW = 200_000;
+  private static final int BATCH = 100;
   private static final int SLOT = 128;
   private static final int MOST_WINDOWS = 12;
   private static final double MOST_BYTES_PER_OPERATION = 0.01;
@@ -35,6 +40,34 @@ final class SteadyStateAllocationTest {
   @Test
   void shouldAllocateNothingPerOrderOnPrimaryAndStandby() {
     requireNone(Workload.ORDERS, OrderBookService::new);
+  }
+
+  @Test
+  void shouldAllocateNothingPerOrderWhileSendingAllOutputsOfTheHeadlineWorkload() {
+    TradingDay day = TradingDay.generate(1);
+    long own = Thread.currentThread().getId();
+    try (HeadlinePipeline pipeline = new HeadlinePipeline(day)) {
+      double least = Double.MAX_VALUE;
+      int windows = 0;
+      for (; windows < MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; windows++) {
+        long bytes = 0;
+        for (int done = 0; done < WINDOW; done += BATCH) {
+          // Keep-alives allocate per second. Counting them would make a slow machine fail.
+          pipeline.keepAlive();
+          long before = threads.getThreadAllocatedBytes(own);
+          for (int i = 0; i < BATCH; i++) {
+            pipeline.trade();
+          }
+          bytes += threads.getThreadAllocatedBytes(own) - before;
+        }
+        least = Math.min(least, bytes / (double) WINDOW);
+      }
+      assertTrue(least < MOST_BYTES_PER_OPERATION, "bytes per operation: " + least);
+      ExpectedOutputs expected = new ExpectedOutputs(day, windows * WINDOW);
+      assertTrue(expected.owner > 0, "the workload has fills");
+      assertEquals(expected.owner, pipeline.ownerOutputs());
+      assertEquals(expected.subscriber, pipeline.subscriberOutputs());
+    }
   }
 
   /**
@@ -76,5 +109,31 @@ final class SteadyStateAllocationTest {
     }
     pair.awaitAnswers(expected);
     return (threads.getThreadAllocatedBytes(own) - before) / (double) WINDOW;
+  }
+
+  /** Counts the outputs of an order book that runs without a node. */
+  private static final class ExpectedOutputs implements Recipients {
+    private long owner;
+    private long subscriber;
+
+    ExpectedOutputs(TradingDay day, int count) {
+      ServiceCall book = new ServiceCall(new OrderBookService(), this);
+      book.activateLatestVersion();
+      OperationSource orders = day.repeated();
+      UnsafeBuffer order = new UnsafeBuffer(new byte[orders.longest()]);
+      for (int i = 0; i < count; i++) {
+        book.apply(order, 0, orders.next(order, 0), 0);
+      }
+    }
+
+    @Override
+    public void toOwner(DirectBuffer buffer, int offset, int length) {
+      owner++;
+    }
+
+    @Override
+    public void toSubscriber(DirectBuffer buffer, int offset, int length) {
+      subscriber++;
+    }
   }
 }
