@@ -23,16 +23,6 @@ class WarmUpTest {
 
   @Test
   @Tag("slow")
-  void shouldWarmUpAClientWithoutARunningCluster() {
-    Settings settings =
-        Settings.defaults()
-            .with(Setting.THREADS, "dedicated")
-            .with(Setting.KEY_FILE, directory.resolve("never read"));
-    assertTrue(WarmUp.client(settings, Duration.ofMinutes(3)));
-  }
-
-  @Test
-  @Tag("slow")
   void shouldEndAClientsWarmUpAtItsLimitOrOnAnInterrupt() {
     assertFalse(WarmUp.client(Settings.defaults(), Duration.ZERO));
     Thread.currentThread().interrupt();

@@ -49,8 +49,7 @@ public final class RepairProbe implements ControlHandler {
   public RepairProbe(int nodeId, long registerId, long version, StoredView stored) {
     this.nodeId = nodeId;
     // The node may have promised a ballot whose takeover failed. It has no records from that
-    // ballot,
-    // and the serving watchdog cannot learn of the promise until the node is repaired.
+    // ballot, and the serving watchdog cannot learn of the promise until the node is repaired.
     boolean isStoredCurrent = stored.view().version() >= Math.max(1, version);
     this.registerId = isStoredCurrent ? stored.registerId() : registerId;
     this.version = Math.max(version, stored.view().version());

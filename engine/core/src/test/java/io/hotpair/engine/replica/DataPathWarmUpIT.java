@@ -36,13 +36,11 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the warm-up of a real node. The node is alone in its cluster, which halves the cost. */
-@Tag("slow")
-class DataPathWarmUpTest {
+class DataPathWarmUpIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path directory;
