@@ -43,16 +43,20 @@ class ArchiveIT {
 
   @BeforeAll
   static void unpack() throws IOException, InterruptedException {
-    Path unpacked = Files.createDirectory(directory.resolve("un packed"));
-    Path target = HOME.resolve("engine/dist/target");
-    run(new ProcessBuilder("tar", "-xzf", only(target, "*.tar.gz") + "", "-C", unpacked + ""));
-    archive = only(unpacked, "*");
+    archive = unpackInto("un packed");
     Path tools = Files.createDirectory(directory.resolve("bin"));
     for (String tool : TOOLS) {
       Path caller = tools.resolve(tool);
       Files.writeString(caller, "#!/bin/sh\nexec '" + found(tool) + "' \"$@\"\n");
       assertTrue(caller.toFile().setExecutable(true));
     }
+  }
+
+  private static Path unpackInto(String name) throws IOException, InterruptedException {
+    Path unpacked = Files.createDirectory(directory.resolve(name));
+    Path target = HOME.resolve("engine/dist/target");
+    run(new ProcessBuilder("tar", "-xzf", only(target, "*.tar.gz") + "", "-C", unpacked + ""));
+    return only(unpacked, "*");
   }
 
   @Test
@@ -123,23 +127,25 @@ class ArchiveIT {
   @Test
   void shouldLoadClassesFromTheClassDataArchiveUntilAJarChanges()
       throws IOException, InterruptedException {
+    // JDK 17 does not archive the classes of a jar whose path has a space.
+    Path own = unpackInto("plain");
     String fromArchive = "io.hotpair.engine.cli.Hotpair source: shared objects file";
-    assertFalse(runWith("--version", "-Xlog:class+load").contains(fromArchive));
+    assertFalse(runWith(own, "--version", "-Xlog:class+load").contains(fromArchive));
 
-    assertTrue(runWith("cache", "").startsWith("created " + archive.toRealPath().resolve("lib")));
-    assertTrue(runWith("--version", "-Xlog:class+load").contains(fromArchive));
-    assertTrue(runWith("--version", "-XX:-UseCompressedOops").matches("hotpair \\S+\\R"));
+    assertTrue(runWith(own, "cache", "").startsWith("created " + own.toRealPath().resolve("lib")));
+    assertTrue(runWith(own, "--version", "-Xlog:class+load").contains(fromArchive));
+    assertTrue(runWith(own, "--version", "-XX:-UseCompressedOops").matches("hotpair \\S+\\R"));
 
-    Path jar = only(archive.resolve("lib"), "hotpair-core-*.jar");
+    Path jar = only(own.resolve("lib"), "hotpair-core-*.jar");
     Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
-    String loaded = runWith("--version", "-Xlog:class+load");
+    String loaded = runWith(own, "--version", "-Xlog:class+load");
     assertFalse(loaded.contains(fromArchive));
     assertTrue(loaded.contains("java.lang.Object source: shared objects file"), "the JDK's own");
   }
 
-  private static String runWith(String command, String jvmOptions)
+  private static String runWith(Path own, String command, String jvmOptions)
       throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(archive.resolve("hotpair").toString(), command);
+    ProcessBuilder builder = new ProcessBuilder(own.resolve("hotpair").toString(), command);
     builder.environment().put("JAVA_HOME", JAVA.getParent().getParent().toString());
     builder.environment().put("HOTPAIR_JAVA_OPTIONS", jvmOptions);
     return run(builder);
