@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Evaluates the nodes' responses to a standby watchdog. It determines the view from which a
@@ -183,8 +184,7 @@ final class TakeoverQuorum {
     StoredView stored = highestView();
     boolean isBehind = stored.view().version() > register.read().version();
     List<ProcessRegistration> registrations =
-        withAcceptedStorages(
-            isBehind ? stored.registrations() : register.metadata().registrations());
+        withAcceptedStorages(isBehind ? stored.registrations() : ownRegistrationsFor(stored));
     List<Answer> relevant =
         promises.all().stream()
             .filter(
@@ -197,6 +197,20 @@ final class TakeoverQuorum {
         RegisterContent.rebuildMetadata(
             register, ballot, stored, registrations, relevant, wireVersion());
     return new RegisterContent(ballot, clusterId(), view, former, metadata);
+  }
+
+  /**
+   * Returns the register's registrations, and those that the stored view needs in addition. The
+   * register may be ahead by views that no node has stored, and may have dropped the stored view's
+   * members. Without their directories, a process in any directory could replace them (I1).
+   */
+  private List<ProcessRegistration> ownRegistrationsFor(StoredView stored) {
+    ClusterMetadata own = register.metadata();
+    return Stream.concat(
+            stored.registrations().stream()
+                .filter(each -> stored.needs(each.member()) && own.storage(each.member()) == null),
+            own.registrations().stream())
+        .toList();
   }
 
   /** Returns the cluster's id, or 0 if neither the register nor a node's response contains it. */
