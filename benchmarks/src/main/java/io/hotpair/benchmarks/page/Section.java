@@ -12,22 +12,22 @@ public enum Section {
   HEADLINE(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure cost",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 1 --warm-up 20 --seconds 6",
+      "--rate 10000 --runs 1 --warm-up 45 --seconds 6",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   THROUGHPUT(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure throughput",
       "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
-      "--start 40000 --precision 15 --runs 1 --warm-up 10 --seconds 2",
+      "--start 40000 --precision 15 --runs 1 --warm-up 20 --seconds 2",
       "--start 1 --p99-us 0.001 --runs 1 --warm-up 0 --seconds 1"),
   COLD(
       "bench compare --peer aeron-cluster WORKLOAD --warm-up 0",
       "--rate 5000 --runs 5 --seconds 5",
-      "--rate 5000 --runs 1 --seconds 5",
+      "--rate 5000 --runs 3 --seconds 5",
       "--rate 500 --runs 1 --seconds 0.2"),
   BURST(
       "bench burst WORKLOAD",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 10",
-      "--rate 10000 --runs 1 --warm-up 10 --seconds 3",
+      "--rate 10000 --runs 1 --warm-up 22 --seconds 3",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2 --idle 0"),
   IDLE(
       "bench idle WORKLOAD",
