@@ -47,7 +47,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The headline workload is the sample order book with its outputs and a subscriber, at an Ethernet MTU. Aeron Cluster runs the
         same order book on three nodes, and sends the same outputs through its egress. *Run-queue delay* is the time for which a thread
-        was ready to run but had no core.
+        was ready to run but had no core. If a system's warm-up load reached `--warm-up`, that system was still compiling.
         """,
         List.of(
             P50,
@@ -61,7 +61,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
             Row.of("Disk bytes per operation", "disk bytes/op"),
             UNANSWERED,
             RUN_QUEUE,
-            STALLED));
+            STALLED,
+            Row.count("Warm-up load, s", "warm-up s")));
   }
 
   private static SectionLayout throughput() {
@@ -106,6 +107,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
             Row.of("Steady state, p99, µs", "steady p99 µs"),
             Row.of("Ratio of p99", "p99 / steady"),
             Row.count("False suspicions", "false suspicions"),
+            Row.count("Nodes' compiler time in the first two seconds, ms", "nodes JIT ms"),
+            Row.count("Client's compiler time in the first two seconds, ms", "client JIT ms"),
             UNANSWERED,
             GAP));
   }

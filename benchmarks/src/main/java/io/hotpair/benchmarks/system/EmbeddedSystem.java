@@ -85,6 +85,13 @@ record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSyste
       return replica.role() == ReplicaRole.PRIMARY && members() == 2;
     }
 
+    /** The embedded replica has no event log, and a node that was killed never becomes warm. */
+    @Override
+    public boolean isWarm() {
+      boolean isAlone = members() == 1 && !node(OTHER_ID).isAlive();
+      return replica.status().isWarm() && (isAlone || isWarm(OTHER_ID));
+    }
+
     @Override
     public LoadTarget connect(LoadTarget.AnswerSink sink) {
       return new EmbeddedTarget(replica, sink);

@@ -102,7 +102,7 @@ class HotpairProcesses extends RunningSystem {
     return site.pair().nodeIds().stream().allMatch(this::isWarm);
   }
 
-  private boolean isWarm(int nodeId) {
+  boolean isWarm(int nodeId) {
     long fromNs = restartedNs.getOrDefault(nodeId, Long.MIN_VALUE);
     return observer.logs().first(fromNs, e -> e.isFrom(nodeId) && endsWarmUp(e)) != null;
   }
