@@ -29,7 +29,10 @@ public final class ClientRelay {
    */
   static final long DELAY_NS = 10_000_000;
 
-  /** The maximum number of clients that the relay tracks while they wait for a session to open. */
+  /**
+   * The maximum number of clients that the relay tracks while they wait for a session to open. The
+   * same number may wait for a session name.
+   */
   static final int MAX_OPENING = 1024;
 
   private static final long SWEEP_INTERVAL_NS = 1_000_000_000;
@@ -56,6 +59,9 @@ public final class ClientRelay {
    * Maps each requested session id to the time of the client's first request to open the session.
    */
   private final Long2LongHashMap openingSinceNs = new Long2LongHashMap(ABSENT);
+
+  /** Maps each session id to the time of its first request about a session name. */
+  private final Long2LongHashMap namingSinceNs = new Long2LongHashMap(ABSENT);
 
   /** The current epoch if this node is a hot standby, and 0 otherwise. */
   private long epoch;
@@ -140,6 +146,7 @@ public final class ClientRelay {
     nextSweepNs = nowNs + SWEEP_INTERVAL_NS;
     hasForwarded = false;
     openingSinceNs.clear();
+    namingSinceNs.clear();
     Long2LongHashMap.KeyIterator ids = forwardedUpTo.keySet().iterator();
     while (ids.hasNext()) {
       if (sequences.last(ids.nextValue()) == ClientSequences.UNKNOWN) {
@@ -228,13 +235,7 @@ public final class ClientRelay {
 
   /** Handles a request to open a new session. The client repeats the request until it succeeds. */
   void onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    if (!isStandby()) {
-      return;
-    }
-    long sinceNs = openingSinceNs.get(sessionId);
-    if (sinceNs == ABSENT && openingSinceNs.size() < MAX_OPENING) {
-      openingSinceNs.put(sessionId, nowNs);
-    } else if (sinceNs == ABSENT || nowNs - sinceNs >= DELAY_NS) {
+    if (isStandby() && isOverdue(openingSinceNs, sessionId)) {
       if (forwardedUpTo.size() < maxRelayed) {
         start(sessionId);
       }
@@ -243,10 +244,23 @@ public final class ClientRelay {
   }
 
   /**
-   * Forwards a request about a session name to the primary, if the session is being relayed. The
-   * client repeats the request until it receives a reply.
+   * Records a request that the client repeats until it succeeds. Returns whether the client has
+   * been asking for {@link #DELAY_NS}, or the table has no room to find that out.
    */
+  private boolean isOverdue(Long2LongHashMap firstRequestsNs, long sessionId) {
+    long sinceNs = firstRequestsNs.get(sessionId);
+    if (sinceNs == ABSENT && firstRequestsNs.size() < MAX_OPENING) {
+      firstRequestsNs.put(sessionId, nowNs);
+      return false;
+    }
+    return sinceNs == ABSENT || nowNs - sinceNs >= DELAY_NS;
+  }
+
+  /** Handles a request about a session name. The client repeats it until it receives a reply. */
   void onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    if (isStandby() && isOverdue(namingSinceNs, sessionId)) {
+      start(sessionId);
+    }
     if (isRelayed(sessionId)) {
       note(output.relaySessionName(sessionId, buffer, offset, length));
     }
@@ -309,9 +323,9 @@ public final class ClientRelay {
 
   /**
    * Returns the number of relayed sessions plus the number of tracked clients that are waiting for
-   * a session.
+   * a session or a session name.
    */
   public int size() {
-    return forwardedUpTo.size() + openingSinceNs.size();
+    return forwardedUpTo.size() + openingSinceNs.size() + namingSinceNs.size();
   }
 }

@@ -164,6 +164,18 @@ class ClientRelayTest {
   }
 
   @Test
+  void shouldRelayARepeatedNameRequestOfASessionThatOpenedDirectly() {
+    pair.isCut = true;
+    pair.openName(1, "gateway", 0);
+    pair.pass(20 * MS);
+    assertEquals(0, pair.relayed);
+
+    pair.openName(1, "gateway", 0);
+    pair.pass(HOPS_NS);
+    assertAnswered("SESSION_NAME 1.0");
+  }
+
+  @Test
   void shouldKeepAnIdleSessionAliveOnlyWhileItsClientLives() {
     pair.isCut = true;
     keepAliveFor(3 * RelayPair.SESSION_TIMEOUT_NS);
