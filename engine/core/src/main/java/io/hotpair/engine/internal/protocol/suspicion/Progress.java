@@ -76,7 +76,7 @@ public final class Progress {
     NodeReport own = node.report();
     boolean isLiving = isLiving(node, view);
     boolean isBehindPrimary = false;
-    boolean hasAppliedLess = false;
+    boolean isBehindInApplying = false;
     boolean isDeaf = false;
     List<Member> members = view.members();
     for (int i = 0; isLiving && i < members.size(); i++) {
@@ -84,13 +84,13 @@ public final class Progress {
       if (other != node && !other.isStuck() && isLiving(other, view)) {
         NodeReport report = other.report();
         isBehindPrimary |= other.nodeId() == view.primaryId() && own.compareJournal(report) < 0;
-        hasAppliedLess |= own.applied() < report.applied();
+        isBehindInApplying |= isBehindInApplying(own, other, audibleNs);
         isDeaf |= own.version() < view.version() && report.version() == view.version();
       }
     }
     long journalNs =
         node.journalStall.look(isBehindPrimary, own.lastEpoch(), own.held(), audibleNs);
-    long applyNs = node.applyStall.look(hasAppliedLess, 0, own.applied(), audibleNs);
+    long applyNs = node.applyStall.look(isBehindInApplying, 0, own.applied(), audibleNs);
     long adoptionNs = node.adoptionStall.look(isDeaf, 0, own.version(), audibleNs);
     long longestNs = Math.max(journalNs, Math.max(applyNs, adoptionNs));
     boolean isNew = longestNs > timeoutNs && !node.isStuck();
@@ -106,6 +106,23 @@ public final class Progress {
       events.stuck(node.nodeId(), own.incarnation(), why, longestNs, nowNs);
     }
     return isNew;
+  }
+
+  /**
+   * Compares two members' progress in applying. If acks are lost, the members know different commit
+   * positions. A member whose service hangs can then have applied the most records, so each applied
+   * position is also compared with that member's own commit position (L1).
+   */
+  private boolean isBehindInApplying(NodeReport own, NodeWatch other, long audibleNs) {
+    boolean hasAppliedLess = own.applied() < other.report().applied();
+    if (hasBacklog(own)) {
+      return hasAppliedLess || !hasBacklog(other.report());
+    }
+    return hasAppliedLess && other.applyStall.elapsedNs(audibleNs) <= timeoutNs / 2;
+  }
+
+  private static boolean hasBacklog(NodeReport report) {
+    return report.applied() < report.committed();
   }
 
   /**

@@ -21,6 +21,10 @@ final class StallTimer {
       low = newLow;
       restart(nowNs);
     }
+    return elapsedNs(nowNs);
+  }
+
+  long elapsedNs(long nowNs) {
     return nowNs - sinceNs;
   }
 

@@ -7,7 +7,10 @@ package io.hotpair.engine.internal.protocol.suspicion;
 public enum StuckReason {
   /** The member's journal is behind the primary's journal and is not growing. */
   JOURNAL,
-  /** The member has applied fewer records than another member and has stopped applying. */
+  /**
+   * The member has stopped applying, while another member has applied more records, or all records
+   * that it knows to be committed.
+   */
   APPLY,
   /**
    * The member has not installed a view that another member has, or cannot receive the next view.

@@ -9,6 +9,8 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GrayFailureTest {
   private final FakeCluster cluster = FakeCluster.allHot(2);
@@ -64,6 +66,30 @@ class GrayFailureTest {
     cluster.run(1_100 * MS);
     assertEquals(new View(3, 2, 1, FakeCluster.members(hot)), cluster.view());
     assertTrue(cluster.hasEvent("stuck 0 APPLY"), cluster.events.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 5})
+  void shouldDropAHungStandbyWhoseAcksAreLost(long appliedBeforeItHung) {
+    primary.committed = primary.held;
+    primary.applied = primary.held;
+    hot.applied = primary.held + appliedBeforeItHung;
+    primary.held += 10;
+    hot.held = primary.held;
+    hot.committed = hot.held;
+    cluster.run(1_100 * MS);
+    assertEquals(new View(3, 1, 0, FakeCluster.members(primary)), cluster.view());
+    assertTrue(cluster.hasEvent("stuck 1 APPLY"), cluster.events.toString());
+  }
+
+  @Test
+  void shouldKeepBothMembersWhileTheyApplyTheSameSlowOperation() {
+    primary.held += 10;
+    hot.held = primary.held;
+    primary.committed = primary.held;
+    hot.committed = hot.held;
+    cluster.run(5_000 * MS);
+    assertEquals(2, cluster.view().version());
   }
 
   @Test
