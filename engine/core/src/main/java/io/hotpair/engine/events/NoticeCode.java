@@ -278,7 +278,7 @@ public enum NoticeCode {
           + " restore a backup: operations committed after the backup are LOST."),
   STORAGE_REPAIRED(
       "This node has set corrupt files aside, and has re-initialized itself from the primary.",
-      "Nothing is lost. The cluster is not fully redundant until this node has caught up.",
+      "No operation is lost. The cluster is not fully redundant until this node has caught up.",
       "Check this node's disk and memory. Delete the old files from `given-up` in"
           + " `hotpair.dir` when you have examined them."),
   RECORD_UNREADABLE(
@@ -286,6 +286,13 @@ public enum NoticeCode {
       "The primary keeps serving. The joining replica needs a snapshot instead.",
       "Run `hotpair snapshot` on the primary's host. Do not restart the primary before"
           + " the other node is a hot standby."),
+  OUTPUT_UNREADABLE(
+      "The primary could not read an old output for a joining replica.",
+      "That output and all earlier outputs are LOST when this node repairs itself, unless a third"
+          + " node has them. The replica joins without them. A subscriber that still needs them is"
+          + " told the missing range. No operation is lost.",
+      "Check this node's disk. If a subscriber reports missing outputs, rebuild its state from a"
+          + " query or a backup, and resume it after the range."),
   EPOCH_LIMIT_NEAR(
       "The cluster has used more than half of its 65,534 epochs. Each failover, switchover and"
           + " cold start uses one.",

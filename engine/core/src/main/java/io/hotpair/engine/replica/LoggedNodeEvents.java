@@ -151,6 +151,19 @@ final class LoggedNodeEvents implements NodeEvents {
   }
 
   @Override
+  public void onUnreadableOutput(String reason) {
+    log.notices()
+        .raise(
+            NoticeCode.OUTPUT_UNREADABLE,
+            "outputUnreadable",
+            "Old outputs may be LOST: this node could not read an output for a joining replica,"
+                + " which joins without that output and all earlier outputs. No operation is lost."
+                + " Check this node's disk, and look for subscribers that report missing outputs."
+                + " Cause: "
+                + reason);
+  }
+
+  @Override
   public void onManyEpochs(int limit) {
     log.notices()
         .raise(

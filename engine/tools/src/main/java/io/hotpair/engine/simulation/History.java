@@ -2,6 +2,7 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.service.Operation;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,6 +25,7 @@ final class History {
   private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
+  private final Long2LongHashMap notCopied = new Long2LongHashMap(NONE);
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private long answered;
   private long lastAnswered;
@@ -158,6 +160,18 @@ final class History {
       throw new Violation(
           "outputs-are-history",
           name + " takes output " + number + " of record " + madeBy + ", it was of " + known);
+    }
+  }
+
+  /** Records that a joining replica cannot copy a stream's outputs up to the given number. */
+  void onOutputNotCopied(long streamId, long number) {
+    notCopied.put(streamId, Math.max(number, notCopied.get(streamId)));
+  }
+
+  /** Checks that corruption explains the range of outputs that a subscriber cannot get. */
+  void onOutputsMissing(String name, long streamId, long from, long to) {
+    if (to > notCopied.get(streamId)) {
+      throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
     }
   }
 

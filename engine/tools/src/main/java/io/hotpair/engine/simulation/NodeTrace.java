@@ -2,8 +2,10 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.node.NodeEvents;
 import io.hotpair.engine.internal.node.NodeState;
+import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Traces the events of one node process, and fails the run if an event violates an invariant. */
 final class NodeTrace implements NodeEvents {
@@ -65,6 +67,18 @@ final class NodeTrace implements NodeEvents {
     }
     snapshots.onInstalled();
     event("continues from a snapshot at #", sequence);
+  }
+
+  @Override
+  public void onUnreadableOutput(String reason) {
+    SimDisk log = node.disk().outputs();
+    OutputRecord output = new OutputRecord();
+    for (long position = log.first(); position <= log.corruptAt(); position++) {
+      byte[] bytes = log.bytes(position);
+      output.wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+      sim.history().onOutputNotCopied(output.stream(), output.number());
+    }
+    event("cannot read output # for a joining replica", log.corruptAt());
   }
 
   @Override

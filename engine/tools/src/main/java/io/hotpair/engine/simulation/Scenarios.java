@@ -306,6 +306,24 @@ final class Scenarios {
     run(200);
   }
 
+  /**
+   * Corrupts the only copy of an output that a subscriber has not received. The standby then
+   * rejoins with a snapshot, and the primary repairs itself.
+   */
+  void corruptTheOnlyOutputLog() {
+    int subscriber = sim.clients()[0].endpoint();
+    sim.processes().forEach(node -> partition(subscriber, node.endpoint()));
+    standby.end();
+    for (int i = 0; i < 4; i++) {
+      run(50);
+      primary.takeSnapshot();
+    }
+    SimDisk log = primary.disk().outputs();
+    log.corrupt(log.forced(), false);
+    standby.revive();
+    await(() -> isMember(standby) && !primary.disk().isCorrupt());
+  }
+
   private void split(SimWatchdog ofPrimary, SimWatchdog ofStandby) {
     partition(primary.endpoint(), standby.endpoint());
     partition(primary.endpoint(), ofStandby.endpoint());

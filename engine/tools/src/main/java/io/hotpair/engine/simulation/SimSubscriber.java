@@ -129,7 +129,11 @@ final class SimSubscriber implements OutputMerge.Taker {
 
   @Override
   public boolean onGone(long from, long to) {
-    throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
+    sim.history().onOutputsMissing(name, streamId, from, to);
+    sim.count("reported gaps in outputs");
+    number = to;
+    epoch = 0;
+    return true;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hotpair.engine.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,6 +70,20 @@ class SimulationTest {
   void shouldStayBoundedOverALongLife() {
     SimulationReport report = run(of(RunKind.LONG_LIFE, 1, 2));
     assertTrue(report.count("sessions") >= 200, report::summary);
+  }
+
+  @Test
+  void shouldReportTheOutputsThatACorruptLogHasLost() {
+    Focus focus =
+        Focus.detectedBy("outputs-are-kept", Fault.SNAPSHOT)
+            .scenario(Scenarios::corruptTheOnlyOutputLog);
+    long gaps = 0;
+    for (long seed = 1; seed <= QUICK_SEEDS && gaps == 0; seed++) {
+      SimRunResult result = Simulator.run(seed, focus, BugInjector.NONE);
+      assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
+      gaps += result.counts().getOrDefault("reported gaps in outputs", 0L);
+    }
+    assertTrue(gaps > 0, "no subscriber needed a lost output");
   }
 
   @ParameterizedTest

@@ -27,7 +27,6 @@ public final class CatchUp {
   private final CatchUpOutput output;
   private final BooleanSupplier isTurnOver;
   private final NanoClock clock;
-  private final Consumer<String> onUnreadable;
   private final CatchUpHolds holds = new CatchUpHolds();
   private final CatchUpServer records;
   private final SnapshotServer snapshots;
@@ -58,7 +57,6 @@ public final class CatchUp {
       BooleanSupplier isTurnOver,
       Consumer<String> onUnreadable,
       NanoClock clock) {
-    this.onUnreadable = onUnreadable;
     this.journal = journal;
     this.protocol = protocol;
     this.output = output;
@@ -73,8 +71,10 @@ public final class CatchUp {
    * Makes snapshot transfers include the output log.
    *
    * @param ofLog the journal in which the output log is stored.
+   * @param onUnreadable a callback that receives the reason if an output cannot be read for a
+   *     joining replica. That replica's output log then starts after the unreadable output.
    */
-  public void withOutputs(OutputLog log, Journal ofLog) {
+  public void withOutputs(OutputLog log, Journal ofLog, Consumer<String> onUnreadable) {
     outputLog = log;
     outputs = new CatchUpServer(ofLog, protocol, output, isTurnOver, onUnreadable);
   }
@@ -113,6 +113,9 @@ public final class CatchUp {
    */
   public long firstRecordFor(PeerMessage.AlignRequest request) {
     records.retryUnreadable();
+    if (outputs != null) {
+      outputs.retryUnreadable();
+    }
     return snapshots.firstRecordFor(request);
   }
 

@@ -121,7 +121,7 @@ public final class Node implements AutoCloseable {
             parts.settings.maxSessions());
     egress.outputs(outputs);
     if (kept != null) {
-      catchUp.withOutputs(kept, log);
+      catchUp.withOutputs(kept, log, parts.events::onUnreadableOutput);
     }
   }
 

@@ -57,6 +57,12 @@ public interface NodeEvents {
   default void onUnreadableRecord(String reason) {}
 
   /**
+   * Called when the primary cannot read an output that a joining replica has requested. The replica
+   * joins without that output and all earlier outputs.
+   */
+  default void onUnreadableOutput(String reason) {}
+
+  /**
    * Called with each new view once the journal has more than half of the maximum number of epochs.
    */
   default void onManyEpochs(int limit) {}

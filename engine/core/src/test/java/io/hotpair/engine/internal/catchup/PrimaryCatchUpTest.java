@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.catchup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotpair.engine.internal.output.OutputLog;
 import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.snapshot.SnapshotChunk;
@@ -97,6 +98,30 @@ class PrimaryCatchUpTest {
     assertEquals(List.of("record 7 is damaged"), unreadable);
     requestRecords(7, 20);
     assertEquals(8, ((PeerMessage.AlignReply) sent.get(0)).firstSequence());
+  }
+
+  @Test
+  void shouldReportAnUnreadableOutputAndSkipItUntilTheNextAlignment() {
+    List<String> outputErrors = new ArrayList<>();
+    Journal log = new FakeJournal();
+    catchUp.withOutputs(new OutputLog(log), log, outputErrors::add);
+    damaged = 7;
+    requestOutputs(1, 20);
+    assertEquals(List.of("record 7 is damaged"), outputErrors);
+    assertEquals(List.of(), unreadable, "a snapshot is no remedy for an output");
+    requestOutputs(7, 20);
+    assertEquals(List.of(new PeerMessage.OutputsReply(0, JOINER, 1, 8)), sent);
+
+    damaged = 0;
+    sent.clear();
+    catchUp.firstRecordFor(new PeerMessage.AlignRequest(JOINER, 0, 1, 0, 0));
+    requestOutputs(1, 20);
+    assertEquals(List.of(), sent, "the error was temporary, so no output is skipped");
+  }
+
+  private void requestOutputs(long from, long to) {
+    catchUp.on(new PeerMessage.OutputsRequest(JOINER, 0, 1, from, to));
+    pass(1, true);
   }
 
   @Test
