@@ -383,7 +383,7 @@ public final class Node implements AutoCloseable {
     ingress.pauseIntake(isStopped ? egress.pauseNotifier() : null);
     boolean isTaking = replay.isDone() && (isStopped || ingress.onDuty());
     boolean isLinked = sharedRole.isConnected() && parts.rules.areLinksCarried();
-    return isTaking
+    return isTaking && relayInbox.mayPollClients()
         ? parts.links.poll(isLinked, parts.nanoClock.nanoTime()) + clients.applyAsInt(limit)
         : 0;
   }

@@ -54,6 +54,16 @@ public final class RelayInbox {
   private long nextCheckNs;
   private boolean isTimeKnown;
   private int takenInCycle;
+  private int slotsInCycle;
+
+  /** Whether a relayed message has found no free slot since the clients were last polled. */
+  private boolean isWaitingForSlot;
+
+  /**
+   * Whether relayed messages get the next slot of a full ring. Direct messages get the other turn.
+   */
+  private boolean isRelaysTurn = true;
+
   private volatile Broken broken = Broken.NONE;
 
   /** The broken client paths that were last reported. Used only by the apply thread. */
@@ -101,15 +111,24 @@ public final class RelayInbox {
     if (protocol.role() != NodeRole.PRIMARY || sharedRole.isIntakeStopped()) {
       return true; // the client retransmits
     }
+    if (!ingress.isReadyForRelayed()) {
+      return false;
+    }
     // Relayed messages are polled first. Half of the free slots is left for the other clients.
-    if (!ingress.isReadyForRelayed()
-        || takenInCycle >= Math.min(MAX_PER_CYCLE, ring.freeForClients())) {
+    long free = ring.freeForClients();
+    if (takenInCycle >= MAX_PER_CYCLE || slotsInCycle >= free || (free == 1 && !isRelaysTurn)) {
+      isWaitingForSlot |= slotsInCycle == 0;
       return false;
     }
     long lastBefore = sequences.last(sessionId);
     long receivedBeforeNs = ingress.receivedAtNs(sessionId);
     boolean isTaken = ingress.takeRelayed(delivery);
     takenInCycle++;
+    // A retransmitted operation needs no slot. Counting it would let such duplicates use every
+    // turn.
+    long left = ring.freeForClients();
+    slotsInCycle += left < free ? 1 : 0;
+    isRelaysTurn = left > 0;
     long last = sequences.last(sessionId);
     if (last != ClientSequences.UNKNOWN) {
       boolean isDirect = updateRoute(standbyId, sessionId, receivedBeforeNs);
@@ -120,6 +139,22 @@ public final class RelayInbox {
       }
     }
     return isTaken;
+  }
+
+  /**
+   * Returns whether the node may poll its clients now. While the ring is full, relayed and direct
+   * messages take turns. Otherwise the kind that is polled first after a slot is freed would get
+   * every slot. Call this once in each duty cycle.
+   */
+  boolean mayPollClients() {
+    boolean wasWaiting = isWaitingForSlot;
+    isWaitingForSlot = false;
+    if ((isRelaysTurn && !wasWaiting) || ring.freeForClients() == 0) {
+      return true;
+    }
+    boolean isDirectTurn = !isRelaysTurn;
+    isRelaysTurn = true;
+    return isDirectTurn;
   }
 
   /**
@@ -147,6 +182,7 @@ public final class RelayInbox {
    */
   void onDuty(long timeNs) {
     takenInCycle = 0;
+    slotsInCycle = 0;
     if (isTimeKnown && timeNs - nextCheckNs < 0) {
       return;
     }

@@ -9,12 +9,15 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule L4: a client that reaches only the hot standby is served. */
 @Tag("slow")
@@ -173,6 +176,41 @@ class ClientRelayTest {
     pair.openName(1, "gateway", 0);
     pair.pass(HOPS_NS);
     assertAnswered("SESSION_NAME 1.0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldShareAFullRingWithDirectClients(boolean isFreedBeforeTheRelayIsPolled) {
+    Node primary = pair.primary;
+    BooleanSupplier query = () -> primary.ingress().onSequencedQuery(1, 1, true, QUERY, 0, 1);
+    BooleanSupplier duplicate = () -> primary.ingress().onOffer(1, 0, QUERY, 0, 1);
+    while (query.getAsBoolean()) {
+      primary.onDuty(pair.nowNs);
+    }
+    int relayed = 0;
+    int direct = 0;
+    for (int cycle = 0; cycle < 60; cycle++) {
+      boolean isFreeing = cycle % 3 == 0;
+      if (isFreeing && isFreedBeforeTheRelayIsPolled) {
+        freeOneSlot();
+      }
+      if (primary.relayInbox().onRelayed(1, 1, duplicate)) {
+        relayed += primary.relayInbox().onRelayed(1, 1, query) ? 1 : 0;
+      }
+      if (isFreeing && !isFreedBeforeTheRelayIsPolled) {
+        freeOneSlot();
+      }
+      direct += primary.pollIngress(limit -> query.getAsBoolean() ? 1 : 0, 1);
+      primary.onDuty(pair.nowNs);
+    }
+
+    assertEquals(List.of(10, 10), List.of(relayed, direct));
+  }
+
+  private void freeOneSlot() {
+    pair.primary.onAck(1, 1, 1, pair.primary.protocol().committed() + 1, 0, pair.nowNs);
+    pair.primary.onDuty(pair.nowNs);
+    pair.primary.apply();
   }
 
   @Test
