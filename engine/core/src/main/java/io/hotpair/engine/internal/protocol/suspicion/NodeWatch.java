@@ -22,6 +22,7 @@ public final class NodeWatch {
   final StallTimer journalStall = new StallTimer();
 
   final StallTimer applyStall = new StallTimer();
+  final StallTimer ackStall = new StallTimer();
   final StallTimer adoptionStall = new StallTimer();
 
   private final int nodeId;

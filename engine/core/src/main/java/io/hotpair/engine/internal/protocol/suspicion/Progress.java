@@ -47,6 +47,7 @@ public final class Progress {
     for (NodeWatch node : nodes.all()) {
       node.journalStall.extend(audibleNs);
       node.applyStall.extend(audibleNs);
+      node.ackStall.extend(audibleNs);
       node.adoptionStall.extend(audibleNs);
     }
   }
@@ -57,6 +58,7 @@ public final class Progress {
       node.stuck(false, nowNs);
       node.journalStall.restart(audibleNs);
       node.applyStall.restart(audibleNs);
+      node.ackStall.restart(audibleNs);
       node.adoptionStall.restart(audibleNs);
     }
   }
@@ -92,20 +94,45 @@ public final class Progress {
         node.journalStall.look(isBehindPrimary, own.lastEpoch(), own.held(), audibleNs);
     long applyNs = node.applyStall.look(isBehindInApplying, 0, own.applied(), audibleNs);
     long adoptionNs = node.adoptionStall.look(isDeaf, 0, own.version(), audibleNs);
-    long longestNs = Math.max(journalNs, Math.max(applyNs, adoptionNs));
+    long ackNs = lookAtAcks(node, view, audibleNs);
+    long longestNs = Math.max(Math.max(journalNs, applyNs), Math.max(adoptionNs, ackNs));
     boolean isNew = longestNs > timeoutNs && !node.isStuck();
     if (isNew && (isOnlyReachableMember(node, view) || hasCutOffPrimary(node, view))) {
       return blameCutOffMembers(view, longestNs, nowNs);
     }
     node.stuck(longestNs > timeoutNs || (isLiving && node.isStuck() && isCutOff(node)), nowNs);
     if (isNew) {
-      StuckReason why =
-          longestNs == journalNs
-              ? StuckReason.JOURNAL
-              : longestNs == applyNs ? StuckReason.APPLY : StuckReason.VIEW;
+      StuckReason why = StuckReason.ACK;
+      if (longestNs == journalNs) {
+        why = StuckReason.JOURNAL;
+      } else if (longestNs == applyNs) {
+        why = StuckReason.APPLY;
+      } else if (longestNs == adoptionNs) {
+        why = StuckReason.VIEW;
+      }
       events.stuck(node.nodeId(), own.incarnation(), why, longestNs, nowNs);
     }
     return isNew;
+  }
+
+  /**
+   * Returns how long the primary has been unable to commit because it receives nothing from this
+   * standby. If each of three members lacks another member's acks, all journals grow and nobody
+   * commits, so no member is behind another (L1). A standby that commits by itself is not counted.
+   */
+  private long lookAtAcks(NodeWatch node, View view, long audibleNs) {
+    NodeWatch primary = nodes.get(view.primaryId());
+    NodeReport own = node.report();
+    NodeReport ofPrimary = primary.report();
+    boolean isAwaited =
+        node != primary
+            && isLiving(node, view)
+            && isLiving(primary, view)
+            && !primary.isStuck()
+            && own.held() > ofPrimary.committed()
+            && own.applied() <= ofPrimary.applied();
+    long stalledNs = node.ackStall.look(isAwaited, 0, ofPrimary.committed(), audibleNs);
+    return ofPrimary.peerSilentNs(node.nodeId()) > timeoutNs / 2 ? stalledNs : 0;
   }
 
   /**

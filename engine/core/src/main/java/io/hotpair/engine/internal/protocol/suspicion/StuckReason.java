@@ -12,6 +12,8 @@ public enum StuckReason {
    * that it knows to be committed.
    */
   APPLY,
+  /** The primary cannot commit, because it does not receive the member's acks. */
+  ACK,
   /**
    * The member has not installed a view that another member has, or cannot receive the next view.
    */

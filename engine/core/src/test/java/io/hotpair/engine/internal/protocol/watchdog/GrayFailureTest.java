@@ -92,6 +92,22 @@ class GrayFailureTest {
     assertEquals(2, cluster.view().version());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldDropAStandbyThatBlocksAllCommitsOnlyIfThePrimaryDoesNotReceiveIt(boolean isReceived) {
+    FakeCluster three = FakeCluster.allHot(3);
+    for (int id = 0; id < 3; id++) {
+      three.node(id).held = 10;
+      three.node(id).committed = 0;
+    }
+    three.node(1).reachesNodes = isReceived;
+    three.run(1_100 * MS);
+
+    assertEquals(isReceived, three.view().incarnationOf(1) != 0);
+    assertEquals(isReceived ? 3 : 2, three.view().members().size());
+    assertEquals(!isReceived, three.hasEvent("stuck 1 ACK"), three.events.toString());
+  }
+
   @Test
   void shouldDropAMemberThatDoesNotAdoptTheView() {
     FakeCluster three = FakeCluster.allHot(3);
