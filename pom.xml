@@ -55,7 +55,7 @@
     <!-- The quick tier: classes named *Test unless tagged "slow", and *IT only if tagged "quick". -->
     <test.tags>!slow</test.tags>
     <it.tags>quick</it.tags>
-    <!-- Quick tests end before the optimizing compiler pays off. -->
+    <!-- Most tests end before the optimizing compiler pays off. The others are tagged "optimized". -->
     <test.compiler.level>1</test.compiler.level>
     <!-- Ends a test that hangs. No test may come near it on a slow machine. -->
     <test.timeout>15 m</test.timeout>
@@ -322,6 +322,7 @@
         <version>3.11.2</version>
         <configuration>
           <quiet>true</quiet>
+          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
           <doclint>all,-missing</doclint>
           <excludePackageNames>*.internal:*.internal.*:*.sbe</excludePackageNames>
           <detectJavaApiLink>false</detectJavaApiLink>
@@ -482,9 +483,37 @@
       <properties>
         <test.tags/>
         <it.tags/>
-        <test.compiler.level>4</test.compiler.level>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>optimized</excludedGroups>
+                </configuration>
+              </execution>
+              <!-- Tests that need the optimizing compiler share one JVM, so that it compiles only once. -->
+              <execution>
+                <id>optimized</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC</argLine>
+                  <groups>optimized</groups>
+                  <forkCount>1</forkCount>
+                  <reportNameSuffix>optimized</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- -Dtest=Name runs that test, whichever tier it is in. -->
     <profile>

@@ -58,6 +58,7 @@ class JournalLiveReadTest {
 
   @Test
   @Tag("slow")
+  @Tag("optimized")
   void shouldOpenAndVerifyAJournalThatRollsMeanwhile() throws Exception {
     whileOwned(
         JournalFixture.context(directory).segmentMaxRecords(700), this::appendAll, this::readWhole);
@@ -66,6 +67,7 @@ class JournalLiveReadTest {
 
   @Test
   @Tag("slow")
+  @Tag("optimized")
   void shouldNotReportConcurrentTruncationOrPruningAsDamage() throws Exception {
     whileOwned(
         JournalFixture.context(directory).segmentMaxRecords(300),

@@ -28,6 +28,7 @@ class JournalRaceTest {
 
   @Test
   @Tag("slow")
+  @Tag("optimized")
   void shouldReturnIntactRecordsInOrderOrReportTheTruncation() throws Exception {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);

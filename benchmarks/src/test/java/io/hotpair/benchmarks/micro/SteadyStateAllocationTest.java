@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Measures a node's allocations with the JVM's per-thread counter. */
 @Tag("slow")
+@Tag("optimized")
 final class SteadyStateAllocationTest {
   private static final int WINDOW = 200_000;
   private static final int BATCH = 100;

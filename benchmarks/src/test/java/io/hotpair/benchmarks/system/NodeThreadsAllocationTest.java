@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * counters. The media drivers' own threads are not counted.
  */
 @Tag("slow")
+@Tag("optimized")
 final class NodeThreadsAllocationTest {
   private static final int SIZE = 100;
   private static final int WINDOW = 30_000;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("optimized")
 class TradingSystemAllocationTest {
   private static final int OPERATIONS = 200_000;
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("optimized")
 class OrderBookAllocationTest {
   private static final int OPERATIONS = 200_000;
 

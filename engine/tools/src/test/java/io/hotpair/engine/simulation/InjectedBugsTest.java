@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Shows that the simulator's checks can fail: every injected bug must be detected. */
 @Tag("slow")
+@Tag("optimized")
 class InjectedBugsTest {
   private static final long MAX_SEEDS = 100;
   private static final int NODES = 3;

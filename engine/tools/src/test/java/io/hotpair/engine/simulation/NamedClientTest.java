@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Named clients are killed and restarted, and each request is applied exactly once (C2). */
 @Tag("slow")
+@Tag("optimized")
 class NamedClientTest {
   private static final long RUNS = 16;
   private static final Set<Fault> FAULTS =

@@ -33,6 +33,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")
+  @Tag("optimized")
   void shouldPassAndReproduceFurtherRuns(int nodes) {
     run(range(QUICK_SEEDS, REPEATED_SEEDS - QUICK_SEEDS, nodes, true));
   }
@@ -40,6 +41,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")
+  @Tag("optimized")
   void shouldPassFurtherRuns(int nodes) {
     run(range(REPEATED_SEEDS, FURTHER_SEEDS, nodes, false));
   }
@@ -47,6 +49,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   @Tag("slow")
+  @Tag("optimized")
   void shouldPassWithSeveralWatchdogs(int count) {
     run(
         new SimulationOptions(
@@ -89,6 +92,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   @Tag("slow")
+  @Tag("optimized")
   void shouldPassFurtherRunsWithPermanentFaultsAndLongLives(int watchdogs) {
     run(of(RunKind.PERMANENT, 100, watchdogs));
     run(of(RunKind.LONG_LIFE, 2, watchdogs));
@@ -160,6 +164,7 @@ class SimulationTest {
 
   @Test
   @Tag("slow")
+  @Tag("optimized")
   void shouldDoTheSameWhateverTheNumberOfThreads() {
     SimulationOptions one =
         new SimulationOptions(1, 40, 2, Fault.all(), 1, false, UserService.NONE);

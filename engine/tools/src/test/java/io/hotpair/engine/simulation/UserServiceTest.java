@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a user's service in the simulator. */
 @Tag("slow")
+@Tag("optimized")
 class UserServiceTest {
   private static final int SEEDS = 40;
   private static final List<byte[]> OPERATIONS =
