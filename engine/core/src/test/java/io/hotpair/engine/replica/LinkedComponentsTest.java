@@ -89,7 +89,7 @@ class LinkedComponentsTest {
         system.return.after.s = 1
         component.crier.replicas = a, b
         component.counter.replicas = a, b
-        hotpair.idle = backoff
+        hotpair.idle = wait
         hotpair.patience.floor.us = 50000
         hotpair.register.create = true
         """;

@@ -77,7 +77,7 @@ public final class PairHarness implements AutoCloseable {
             Settings.defaults()
                 .with(Setting.CHANNEL, channel)
                 .with(Setting.NODES, hosts)
-                .with(Setting.IDLE, "backoff")
+                .with(Setting.IDLE, "wait")
                 .with(Setting.WARM_UP, "failover")
                 .with(Setting.PATIENCE_FLOOR_US, patienceNs / 1000)
                 .with(Setting.PATIENCE_CEILING_US, 2 * patienceNs / 1000)

@@ -37,7 +37,7 @@ class FollowCommandTest implements AnswerListener {
 
   private Settings settings() {
     return Settings.defaults()
-        .with(Setting.IDLE, "backoff")
+        .with(Setting.IDLE, "wait")
         .with(Setting.NODES, "0=127.0.0.1")
         .with(Setting.PORT_BASE, FreePorts.findBase())
         .with(Setting.REGISTER_CREATE, true)

@@ -24,7 +24,7 @@ class RestoreDrillIT {
             "--dir=" + directory,
             "--rate=1000",
             "--count=3000",
-            "--set=hotpair.idle=backoff",
+            "--set=hotpair.idle=wait",
             "--set=hotpair.patience.floor.us=3000000",
             "--set=hotpair.progress.timeout.ms=30000");
 

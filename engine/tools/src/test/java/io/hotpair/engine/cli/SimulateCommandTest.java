@@ -41,6 +41,7 @@ class SimulateCommandTest {
 
   @Test
   @Tag("slow")
+  @Tag("optimized")
   void shouldPrintAllOptionsThatReproduceAFailedRun() throws IOException {
     Path operations = dir.resolve("my operations");
     try (FrameWriter writer = new FrameWriter(Files.newOutputStream(operations))) {

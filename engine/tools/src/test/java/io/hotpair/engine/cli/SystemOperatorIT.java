@@ -45,7 +45,7 @@ class SystemOperatorIT {
         system.components = matching
         component.matching.service = orderbook
         component.matching.replicas = %s
-        hotpair.idle = backoff
+        hotpair.idle = wait
         hotpair.port.base = %d
         hotpair.dir = %s
         """;

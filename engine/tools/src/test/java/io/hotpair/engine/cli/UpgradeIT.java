@@ -55,7 +55,7 @@ class UpgradeIT {
               "hotpair.node.id = " + (name.endsWith("1") ? 1 : 0),
               "hotpair.watchdog.id = " + (name.equals(STANDBY) ? 1 : 0),
               "hotpair.patience.floor.us = 100000", // the machine is shared
-              "hotpair.idle = backoff",
+              "hotpair.idle = wait",
               String.join("\n", more));
       Files.write(settings(name), lines);
     }

@@ -42,7 +42,7 @@ final class ShownSystem implements AutoCloseable {
             "system.components = matching",
             "component.matching.service = orderbook",
             "hotpair.watchdog.host = " + lab.address(WATCHDOG),
-            "hotpair.idle = backoff",
+            "hotpair.idle = wait",
             "hotpair.dir = " + directory.resolve("data")));
   }
 

@@ -21,7 +21,7 @@ final class ProcessPair implements AutoCloseable {
   /** The timeout for every wait. */
   static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(180);
 
-  private static final long PAUSE_NS = 1_000_000;
+  private static final long PAUSE_NS = 5_000_000;
   private static final long END_TIMEOUT_MS = 60_000;
 
   private final Settings settings;
@@ -41,7 +41,7 @@ final class ProcessPair implements AutoCloseable {
   }
 
   ProcessPair(Path directory, Settings changed, Testbed testbed) throws IOException {
-    settings = changed.with(Setting.IDLE, "backoff").with(Setting.PORT_BASE, FreePorts.findBase());
+    settings = changed.with(Setting.IDLE, "wait").with(Setting.PORT_BASE, FreePorts.findBase());
     site = Site.ofPair(Optional.of(directory), settings, testbed);
     fleet = site.newFleet();
     observer = new PairObserver(site.pair());

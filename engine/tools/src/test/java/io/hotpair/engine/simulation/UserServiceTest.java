@@ -17,10 +17,13 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests a user's service in the simulator. */
 @Tag("slow")
 @Tag("optimized")
+@Execution(ExecutionMode.CONCURRENT)
 class UserServiceTest {
   private static final int SEEDS = 40;
   private static final List<byte[]> OPERATIONS =

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * faulty variants.
  */
 @Tag("slow")
+@Tag("optimized")
+@Execution(ExecutionMode.CONCURRENT)
 class SimulatedVenueTest {
   private static Simulation simulate(Supplier<ReplicatedService> services) {
     return Simulation.of(services).operations(VenueOrders.list(500)).seeds(1, 25);

@@ -83,7 +83,7 @@ class FaultMatrixIT {
             RATE,
             1,
             directory.resolve("m"),
-            Settings.defaults().with(Setting.IDLE, "backoff"),
+            Settings.defaults().with(Setting.IDLE, "wait"),
             Optional.empty(),
             true,
             CHAINED_FOR_MS,
@@ -102,7 +102,7 @@ class FaultMatrixIT {
 
   /** Runs a cell once, and returns the output. */
   private String run(String cell, boolean isQuick) throws IOException, InterruptedException {
-    Settings settings = Settings.defaults().with(Setting.IDLE, "backoff");
+    Settings settings = Settings.defaults().with(Setting.IDLE, "wait");
     StringWriter out = new StringWriter();
     Matrix matrix =
         new Matrix(
