@@ -111,12 +111,12 @@ public final class RelayInbox {
     if (protocol.role() != NodeRole.PRIMARY || sharedRole.isIntakeStopped()) {
       return true; // the client retransmits
     }
-    if (!ingress.isReadyForRelayed()) {
+    if (!ingress.isReadyForRelayed() || takenInCycle >= MAX_PER_CYCLE) {
       return false;
     }
     // Relayed messages are polled first. Half of the free slots is left for the other clients.
     long free = ring.freeForClients();
-    if (takenInCycle >= MAX_PER_CYCLE || slotsInCycle >= free || (free == 1 && !isRelaysTurn)) {
+    if (slotsInCycle >= free || (free == 1 && !isRelaysTurn)) {
       isWaitingForSlot |= slotsInCycle == 0;
       return false;
     }
@@ -124,8 +124,7 @@ public final class RelayInbox {
     long receivedBeforeNs = ingress.receivedAtNs(sessionId);
     boolean isTaken = ingress.takeRelayed(delivery);
     takenInCycle++;
-    // A retransmitted operation needs no slot. Counting it would let such duplicates use every
-    // turn.
+    // A duplicate needs no slot, and must not use up the relay's turn.
     long left = ring.freeForClients();
     slotsInCycle += left < free ? 1 : 0;
     isRelaysTurn = left > 0;
