@@ -53,6 +53,9 @@ final class StandbyRole implements Role {
   private long polledAtNs;
   private boolean hasNews;
 
+  /** The earliest time for the next takeover, unless an operator vouches for it. */
+  private long nextBidNs;
+
   /**
    * The ballot for which this standby is collecting promises. Valid only while {@link #isPreparing}
    * returns true.
@@ -68,6 +71,7 @@ final class StandbyRole implements Role {
     timeoutNs = parts.timings().takeoverPatienceNs();
     pollIntervalNs = timeoutNs / POLLS_PER_TIMEOUT;
     sinceNs = nowNs;
+    nextBidNs = nowNs;
     polledAtNs = nowNs - pollIntervalNs;
     promises = new Promises(FRESH_POLLS * pollIntervalNs);
     quorum = new TakeoverQuorum(register, promises);
@@ -110,6 +114,11 @@ final class StandbyRole implements Role {
     quorum.add(promise, nowNs);
     hasNews = true;
     if (isPreparing() && isBallotTooLow(promise)) {
+      if (promise.registerId() > ballot) {
+        // This standby may never get every promise. If it bid again at once, it could keep
+        // interrupting a standby that can (L1).
+        nextBidNs = nowNs + timeoutNs;
+      }
       discover(nowNs);
     }
   }
@@ -191,7 +200,7 @@ final class StandbyRole implements Role {
       block(Blocker.of(RegisterCheck.behind(ahead, register.read()), silentNodes(nowNs)), nowNs);
     } else if (missing.isEmpty()) {
       long turnNs = parts.roster().number() * (2 * pollIntervalNs);
-      machine.await(WatchdogState.CANDIDATE, turnNs, nowNs);
+      machine.await(WatchdogState.CANDIDATE, Math.max(0, nextBidNs - nowNs) + turnNs, nowNs);
       if (quorum.isOperatorVouching() || machine.isOverdue(nowNs)) {
         ballot = parts.ballots().draw();
         machine.await(WatchdogState.PREPARING, timeoutNs, nowNs);

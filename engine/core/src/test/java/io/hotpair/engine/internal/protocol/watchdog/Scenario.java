@@ -105,7 +105,9 @@ final class Scenario {
         directory.journal = new Position(end.epoch(), end.sequence() - directory.unsynced);
         directory.unsynced = 0;
       }
-      case "promise-elsewhere" -> directory.registerId = Ballot.above(site.register.id(), 100, 0);
+      case "promise-elsewhere" ->
+          directory.registerId =
+              Ballot.above(Math.max(site.register.id(), directory.registerId), 100, 0);
       case "register" -> register(nodeId, directory);
       case "register-and-crash" -> {
         for (int i = 0; i < parseInt(words[2]); i++) {
