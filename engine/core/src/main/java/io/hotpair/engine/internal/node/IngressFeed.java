@@ -232,7 +232,11 @@ public final class IngressFeed implements LinkIngress {
     }
   }
 
-  /** Handles a linearizable query, which the primary sequences like an operation. */
+  /**
+   * Handles a linearizable query, which the primary sequences like an operation. A repeated query
+   * is dropped if the ring is full. Each repeat needs its own record, so waiting repeats would pile
+   * up in front of the operations for as long as commits are slow.
+   */
   public boolean onSequencedQuery(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
     if (!acceptsQuery(sessionId, length)) {
@@ -244,7 +248,8 @@ public final class IngressFeed implements LinkIngress {
     }
     return pauseNotifier != null
         || publisher.query(
-            SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length);
+            SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length)
+        || isAgain;
   }
 
   /** Returns whether the query's session exists and the query fits in a record. */

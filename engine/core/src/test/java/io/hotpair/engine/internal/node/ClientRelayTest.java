@@ -182,7 +182,7 @@ class ClientRelayTest {
   @ValueSource(booleans = {true, false})
   void shouldShareAFullRingWithDirectClients(boolean isFreedBeforeTheRelayIsPolled) {
     Node primary = pair.primary;
-    BooleanSupplier query = () -> primary.ingress().onSequencedQuery(1, 1, true, QUERY, 0, 1);
+    BooleanSupplier query = () -> primary.ingress().onSequencedQuery(1, 1, false, QUERY, 0, 1);
     BooleanSupplier duplicate = () -> primary.ingress().onOffer(1, 0, QUERY, 0, 1);
     while (query.getAsBoolean()) {
       primary.onDuty(pair.nowNs);
@@ -205,6 +205,16 @@ class ClientRelayTest {
     }
 
     assertEquals(List.of(10, 10), List.of(relayed, direct));
+  }
+
+  @Test
+  void shouldNotHoldUpClientsWithARepeatedQueryWhileTheRingIsFull() {
+    IngressFeed ingress = pair.primary.ingress();
+    while (ingress.onSequencedQuery(1, 1, false, QUERY, 0, 1)) {
+      pair.primary.onDuty(pair.nowNs);
+    }
+
+    assertTrue(ingress.onSequencedQuery(1, 1, true, QUERY, 0, 1), "the repeat is dropped");
   }
 
   private void freeOneSlot() {
