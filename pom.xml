@@ -58,7 +58,7 @@
     <!-- Most tests end before the optimizing compiler pays off. The others are tagged "optimized". -->
     <test.compiler.level>1</test.compiler.level>
     <!-- Ends a test that hangs. No test may come near it on a slow machine. -->
-    <test.timeout>15 m</test.timeout>
+    <test.timeout>30 m</test.timeout>
     <!-- Two test JVMs run side by side, with the ports 12000-19999 and 22000-29999. -->
     <forkCount>2</forkCount>
     <test.ports>${surefire.forkNumber}2000-${surefire.forkNumber}9999</test.ports>

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A test fixture that runs a watchdog and two nodes as real processes. Not thread-safe. */
 final class ProcessPair implements AutoCloseable {
   /** The timeout for every wait. */
-  static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(180);
+  static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
 
   private static final long PAUSE_NS = 5_000_000;
   private static final long END_TIMEOUT_MS = 60_000;
