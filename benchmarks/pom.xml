@@ -13,6 +13,8 @@
 
   <properties>
     <module.name>io.hotpair.benchmarks</module.name>
+    <!-- This module has no API, and the Javadoc plugin cannot read Ratis's jars. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

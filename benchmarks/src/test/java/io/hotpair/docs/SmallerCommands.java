@@ -74,7 +74,8 @@ final class SmallerCommands {
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
     LOADS.put("bench results", "--profile smoke --only idle");
-    LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500");
+    // A backup gets only idle time, and on a single core, polling nodes would leave it none.
+    LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500 --set hotpair.idle=wait");
     LOADS.put("bench crowd", "--runs 1 --count 2");
     // With this seed, the random delay before the fault is short.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
