@@ -289,8 +289,8 @@ public enum NoticeCode {
   OUTPUT_UNREADABLE(
       "The primary could not read an old output for a joining replica.",
       "That output and all earlier outputs are LOST when this node repairs itself, unless a third"
-          + " node has them. The replica joins without them. A subscriber that still needs them is"
-          + " told the missing range. No operation is lost.",
+          + " node has them. The replica joins without them. A subscriber that still needs them"
+          + " receives a report of the missing range. No operation is lost.",
       "Check this node's disk. If a subscriber reports missing outputs, rebuild its state from a"
           + " query or a backup, and resume it after the range."),
   EPOCH_LIMIT_NEAR(
