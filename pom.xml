@@ -48,6 +48,8 @@
     <echarts.version>5.3.1</echarts.version>
     <prometheus.version>1.10.0</prometheus.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <!-- Must match the version that maven-compiler-plugin uses. -->
+    <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <!-- The JVM that runs the tests: -Dtest.jvm=/path/to/another/bin/java runs them on another JDK. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
@@ -296,7 +298,6 @@
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
       </plugin>
@@ -375,7 +376,6 @@
           <environmentVariables>
             <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
             <HOTPAIR_WARM_UP>failover</HOTPAIR_WARM_UP>
-            <HOTPAIR_CLASS_ARCHIVE>${project.build.directory}/test-classes.jsa</HOTPAIR_CLASS_ARCHIVE>
           </environmentVariables>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
@@ -512,6 +512,16 @@
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <!-- The quick tier starts too few processes to repay the creation of this archive. -->
+                <HOTPAIR_CLASS_ARCHIVE>${project.build.directory}/test-classes.jsa</HOTPAIR_CLASS_ARCHIVE>
+              </environmentVariables>
+            </configuration>
+          </plugin>
         </plugins>
       </build>
     </profile>
@@ -543,20 +553,28 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <!-- As a dependency of the plugin, Error Prone is loaded once per build. On the processor
+                   path, it would be loaded again for each compilation. -->
+              <compilerId>javac-with-errorprone</compilerId>
               <compilerArgs>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
+                <arg>-XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
+                <arg>-Xep:DefaultLocale:ERROR</arg>
+                <arg>-Xep:StringCaseLocaleUsage:ERROR</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>${plexus-compiler.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+            </dependencies>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
