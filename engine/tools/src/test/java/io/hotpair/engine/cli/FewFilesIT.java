@@ -1,5 +1,6 @@
 package io.hotpair.engine.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -108,6 +109,7 @@ class FewFilesIT {
 
     assertTrue(first.offer(new UnsafeBuffer(new byte[] {1, 2, 3}), 0, 3) > 0);
     while (answers == 0) {
+      assertFalse(Thread.interrupted(), "timed out: the first client's answer");
       first.poll();
     }
     assertTrue(processes.stream().allMatch(Process::isAlive));
@@ -115,6 +117,7 @@ class FewFilesIT {
     CloseHelper.closeAll(clients.subList(1, clients.size()));
     clients.subList(1, clients.size()).clear();
     while (!isRoomAgain()) {
+      assertFalse(Thread.interrupted(), "timed out: room for another client");
       first.poll();
     }
   }

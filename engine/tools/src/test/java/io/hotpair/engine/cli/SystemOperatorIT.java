@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,15 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests operator commands on the hosts of a system with real processes. */
 class SystemOperatorIT {
-  private static final long PAUSE_NS = 20_000_000;
-
   @TempDir private Path directory;
   private final Map<String, Process> processes = new HashMap<>();
   private int portBase;
   private String file;
 
   @BeforeEach
-  void startSystem() throws IOException {
+  void startSystem() throws IOException, InterruptedException {
     portBase = FreePorts.findBase();
     place("a, b");
     start("watchdog", "watchdog", "--create");
@@ -106,7 +104,7 @@ class SystemOperatorIT {
     assertTrue(!run("status").out().contains("2 (c)"), run("status")::toString);
   }
 
-  private void awaitHot(int nodes) {
+  private void awaitHot(int nodes) throws IOException, InterruptedException {
     await(
         it ->
             it.out().contains("primary in view")
@@ -138,10 +136,9 @@ class SystemOperatorIT {
     return CommandRun.of(all.toArray(String[]::new));
   }
 
-  private void await(Predicate<CommandRun> condition, String... arguments) {
-    while (!condition.test(run(arguments))) {
-      LockSupport.parkNanos(PAUSE_NS); // Leave the cores to the processes under test.
-    }
+  private void await(Predicate<CommandRun> condition, String... arguments)
+      throws IOException, InterruptedException {
+    Await.until(() -> run(arguments), condition);
   }
 
   private void assertRefused(int exitCode, String why, String... arguments) {

@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Await;
 import io.hotpair.transport.FrameRejections;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,24 +90,16 @@ class UpgradeIT {
             .start());
   }
 
-  private static int run(Writer out, String... words) {
-    return Hotpair.execute(new PrintWriter(out), new PrintWriter(out), words);
-  }
-
-  /**
-   * Pauses between polls. Fails if a process has exited, because the awaited state would never be
-   * reached.
-   */
-  private void pause() throws InterruptedException {
+  /** Fails if a process has exited, because an awaited state would then never be reached. */
+  private CommandRun status(String asked, String... options) {
     processes.forEach((name, process) -> assertTrue(process.isAlive(), () -> read(name)));
-    Thread.sleep(10);
+    List<String> words = new ArrayList<>(List.of("status", "--config", settings(asked).toString()));
+    words.addAll(List.of(options));
+    return CommandRun.of(words.toArray(String[]::new));
   }
 
-  private void awaitFullyRedundant(String asked) throws InterruptedException {
-    String[] check = {"status", "--check", "--config", settings(asked).toString()};
-    while (run(Writer.nullWriter(), check) != 0) {
-      pause();
-    }
+  private void awaitFullyRedundant(String asked) throws IOException, InterruptedException {
+    Await.until(() -> status(asked, "--check"), run -> run.exitCode() == 0);
   }
 
   private void end(String name) throws InterruptedException {
@@ -138,29 +129,23 @@ class UpgradeIT {
    */
   private void replaceAll(String classPath, int hotId) throws Exception {
     replace(classPath, "node-" + hotId);
-    StringWriter said = new StringWriter();
-    String[] move = {"move", "--to", "" + hotId, "--config", settings(WATCHDOG).toString()};
-    assertEquals(0, run(said, move), said::toString);
+    CommandRun move =
+        CommandRun.of("move", "--to", "" + hotId, "--config", settings(WATCHDOG).toString());
+    assertEquals(0, move.exitCode(), move::toString);
     replace(classPath, "node-" + (1 - hotId));
     replace(classPath, WATCHDOG);
   }
 
   /** Waits until the output of {@code status} for a process contains all the given parts. */
-  private void awaitStatus(String asked, String... parts) throws InterruptedException {
-    while (true) {
-      StringWriter said = new StringWriter();
-      run(said, "status", "--config", settings(asked).toString());
-      if (Stream.of(parts).allMatch(said.toString()::contains)) {
-        return;
-      }
-      pause();
-    }
+  private void awaitStatus(String asked, String... parts) throws IOException, InterruptedException {
+    Await.until(
+        () -> status(asked), run -> Stream.of(parts).allMatch((run.out() + run.err())::contains));
   }
 
   private String json(String asked) {
-    StringWriter said = new StringWriter();
-    assertEquals(0, run(said, "status", "--json", "--config", settings(asked).toString()));
-    return said.toString();
+    CommandRun run = status(asked, "--json");
+    assertEquals(0, run.exitCode(), run::toString);
+    return run.out();
   }
 
   @Test
@@ -170,7 +155,8 @@ class UpgradeIT {
     start(PRESENT, "node-0", "node");
     start(PRESENT, "node-1", "node");
     awaitFullyRedundant(WATCHDOG);
-    String[] load = {"--rate", "500", "--seconds", "600", "--json"};
+    // The clients run until the test stops them, however slow the machine is.
+    String[] load = {"--rate", "500", "--seconds", "3600", "--json"};
     start(PRESENT, "client", "load", load);
     start(next, "client of the next build", "load", load);
 
@@ -183,9 +169,7 @@ class UpgradeIT {
     assertTrue(json(WATCHDOG).contains(waits), () -> json(WATCHDOG));
     assertTrue(json(WATCHDOG).contains("\"wireVersion\":" + VERSION), () -> json(WATCHDOG));
     replace(PRESENT, "node-1");
-    while (json(WATCHDOG).contains("WIRE_UPGRADE_PENDING")) {
-      pause();
-    }
+    Await.until(() -> json(WATCHDOG), json -> !json.contains("WIRE_UPGRADE_PENDING"));
 
     replaceAll(next, 1);
     awaitStatus(WATCHDOG, "; wire " + NEXT);
@@ -230,11 +214,13 @@ class UpgradeIT {
     String[] wire = {
       "wire", "" + NEXT, "--without", "1,watchdog-1", "--config", settings(WATCHDOG).toString()
     };
-    StringWriter said = new StringWriter();
-    assertEquals(0, run(said, wire), said::toString);
-    assertEquals(1, run(said, wire), said::toString);
+    CommandRun first = CommandRun.of(wire);
+    assertEquals(0, first.exitCode(), first::toString);
+    CommandRun again = CommandRun.of(wire);
+    assertEquals(1, again.exitCode(), again::toString);
     assertTrue(
-        said.toString().contains("already uses wire protocol version " + NEXT), said::toString);
+        (again.out() + again.err()).contains("already uses wire protocol version " + NEXT),
+        again::toString);
     awaitFullyRedundant(WATCHDOG);
 
     end(WATCHDOG);

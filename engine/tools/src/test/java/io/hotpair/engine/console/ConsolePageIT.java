@@ -3,6 +3,7 @@ package io.hotpair.engine.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -50,13 +51,9 @@ class ConsolePageIT {
     return matcher.find() ? matcher.group(1) : "no headline";
   }
 
-  /** Polls the headline. No pause is needed, because loading the page takes seconds. */
-  private void awaitHeadline(String expected, String host) throws IOException {
-    String seen = headline(host);
-    while (!seen.equals(expected)) {
-      System.out.println("the console on " + host + " says: " + seen);
-      seen = headline(host);
-    }
+  private void awaitHeadline(String expected, String host)
+      throws IOException, InterruptedException {
+    Await.until(() -> headline(host), expected::equals);
   }
 
   @Test

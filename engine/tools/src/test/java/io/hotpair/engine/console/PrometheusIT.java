@@ -3,6 +3,7 @@ package io.hotpair.engine.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,10 +68,9 @@ class PrometheusIT {
     return system.see("curl", "-sG", "127.0.0.1:9090/api/v1/query", "--data-urlencode", query);
   }
 
-  private void awaitAnswer(String query, String part, boolean isThere) throws IOException {
-    while (ask(query).contains(part) != isThere) {
-      Thread.onSpinWait(); // No pause is needed, because each query starts a process.
-    }
+  private void awaitAnswer(String query, String part, boolean isThere)
+      throws IOException, InterruptedException {
+    Await.until(() -> ask(query), answer -> answer.contains(part) == isThere);
   }
 
   @Test

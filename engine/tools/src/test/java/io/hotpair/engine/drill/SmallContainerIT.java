@@ -1,6 +1,7 @@
 package io.hotpair.engine.drill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +115,8 @@ class SmallContainerIT implements AnswerListener, Testbed {
   }
 
   private void offer(OperationSource orders) throws IOException {
+    // Spinning would take a core from the nodes that the client waits for.
+    IdleStrategy idle = new SleepingMillisIdleStrategy(1);
     int length = orders.next(operation, 0);
     while (length != OperationSource.END) {
       if (client.offer(operation, 0, length) > 0) {
@@ -121,8 +126,9 @@ class SmallContainerIT implements AnswerListener, Testbed {
         }
         length = orders.next(operation, 0);
       } else {
-        client.poll();
+        idle.idle(client.poll());
         assertNull(lost);
+        assertFalse(Thread.interrupted(), "timed out: the load");
       }
     }
     pair.await("all is answered", () -> answered == offered, client::poll);

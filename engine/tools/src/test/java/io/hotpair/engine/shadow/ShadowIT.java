@@ -1,18 +1,17 @@
 package io.hotpair.engine.shadow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -60,9 +59,8 @@ class ShadowIT {
     Process first = start("node-0", "node", "--set=hotpair.node.id=0");
     start("node-1", "node", "--set=hotpair.node.id=1");
     load();
-    while (CommandRun.of(with("watchdog", "status", "--check")).exitCode() != 0) {
-      Thread.onSpinWait(); // No pause is needed, because each check reads files.
-    }
+    Await.until(
+        () -> CommandRun.of(with("watchdog", "status", "--check")), run -> run.exitCode() == 0);
     Process shadow = start("node-1", "shadow", "--end-with-stdin");
     try (CommittedPosition ofFirst = new CommittedPosition(directory.resolve("node-0"))) {
       long before = ofFirst.getAsLong();
@@ -71,10 +69,7 @@ class ShadowIT {
       assertTrue(ofFirst.getAsLong() >= before, "what was committed stays so");
 
       start("node-0", "node", "--set=hotpair.node.id=0");
-      while (ofFirst.getAsLong() < 2 * 4_000) {
-        assertFalse(Thread.interrupted(), "the node's next process was not found");
-        LockSupport.parkNanos(1_000_000); // Leave the cores to the node.
-      }
+      Await.until(ofFirst::getAsLong, committed -> committed >= 2 * 4_000);
     }
     shadow.getOutputStream().close();
     String out = new String(shadow.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
