@@ -11,12 +11,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FixGatewayTest {
   private static final int PORT_BASE = 19_700;
 
   @Test
+  @Tag("slow")
   void shouldLogWhyCounterpartiesWaitIfThereIsNoCluster() throws IOException {
     PrintStream standardError = System.err;
     ByteArrayOutputStream said = new ByteArrayOutputStream();

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ class NaiveBookPropertyTest {
   private static final int MOST_STREAMS = 3_000;
 
   @Test
+  @Tag("slow")
   void shouldAnswerLikeTheNaiveBookOnRandomOperations() {
     long first = Long.getLong("hotpair.test.seed", 1);
     int streams = Integer.getInteger("hotpair.test.streams", 150);

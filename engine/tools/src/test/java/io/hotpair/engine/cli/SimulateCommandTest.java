@@ -17,6 +17,7 @@ class SimulateCommandTest {
   @TempDir private Path dir;
 
   @Test
+  @Tag("slow")
   void shouldPlayAFileOfOrdersToTheOrderBook() throws IOException {
     Path orders =
         Files.writeString(

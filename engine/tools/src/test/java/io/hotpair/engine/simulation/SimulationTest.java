@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulationTest {
   private static final long FIRST_SEED = Long.getLong("hotpair.test.seed", 1);
   private static final int QUICK_SEEDS = 40;
+  private static final int QUICK_REPEATED_SEEDS = 20;
   private static final int REPEATED_SEEDS = 400;
   private static final int FURTHER_SEEDS = 1_000;
   private static final int EVENTS = 80;
@@ -27,7 +28,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void shouldPassAndReproduceTheFirstRuns(int nodes) {
-    run(range(0, QUICK_SEEDS, nodes, true));
+    run(range(0, QUICK_REPEATED_SEEDS, nodes, true));
   }
 
   @ParameterizedTest
@@ -35,7 +36,7 @@ class SimulationTest {
   @Tag("slow")
   @Tag("optimized")
   void shouldPassAndReproduceFurtherRuns(int nodes) {
-    run(range(QUICK_SEEDS, REPEATED_SEEDS - QUICK_SEEDS, nodes, true));
+    run(range(QUICK_REPEATED_SEEDS, REPEATED_SEEDS - QUICK_REPEATED_SEEDS, nodes, true));
   }
 
   @ParameterizedTest
@@ -70,6 +71,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStayBoundedOverALongLife() {
     SimulationReport report = run(of(RunKind.LONG_LIFE, 1, 2));
     assertTrue(report.count("sessions") >= 200, report::summary);

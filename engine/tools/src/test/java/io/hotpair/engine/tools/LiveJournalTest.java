@@ -9,6 +9,7 @@ import io.hotpair.engine.replay.JournalMaker;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class LiveJournalTest {
   @TempDir Path temp;
 
   @Test
+  @Tag("slow")
   void shouldReadARunningNodesJournalWithoutDisturbingIt() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     AtomicReference<Throwable> failure = new AtomicReference<>();
