@@ -86,7 +86,9 @@ final class SmallerCommands {
     LOADS.put("drill", "--count 2000 --rate 1000 --repeat 1 --json json");
     LOADS.put("matrix", "--runs 1 --cells kill:hot/kv");
     LOADS.put("soak", "--windows 1 --window 1 --book 1000 --fill-rate 5000 --rate 500");
-    LOADS.put("simulate", "--seeds 2");
+    // Long lives take seconds each, and cannot be shortened. Two of the commands include them.
+    LOADS.put("simulate($| --service)", "--seeds 2");
+    LOADS.put("simulate", "--seeds 2 --kinds transient,permanent");
     LOADS.put("check", "--count 100");
     LOADS.put("journal export", "--overwrite"); // Several pages use the same file name.
     LOADS.put("load", "--rate 1000 --count 2000");
