@@ -187,7 +187,8 @@ final class ApplyStage {
         SessionOpenedDecoder.BLOCK_LENGTH,
         SessionOpenedDecoder.SCHEMA_VERSION);
     int streamId = sessionOpened.responseStreamId();
-    egress.onRefused(slot.sessionId(), streamId, sessionOpened.responseChannel());
+    boolean isAtLimit = slot.clientSequence() == 1; // see SlotPublisher.refusal
+    egress.onRefused(slot.sessionId(), isAtLimit, streamId, sessionOpened.responseChannel());
   }
 
   /** Returns the timestamp of the last applied record. Call this on the apply thread. */

@@ -320,8 +320,8 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   /** Notifies a client that its request for a session is refused. */
-  void onRefused(long sessionId, int responseStreamId, String responseChannel) {
-    refused.refuse(sessionId, responseStreamId, responseChannel);
+  void onRefused(long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+    refused.refuse(sessionId, isAtLimit, responseStreamId, responseChannel);
   }
 
   /** Sends pending messages, including answers that were back-pressured earlier. */

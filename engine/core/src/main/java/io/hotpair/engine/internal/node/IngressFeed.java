@@ -197,9 +197,9 @@ public final class IngressFeed implements LinkIngress {
         || responseChannel.length() > maxOperationLength / 2) {
       return true;
     }
-    if (sharedRole.clientRefusalReason() != null
-        || clientSequences.remoteSessions() >= maxSessions) {
-      publisher.refusal(sessionId, responseStreamId, responseChannel);
+    boolean isAtLimit = clientSequences.remoteSessions() >= maxSessions;
+    if (isAtLimit || sharedRole.clientRefusalReason() != null) {
+      publisher.refusal(sessionId, isAtLimit, responseStreamId, responseChannel);
       return true;
     }
     if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel)) {

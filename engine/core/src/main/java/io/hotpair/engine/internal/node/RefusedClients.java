@@ -18,9 +18,9 @@ final class RefusedClients {
 
   /**
    * How long to try to deliver a refusal. After this time, the client has either gone or will ask
-   * again.
+   * again. A node at its limit may need seconds to connect a channel, and each attempt starts over.
    */
-  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
   private static final String LIMIT_REACHED =
       "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
@@ -46,7 +46,12 @@ final class RefusedClients {
     this.clock = clock;
   }
 
-  void refuse(long sessionId, int responseStreamId, String responseChannel) {
+  /** The session limit is named before a lack of resources, because more would not lift it. */
+  void refuse(long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+    String lack = sharedRole.clientRefusalReason();
+    if (!isAtLimit && lack == null) {
+      return; // The shortage has just ended, and the client will ask again.
+    }
     for (Refusal refusal : refusals) {
       if (refusal != null && refusal.sessionId() == sessionId) {
         return;
@@ -55,9 +60,7 @@ final class RefusedClients {
     done(next);
     long untilNs = clock.nanoTime() + TIMEOUT_NS;
     AnswerChannel channel = opener.open(responseStreamId, responseChannel);
-    String lack = sharedRole.clientRefusalReason();
-    String reason =
-        lack == null ? LIMIT_REACHED : "the primary cannot accept another client: " + lack;
+    String reason = isAtLimit ? LIMIT_REACHED : "the primary cannot accept another client: " + lack;
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;

@@ -64,19 +64,24 @@ final class SlotPublisher {
 
   /** Publishes a SESSION_OPEN record for sequencing. */
   boolean sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    return session(SlotState.UNSEQUENCED, sessionId, responseStreamId, responseChannel);
+    return session(SlotState.UNSEQUENCED, sessionId, 0, responseStreamId, responseChannel);
   }
 
   /**
    * Publishes a local request to refuse a client's session. If the ring is full, the request is
-   * dropped and the client asks again.
+   * dropped and the client asks again. The slot's client sequence is 1 if the cause is the session
+   * limit, and 0 if it is a lack of resources.
    */
-  void refusal(long sessionId, int responseStreamId, String responseChannel) {
-    session(SlotState.LOCAL, sessionId, responseStreamId, responseChannel);
+  void refusal(long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+    session(SlotState.LOCAL, sessionId, isAtLimit ? 1 : 0, responseStreamId, responseChannel);
   }
 
   private boolean session(
-      SlotState state, long sessionId, int responseStreamId, String responseChannel) {
+      SlotState state,
+      long sessionId,
+      long clientSequence,
+      int responseStreamId,
+      String responseChannel) {
     long position = claimFor(state);
     if (position == OperationRing.FULL) {
       return false;
@@ -85,7 +90,7 @@ final class SlotPublisher {
         SessionOpenedEncoder.BLOCK_LENGTH
             + SessionOpenedEncoder.responseChannelHeaderLength()
             + responseChannel.length();
-    RingSlot slot = claimed(position, RecordKind.SESSION_OPEN, sessionId, 0, length);
+    RingSlot slot = claimed(position, RecordKind.SESSION_OPEN, sessionId, clientSequence, length);
     sessionOpened
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .responseStreamId(responseStreamId)

@@ -353,16 +353,16 @@ public final class OutputSender {
     return isNamed ? -1L - streams.names().indexOf(request.streamName()) : request.streamId();
   }
 
+  /** The configured limit comes first, because more resources would not lift it. */
   private String whyNoRoom() {
-    if (lack != null) {
-      return "this node cannot accept another subscriber: " + lack;
+    if (followers.size() >= maxFollowers
+        && followers.stream().filter(follower -> follower.refusal == null).count()
+            >= maxFollowers) {
+      return "the node has reached its limit of "
+          + maxFollowers
+          + " subscribers (hotpair.clients.max). Close unused subscribers";
     }
-    long served = followers.stream().filter(follower -> follower.refusal == null).count();
-    return served < maxFollowers
-        ? null
-        : "the node has reached its limit of "
-            + maxFollowers
-            + " subscribers (hotpair.clients.max). Close unused subscribers";
+    return lack == null ? null : "this node cannot accept another subscriber: " + lack;
   }
 
   private String whyRefused(FollowRequest request, long streamId) {

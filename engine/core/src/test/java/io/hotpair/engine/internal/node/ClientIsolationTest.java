@@ -7,8 +7,10 @@ import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -114,10 +116,40 @@ class ClientIsolationTest {
       assertEquals(
           List.of("SESSION_OPENED 5.0", "SESSION_OPENED 5.0", "OK 5.1", "SESSION_REFUSED 6.0"),
           primary.sent);
+      assertEquals(List.of("the primary cannot accept another client: no files"), primary.refusals);
       primary.node.sharedRole().limitClients(() -> null);
       primary.open(6);
       primary.pass(LonePrimary.TURN_NS);
       assertTrue(primary.sent.contains("SESSION_OPENED 6.0"), primary.sent.toString());
+    }
+  }
+
+  @Test
+  void shouldNameTheSessionLimitIfResourcesAreShortToo() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      for (int i = 1; i <= LonePrimary.MAX_SESSIONS; i++) {
+        primary.open(i);
+        primary.pass(LonePrimary.TURN_NS);
+      }
+      primary.node.sharedRole().limitClients(() -> "no memory");
+      primary.open(LonePrimary.MAX_SESSIONS + 1);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(1, primary.refusals.size());
+      assertTrue(primary.refusals.get(0).contains("session limit"), primary.refusals::toString);
+    }
+  }
+
+  @Test
+  void shouldNotRefuseAClientIfTheShortageEndsMeanwhile() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      Queue<String> once = new ArrayDeque<>(List.of("no files"));
+      primary.node.sharedRole().limitClients(once::poll);
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of(), primary.sent);
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("SESSION_OPENED 5.0"), primary.sent);
     }
   }
 

@@ -48,6 +48,9 @@ final class LonePrimary implements AutoCloseable {
   /** The messages sent to clients, each as status, session id and client sequence. */
   final List<String> sent = new ArrayList<>();
 
+  /** The reasons that were sent with refused sessions. */
+  final List<String> refusals = new ArrayList<>();
+
   /** The sequences of the records that were sent on the live stream. */
   final List<Long> live = new ArrayList<>();
 
@@ -297,6 +300,9 @@ final class LonePrimary implements AutoCloseable {
         throw new IllegalArgumentException("payload of " + length + " bytes");
       }
       sent.add(status + " " + sessionId + "." + clientSequence);
+      if (status == Status.SESSION_REFUSED) {
+        refusals.add(buffer.getStringWithoutLengthUtf8(offset, length));
+      }
       return Result.SENT;
     }
 

@@ -92,6 +92,18 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServ
   }
 
   @Test
+  void shouldNameTheLimitIfResourcesAreShortToo() {
+    for (int id = 1; id <= MOST; id++) {
+      follow(id, 0);
+    }
+    sender.poll(0, true, null);
+    follow(MOST + 1, 0);
+    sender.poll(2 * LATER_NS, true, "no memory");
+    String reason = told.get(MOST + 1L);
+    assertTrue(reason.contains("has reached its limit of 1024 subscribers"), reason);
+  }
+
+  @Test
   void shouldRefuseOnlyNewSubscribersWhileResourcesAreShort() {
     follow(1, 0);
     sender.poll(0, true, null);

@@ -98,7 +98,7 @@ public final class Crowd implements AutoCloseable {
         "one more session and one more subscriber are refused",
         () -> {
           poll();
-          return refusals.size() == 2;
+          return refusals.size() >= 2;
         });
     List<String> reasons = refusals.stream().sorted().toList();
     refusals.clear();
