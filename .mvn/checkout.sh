@@ -11,7 +11,9 @@ if [ "${1:-}" = bench ]; then
   heap="-Xms512m -Xmx2g -XX:MaxDirectMemorySize=8g"
   # Puts the Aeron buffers of every measured system on huge pages, in a private /dev/shm. Mounting
   # needs root. A file that the command line names in /dev/shm would be lost with the mount.
-  if [[ "$* ${HOTPAIR_JAVA_OPTIONS:-} $home" != */dev/shm* ]] && unshare --mount true 2>/dev/null; then
+  # The crowd's thousands of sparse buffers would fill the mount if each took whole huge pages.
+  if [[ "${1:-}" != crowd && "$* ${HOTPAIR_JAVA_OPTIONS:-} $home" != */dev/shm* ]] &&
+    unshare --mount true 2>/dev/null; then
     wrapper=(unshare --mount sh -c
       'mount -t tmpfs -o huge=always,mode=1777 hotpair-bench /dev/shm 2>/dev/null; exec "$@"' hotpair)
   fi
