@@ -36,11 +36,13 @@ class SystemOperatorIT {
     awaitHot(1);
   }
 
+  /** Rebalancing is off, because on a slow machine it would move a primary before a test does. */
   private void place(String replicas) throws IOException {
     String text =
         """
         system.hosts = a=127.0.0.1, b=127.0.0.1, c=127.0.0.1
         system.components = matching
+        system.return.after.s = 0
         component.matching.service = orderbook
         component.matching.replicas = %s
         hotpair.idle = wait
