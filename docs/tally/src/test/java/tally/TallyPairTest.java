@@ -16,6 +16,7 @@ class TallyPairTest {
     one.putLong(0, 1);
     for (int tally = 1; tally <= 1_000; tally++) {
       if (tally == 500) {
+        pair.awaitHot();
         pair.kill(pair.primary());
       }
       assertEquals(tally, pair.ask(one).getLong(0));

@@ -70,6 +70,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   public static final int WATCHDOG = Topology.WATCHDOG_ID;
 
   private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final long TIMEOUT_CEILING_US = 400_000;
   private static final long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
   private final Supplier<ReplicatedService> services;
@@ -88,7 +89,6 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     requested =
         Settings.defaults()
             .with(Setting.PATIENCE_FLOOR_US, 200_000)
-            .with(Setting.PATIENCE_CEILING_US, 400_000)
             .with(Setting.DIGEST_INTERVAL, 64);
   }
 
@@ -129,7 +129,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     requireOwnDrivers();
     Path directory = directory();
     settings =
-        requested
+        withTimeoutCeiling(requested)
             .with(Setting.CLUSTER, "test-" + UUID.randomUUID())
             .with(Setting.NODES, Setting.NODES.defaultValue())
             .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow(TestPair::noPorts));
@@ -151,6 +151,15 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
       throw e;
     }
     return this;
+  }
+
+  /** Raises the default ceiling if necessary, so that a test can set the floor alone. */
+  private static Settings withTimeoutCeiling(Settings settings) {
+    if (settings.isGiven(Setting.PATIENCE_CEILING_US)) {
+      return settings;
+    }
+    long floorUs = settings.getLong(Setting.PATIENCE_FLOOR_US);
+    return settings.with(Setting.PATIENCE_CEILING_US, Math.max(TIMEOUT_CEILING_US, floorUs));
   }
 
   private void startWatchdog(Path directory) {
@@ -349,7 +358,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   /**
    * Suspends a running node's duty thread until {@link #resume}, like a long garbage collection
-   * pause. The watchdog removes the node from the view after about 0.4 s.
+   * pause. The watchdog removes the node from the view after about 0.4 s, or after {@link
+   * Setting#PATIENCE_FLOOR_US} if you set it higher.
    */
   public void pause(int nodeId) {
     running(nodeId).launched().pause();
