@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -24,6 +25,11 @@ public final class ProcessLogsOnFailure implements TestExecutionExceptionHandler
   private static final int MAX_LINES = 12;
   private static final int MAX_LINE_LENGTH = 400;
 
+  /** Other files, such as the logs in a browser's profile, must not displace the event logs. */
+  private static final Comparator<Path> EVENT_LOGS_FIRST =
+      Comparator.comparing((Path file) -> !file.toString().endsWith(".jsonl"))
+          .thenComparing(Comparator.naturalOrder());
+
   @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable failure)
       throws Throwable {
@@ -40,7 +46,11 @@ public final class ProcessLogsOnFailure implements TestExecutionExceptionHandler
   static void attach(Path directory, Throwable failure) {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path log :
-          files.filter(ProcessLogsOnFailure::isLog).sorted().limit(MAX_FILES).toList()) {
+          files
+              .filter(ProcessLogsOnFailure::isLog)
+              .sorted(EVENT_LOGS_FIRST)
+              .limit(MAX_FILES)
+              .toList()) {
         failure.addSuppressed(new LogTail(directory.relativize(log) + " ends with:" + tail(log)));
       }
     } catch (IOException | UncheckedIOException e) {

@@ -28,4 +28,18 @@ class ProcessLogsOnFailureTest {
     assertTrue(text.startsWith("node-0/events.jsonl ends with:\n    event 88\n"), text);
     assertTrue(text.endsWith("event 99"), text);
   }
+
+  @Test
+  void shouldAttachEventLogsEvenIfThereAreTooManyOtherLogs() throws IOException {
+    for (int i = 0; i < 20; i++) {
+      Files.writeString(directory.resolve("browser-" + i + ".log"), "unrelated");
+    }
+    Files.writeString(directory.resolve("watchdog-events.jsonl"), "suspected");
+    AssertionError failure = new AssertionError();
+
+    ProcessLogsOnFailure.attach(directory, failure);
+
+    assertEquals(
+        "watchdog-events.jsonl ends with:\n    suspected", failure.getSuppressed()[0].getMessage());
+  }
 }
