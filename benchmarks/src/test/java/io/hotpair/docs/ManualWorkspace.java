@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +27,8 @@ final class ManualWorkspace implements AutoCloseable {
   private static final long PAUSE_MS = 50;
 
   /** A long failure-detection timeout for shared machines. This test does not measure failovers. */
-  private static final String PATIENT = "hotpair.patience.floor.us = 100000\n";
+  private static final String PATIENT =
+      "hotpair.patience.floor.us = " + TestTimeouts.FAILURE_DETECTION_US + "\n";
 
   private final Path home;
   private final Path directory;

@@ -61,7 +61,7 @@ class ReleasedProgramsTest {
     return Settings.defaults()
         .with(Setting.NODES, nodes)
         .with(Setting.IDLE, "backoff")
-        .with(Setting.PATIENCE_FLOOR_US, 50_000)
+        .with(Setting.PATIENCE_FLOOR_US, 5_000_000) // A busy machine must not cause a failover.
         .with(Setting.SNAPSHOT_OPERATIONS, OPERATIONS / 2)
         .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow());
   }

@@ -41,7 +41,7 @@ class AsyncClientTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final byte[] ENTRY = {1};
 
-  private final TestPair pair = TestPair.of(LedgerService::new);
+  private final TestPair pair = SteadyPair.of(LedgerService::new);
 
   @AfterEach
   void close() {

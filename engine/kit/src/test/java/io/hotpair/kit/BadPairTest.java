@@ -28,7 +28,8 @@ class BadPairTest {
   @Tag("slow")
   void shouldReportANonDeterministicService() {
     AtomicInteger instances = new AtomicInteger();
-    try (TestPair pair = TestPair.of(() -> new TallyService(instances.getAndIncrement())).start();
+    try (TestPair pair =
+            SteadyPair.of(() -> new TallyService(instances.getAndIncrement())).start();
         TallyClient client = new TallyClient(pair)) {
       client.add(200);
       AssertionError failed = assertThrows(AssertionError.class, () -> awaitNotHot(pair));

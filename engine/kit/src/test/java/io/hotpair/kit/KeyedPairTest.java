@@ -52,7 +52,7 @@ class KeyedPairTest implements AnswerListener {
   void makeKey() throws IOException {
     file = directory.resolve("pair.key");
     KeyFile.write(file, List.of(KeyFile.newKey()));
-    pair = TestPair.of(TallyService::new).set(Setting.KEY_FILE, file).set(Setting.DIR, directory);
+    pair = SteadyPair.of(TallyService::new).set(Setting.KEY_FILE, file).set(Setting.DIR, directory);
   }
 
   @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class LinearizableQueryTest {
   private static final int WRITES = 1_000;
 
-  @RegisterExtension final TestPair pair = TestPair.of(LatestValue::new);
+  @RegisterExtension final TestPair pair = SteadyPair.of(LatestValue::new);
 
   private Asker writer;
   private Asker reader;

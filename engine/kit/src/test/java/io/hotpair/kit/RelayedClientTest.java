@@ -93,13 +93,11 @@ class RelayedClientTest implements AnswerListener {
     Files.copy(ownKey, clientKeys, StandardCopyOption.COPY_ATTRIBUTES);
     Files.writeString(clientKeys, KeyFile.digits(ownKey).get(0) + " " + OWNER);
     try (TestPair pair =
-        TestPair.of(Counter::new)
+        SteadyPair.of(Counter::new)
             .set(Setting.CHANNEL, "unicast")
             .set(Setting.DIR, directory)
             .set(Setting.KEY_FILE, clusterKey)
             .set(Setting.CLIENT_KEYS, clientKeys)
-            .set(Setting.PATIENCE_FLOOR_US, 2_000_000)
-            .set(Setting.PATIENCE_CEILING_US, 2_000_000)
             .start()) {
       int primary = pair.primary();
       ClientContext context =

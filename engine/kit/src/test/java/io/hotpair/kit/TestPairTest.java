@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TestPairTest {
-  @RegisterExtension final TestPair pair = TestPair.of(TallyService::new);
+  @RegisterExtension final TestPair pair = SteadyPair.of(TallyService::new);
 
   private final UnsafeBuffer one = new UnsafeBuffer(new byte[Long.BYTES]);
 

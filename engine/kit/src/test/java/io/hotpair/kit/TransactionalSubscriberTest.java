@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TransactionalSubscriberTest {
   private static final int MAX_BATCH_SIZE = 10;
 
-  @RegisterExtension final TestPair pair = TestPair.of(LedgerService::new);
+  @RegisterExtension final TestPair pair = SteadyPair.of(LedgerService::new);
 
   private final Database database = new Database();
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();

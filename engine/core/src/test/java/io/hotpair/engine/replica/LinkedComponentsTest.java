@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.watchdog.SystemWatchdog;
+import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,12 +91,12 @@ class LinkedComponentsTest {
         component.crier.replicas = a, b
         component.counter.replicas = a, b
         hotpair.idle = wait
-        hotpair.patience.floor.us = 50000
         hotpair.register.create = true
         """;
     Path file = Files.writeString(directory.resolve("system.properties"), text);
     system =
         SystemSettings.load(file)
+            .with(Setting.PATIENCE_FLOOR_US, TestTimeouts.FAILURE_DETECTION_US)
             .with(Setting.PORT_BASE, portBase)
             .with(Setting.DIR, directory.resolve("data"));
   }

@@ -12,6 +12,7 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.kit.TestPair;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,7 +64,11 @@ class ReplayOfPairTest {
     OrderBookService[] live = {new OrderBookService(), new OrderBookService()};
     int[] made = {0};
     long session;
-    try (TestPair pair = TestPair.of(() -> live[made[0]++]).set(Setting.DIR, directory).start()) {
+    try (TestPair pair =
+        TestPair.of(() -> live[made[0]++])
+            .set(Setting.DIR, directory)
+            .set(Setting.PATIENCE_FLOOR_US, Duration.ofSeconds(5))
+            .start()) {
       try (HotpairClient client = pair.connect(answers);
           OperationSource source = FlowSources.generatedOrders(SEED, COUNT)) {
         session = client.sessionId();

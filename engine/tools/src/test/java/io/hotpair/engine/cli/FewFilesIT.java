@@ -11,6 +11,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ class FewFilesIT {
     String name = "p" + processes.size();
     List<String> all = new ArrayList<>(List.of(arguments));
     all.add("--set=hotpair.service=kv");
+    all.add("--set=hotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US);
     all.add("--set=hotpair.port.base=" + portBase);
     all.add("--set=hotpair.dir=" + directory.resolve(name));
     List<String> command =

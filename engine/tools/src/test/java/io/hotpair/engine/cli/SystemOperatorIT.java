@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,10 +47,13 @@ class SystemOperatorIT {
         component.matching.service = orderbook
         component.matching.replicas = %s
         hotpair.idle = wait
+        hotpair.patience.floor.us = %d
         hotpair.port.base = %d
         hotpair.dir = %s
         """;
-    text = text.formatted(replicas, portBase, directory.resolve("data"));
+    text =
+        text.formatted(
+            replicas, TestTimeouts.FAILURE_DETECTION_US, portBase, directory.resolve("data"));
     file = Files.writeString(directory.resolve("system.properties"), text).toString();
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.TestTimeouts;
 import io.hotpair.transport.FrameRejections;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class UpgradeIT {
               "hotpair.dir = " + directory.resolve(name),
               "hotpair.node.id = " + (name.endsWith("1") ? 1 : 0),
               "hotpair.watchdog.id = " + (name.equals(STANDBY) ? 1 : 0),
-              "hotpair.patience.floor.us = 100000", // the machine is shared
+              "hotpair.patience.floor.us = " + TestTimeouts.FAILURE_DETECTION_US,
               "hotpair.idle = wait",
               String.join("\n", more));
       Files.write(settings(name), lines);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.harness.lab.NetworkLab;
+import io.hotpair.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ final class ShownSystem implements AutoCloseable {
             "component.matching.service = orderbook",
             "hotpair.watchdog.host = " + lab.address(WATCHDOG),
             "hotpair.idle = wait",
+            "hotpair.patience.floor.us = " + TestTimeouts.FAILURE_DETECTION_US,
             "hotpair.dir = " + directory.resolve("data")));
   }
 

@@ -48,7 +48,6 @@ class BackupManualIT {
     Settings settings =
         Settings.defaults()
             .with(Setting.DIGEST_INTERVAL, 1000) // Puts the snapshot at the page's sequence.
-            .with(Setting.PATIENCE_FLOOR_US, 3_000_000)
             .with(Setting.PROGRESS_TIMEOUT_MS, 30_000);
     try (ProcessPair started = new ProcessPair(directory.resolve("pair"), settings)) {
       pair = started;

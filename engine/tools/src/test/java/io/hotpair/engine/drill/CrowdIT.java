@@ -69,11 +69,7 @@ class CrowdIT implements Testbed {
   }
 
   private void startPair() throws IOException {
-    Settings settings =
-        Settings.defaults()
-            .with(Setting.CLIENTS_MAX, LIMIT)
-            .with(Setting.PATIENCE_FLOOR_US, 3_000_000)
-            .with(Setting.PROGRESS_TIMEOUT_MS, 5_000);
+    Settings settings = Settings.defaults().with(Setting.CLIENTS_MAX, LIMIT);
     pair = new ProcessPair(directory.resolve("pair"), settings, this);
     for (String process : pair.site().processes()) {
       TmpfsDisk.mount(directory.resolve("shm-" + process), SHARED_MEMORY_BYTES)

@@ -50,11 +50,6 @@ class LowDiskIT implements AnswerListener {
    */
   private static final long FULL_FREE_BYTES = 120 * MIB;
 
-  /**
-   * A long timeout, so that a machine stall does not change the primary, whose disk the test fills.
-   */
-  private static final long PATIENCE_US = 1_000_000;
-
   private static final int WINDOW = 256;
 
   @TempDir private Path directory;
@@ -78,8 +73,6 @@ class LowDiskIT implements AnswerListener {
         Settings.defaults()
             .with(Setting.SERVICE, "kv")
             .with(Setting.DISK_LOW_BYTES, LOW_BYTES)
-            .with(Setting.PATIENCE_FLOOR_US, PATIENCE_US)
-            .with(Setting.PATIENCE_CEILING_US, PATIENCE_US)
             .with(Setting.SESSION_TIMEOUT_MS, TIMEOUT_MS);
     pair = new ProcessPair(directory.resolve("pair"), settings);
     site = pair.site();

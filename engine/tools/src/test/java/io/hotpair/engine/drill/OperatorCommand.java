@@ -16,10 +16,32 @@ import java.util.regex.Pattern;
 
 /** Runs {@code hotpair promote} or {@code accept} as a process without a terminal. */
 final class OperatorCommand {
+  private record Result(int exitCode, String output) {}
+
   private OperatorCommand() {}
 
   /** Runs the command, checks its exit code, and returns its output. */
   static String run(ProcessPair pair, int exitCode, String... arguments)
+      throws IOException, InterruptedException {
+    Result result = execute(pair, arguments);
+    assertEquals(exitCode, result.exitCode(), result.output());
+    return result.output();
+  }
+
+  /** Repeats the command until its output contains the expected text, and returns that output. */
+  static String repeatUntil(ProcessPair pair, String expected, String... arguments)
+      throws IOException, InterruptedException {
+    long startNs = System.nanoTime();
+    while (true) {
+      String output = execute(pair, arguments).output();
+      if (output.contains(expected)) {
+        return output;
+      }
+      assertTrue(System.nanoTime() - startNs < ProcessPair.TIMEOUT_NS, "timed out: " + output);
+    }
+  }
+
+  private static Result execute(ProcessPair pair, String... arguments)
       throws IOException, InterruptedException {
     Path directory = pair.directoryOf(Site.WATCHDOG);
     List<String> all = new ArrayList<>(List.of(arguments));
@@ -29,9 +51,7 @@ final class OperatorCommand {
         ChildProcess.start(arguments[0], pair.site().testbed().command(Site.WATCHDOG, all), file);
     try {
       assertTrue(process.awaitEnd(120_000), "the command ends");
-      String output = Files.readString(file);
-      assertEquals(exitCode, process.exitCode(), output);
-      return output;
+      return new Result(process.exitCode(), Files.readString(file));
     } finally {
       process.kill();
     }

@@ -65,9 +65,10 @@ class OperatorForceIT {
       throws IOException, InterruptedException {
     serveWithNode1Alone();
     killAll();
+    ProcessPair.Check isWaiting = since("waitingFor", event -> true);
     fleet.start(Site.WATCHDOG);
     fleet.start(FORCED);
-    await("the watchdog waits for node 1", since("waitingFor", event -> true));
+    await("the watchdog waits for node 1", isWaiting);
     assertNotEquals("primary", observer.role(0));
 
     String plan = OperatorCommand.run(pair, 1, "promote");
@@ -86,8 +87,9 @@ class OperatorForceIT {
     String again = OperatorCommand.run(pair, 1, "promote", "--node", "0", "--yes", version);
     assertTrue(again.contains("not promoted: the watchdog is not blocked"), again);
 
+    ProcessPair.Check isGivenUp = since("historyGivenUp", event -> true);
     fleet.start(LATE);
-    await("node 1 gives up what only it had", since("historyGivenUp", event -> true));
+    await("node 1 gives up what only it had", isGivenUp);
     await("node 1 is hot again", observer::isFullyRedundant);
     assertEquals(List.of(false, true), areEpochsForced(FORCED), "journal of " + FORCED);
     assertEquals(List.of(false, true), areEpochsForced(LATE), "journal of " + LATE);

@@ -10,6 +10,7 @@ import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,7 +42,11 @@ final class ProcessPair implements AutoCloseable {
   }
 
   ProcessPair(Path directory, Settings changed, Testbed testbed) throws IOException {
-    settings = changed.with(Setting.IDLE, "wait").with(Setting.PORT_BASE, FreePorts.findBase());
+    settings =
+        changed
+            .with(Setting.IDLE, "wait")
+            .with(Setting.PATIENCE_FLOOR_US, TestTimeouts.FAILURE_DETECTION_US)
+            .with(Setting.PORT_BASE, FreePorts.findBase());
     site = Site.ofPair(Optional.of(directory), settings, testbed);
     fleet = site.newFleet();
     observer = new PairObserver(site.pair());

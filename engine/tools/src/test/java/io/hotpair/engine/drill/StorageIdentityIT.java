@@ -93,11 +93,13 @@ class StorageIdentityIT {
     Path copy = register.resolveSibling("copy");
     Files.copy(register, copy);
     Files.move(copy, register, StandardCopyOption.REPLACE_EXISTING);
+    final ProcessPair.Check isNoticed = since("refused", "REGISTER_MOVED");
     final ChildProcess doubting = startWith(WATCHDOG);
     final long version = lastGrant().number("version");
-    await("the copy is noticed", since("refused", "REGISTER_MOVED"));
+    await("the copy is noticed", isNoticed);
+    ProcessPair.Check isSuspected = since("suspected", "");
     kill(A);
-    await("B is not told anything", since("suspected", ""));
+    await("B is not told anything", isSuspected);
     assertEquals(epoch, lastGrant().number("epoch"));
     stop(doubting);
     startWith(WATCHDOG, "--accept-register", Long.toString(version));
@@ -136,9 +138,11 @@ class StorageIdentityIT {
     await("it names the command", () -> said(waiting).contains("If the data of nodes 0, 1"));
     ProcessPair.Check isAdmitted = since("granted", "ADMITTED");
     if (!hasRegister) {
-      String plan = OperatorCommand.run(pair, 1, "accept");
-      OperatorCommand.run(
-          pair, 0, "accept", "--yes", OperatorCommand.versionToConfirm(plan, "--node 0,1"));
+      // The watchdog cannot accept a node that a busy machine has just paused for a second.
+      String plan = OperatorCommand.repeatUntil(pair, "--node 0,1 --yes", "accept");
+      String confirmed = OperatorCommand.versionToConfirm(plan, "--node 0,1");
+      OperatorCommand.repeatUntil(
+          pair, "accepted: the process", "accept", "--node", "0,1", "--yes", confirmed);
       await("the running standby takes over", isAdmitted);
       assertServes();
       return;

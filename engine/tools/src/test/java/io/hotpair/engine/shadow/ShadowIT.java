@@ -7,6 +7,7 @@ import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class ShadowIT {
 
   private String[] with(String name, String... command) {
     List<String> all = new ArrayList<>(List.of(command));
+    all.add("--set=hotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US);
     all.add("--set=hotpair.port.base=" + portBase);
     all.add("--set=hotpair.dir=" + directory.resolve(name));
     return all.toArray(String[]::new);

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.kit.TestPair;
+import io.hotpair.testing.TestTimeouts;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -20,6 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class VenuePairTest {
   private static final List<byte[]> ORDERS = VenueOrders.list(500);
 
+  private static TestPair start(Supplier<ReplicatedService> services) {
+    return TestPair.of(services)
+        .set(Setting.PATIENCE_FLOOR_US, TestTimeouts.FAILURE_DETECTION_US)
+        .start();
+  }
+
   private static void askAll(TestPair pair) {
     for (byte[] order : ORDERS) {
       assertEquals(1 + 2 * Long.BYTES, pair.ask(new UnsafeBuffer(order)).capacity());
@@ -28,7 +36,7 @@ class VenuePairTest {
 
   @Test
   void shouldFailOverAndLetTheFormerPrimaryRejoin() {
-    try (TestPair pair = TestPair.of(Venue::new).start()) {
+    try (TestPair pair = start(Venue::new)) {
       askAll(pair);
       int first = pair.primary();
       pair.kill(first);
@@ -46,7 +54,7 @@ class VenuePairTest {
   @ParameterizedTest
   @MethodSource("sick")
   void shouldReportThatAnEngineIsNotDeterministic(Supplier<ReplicatedService> services) {
-    try (TestPair pair = TestPair.of(services).start()) {
+    try (TestPair pair = start(services)) {
       AssertionError failed =
           assertThrows(
               AssertionError.class,
