@@ -70,7 +70,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   public static final int WATCHDOG = Topology.WATCHDOG_ID;
 
   private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
-  private static final long TIMEOUT_CEILING_US = 400_000;
+  private static final long DETECTION_CEILING_US = 400_000;
   private static final long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
   private final Supplier<ReplicatedService> services;
@@ -129,7 +129,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     requireOwnDrivers();
     Path directory = directory();
     settings =
-        withTimeoutCeiling(requested)
+        withDetectionCeiling(requested)
             .with(Setting.CLUSTER, "test-" + UUID.randomUUID())
             .with(Setting.NODES, Setting.NODES.defaultValue())
             .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow(TestPair::noPorts));
@@ -153,13 +153,13 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return this;
   }
 
-  /** Raises the default ceiling if necessary, so that a test can set the floor alone. */
-  private static Settings withTimeoutCeiling(Settings settings) {
+  /** Sets the maximum failure-detection timeout, so that a test can raise the minimum alone. */
+  private static Settings withDetectionCeiling(Settings settings) {
     if (settings.isGiven(Setting.PATIENCE_CEILING_US)) {
       return settings;
     }
     long floorUs = settings.getLong(Setting.PATIENCE_FLOOR_US);
-    return settings.with(Setting.PATIENCE_CEILING_US, Math.max(TIMEOUT_CEILING_US, floorUs));
+    return settings.with(Setting.PATIENCE_CEILING_US, Math.max(DETECTION_CEILING_US, floorUs));
   }
 
   private void startWatchdog(Path directory) {

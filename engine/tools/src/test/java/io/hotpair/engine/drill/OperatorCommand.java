@@ -28,16 +28,17 @@ final class OperatorCommand {
     return result.output();
   }
 
-  /** Repeats the command until its output contains the expected text, and returns that output. */
-  static String repeatUntil(ProcessPair pair, String expected, String... arguments)
+  /** Like {@link #run}, but repeats the command until its output contains the expected text. */
+  static String repeatUntil(ProcessPair pair, int exitCode, String expected, String... arguments)
       throws IOException, InterruptedException {
     long startNs = System.nanoTime();
     while (true) {
-      String output = execute(pair, arguments).output();
-      if (output.contains(expected)) {
-        return output;
+      Result result = execute(pair, arguments);
+      if (result.output().contains(expected)) {
+        assertEquals(exitCode, result.exitCode(), result.output());
+        return result.output();
       }
-      assertTrue(System.nanoTime() - startNs < ProcessPair.TIMEOUT_NS, "timed out: " + output);
+      assertTrue(System.nanoTime() - startNs < ProcessPair.TIMEOUT_NS, "timed out: " + result);
     }
   }
 

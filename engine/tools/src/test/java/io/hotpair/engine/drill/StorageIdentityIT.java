@@ -139,10 +139,10 @@ class StorageIdentityIT {
     ProcessPair.Check isAdmitted = since("granted", "ADMITTED");
     if (!hasRegister) {
       // The watchdog cannot accept a node that a busy machine has just paused for a second.
-      String plan = OperatorCommand.repeatUntil(pair, "--node 0,1 --yes", "accept");
+      String plan = OperatorCommand.repeatUntil(pair, 1, "--node 0,1 --yes", "accept");
       String confirmed = OperatorCommand.versionToConfirm(plan, "--node 0,1");
       OperatorCommand.repeatUntil(
-          pair, "accepted: the process", "accept", "--node", "0,1", "--yes", confirmed);
+          pair, 0, "accepted: the process", "accept", "--node", "0,1", "--yes", confirmed);
       await("the running standby takes over", isAdmitted);
       assertServes();
       return;
