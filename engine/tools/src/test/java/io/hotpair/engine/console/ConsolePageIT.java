@@ -1,5 +1,8 @@
 package io.hotpair.engine.console;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,18 +56,14 @@ class ConsolePageIT {
     Await.until(() -> headline(host), expected::equals);
   }
 
-  private void awaitText(String expected, String host) throws IOException, InterruptedException {
-    Await.until(() -> page(host), page -> page.contains(expected));
-  }
-
   @Test
   void shouldShowTheCorrectStateAfterEachFailure() throws Exception {
     String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 
     system.kill("console on a");
-    awaitText(system.address("a") + ": unreachable", "b");
-    awaitHeadline(whole, ShownSystem.WATCHDOG); // The watchdog still receives a's heartbeats.
+    assertEquals(whole, headline(ShownSystem.WATCHDOG), "the watchdog has heard a");
+    assertTrue(page("b").contains(system.address("a") + ": unreachable"), "it says so");
 
     system.kill(ShownSystem.WATCHDOG);
     system.startConsole("a");
@@ -79,7 +78,7 @@ class ConsolePageIT {
     system.kill("a");
     String alone = "matching: b has no hot standby: if it fails, clients wait. a is not running.";
     awaitHeadline(alone, ShownSystem.WATCHDOG);
-    awaitText("first answer", "b"); // The page draws the failover.
+    assertTrue(page("b").contains("first answer"), "the failover is drawn");
 
     system.start("a", "node");
     awaitHeadline("matching: b is primary, a is a hot standby: either host can fail safely.", "a");

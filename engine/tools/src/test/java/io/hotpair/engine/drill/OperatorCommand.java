@@ -28,7 +28,11 @@ final class OperatorCommand {
     return result.output();
   }
 
-  /** Like {@link #run}, but repeats the command until its output contains the expected text. */
+  /**
+   * Like {@link #run}, for a watchdog whose takeover is blocked. Such a watchdog counts a node as
+   * running only while the node answers its polls, so a pause hides the node. The command is
+   * repeated only if it changed nothing and the takeover is still blocked.
+   */
   static String repeatUntil(ProcessPair pair, int exitCode, String expected, String... arguments)
       throws IOException, InterruptedException {
     long startNs = System.nanoTime();
@@ -38,6 +42,8 @@ final class OperatorCommand {
         assertEquals(exitCode, result.exitCode(), result.output());
         return result.output();
       }
+      assertEquals(1, result.exitCode(), result.output());
+      assertTrue(result.output().contains("PROMISES_MISSING"), result.output());
       assertTrue(System.nanoTime() - startNs < ProcessPair.TIMEOUT_NS, "timed out: " + result);
     }
   }

@@ -138,7 +138,6 @@ class StorageIdentityIT {
     await("it names the command", () -> said(waiting).contains("If the data of nodes 0, 1"));
     ProcessPair.Check isAdmitted = since("granted", "ADMITTED");
     if (!hasRegister) {
-      // The watchdog cannot accept a node that a busy machine has just paused for a second.
       String plan = OperatorCommand.repeatUntil(pair, 1, "--node 0,1 --yes", "accept");
       String confirmed = OperatorCommand.versionToConfirm(plan, "--node 0,1");
       OperatorCommand.repeatUntil(
