@@ -113,7 +113,7 @@
   </sbe:message>
 
   <sbe:message name="NameReply" id="9" description="The payload of an Answer with the status SESSION_NAME. It is never journaled.">
-    <field name="generation" id="1" type="int64" description="The sequence number of the record that last opened the name, or 0 if the name does not exist."/>
+    <field name="generation" id="1" type="int64" description="The name's current generation, or 0 if the name does not exist."/>
     <field name="holderId" id="2" type="int64"/>
     <field name="lastApplied" id="3" type="int64"/>
     <field name="result" id="4" type="NameResult"/>

@@ -117,4 +117,8 @@
     <field name="sessionId" id="1" type="int64"/>
     <field name="isReleased" id="2" type="uint8"/>
   </sbe:message>
+
+  <sbe:message name="LastGeneration" id="11" description="occurs once a name has been opened under Hotpair's rules 7 or later">
+    <field name="generation" id="1" type="int64" description="the highest generation of any name, including released names"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -35,6 +35,7 @@ final class NodeWriter {
   private final Path directory;
   private final Throttle throttle;
   private final DiskHook hook;
+  private final RestoredRules rules = new RestoredRules();
   private long timestampNs;
   private long outputs;
 
@@ -47,9 +48,9 @@ final class NodeWriter {
     this.hook = hook;
   }
 
-  RestoredCluster write(long clusterId) throws IOException {
+  RestoredCluster write(long clusterId, long spareEpoch) throws IOException {
     writeSnapshot();
-    writeJournal();
+    writeJournal(spareEpoch);
     writeOutputs();
     if (outputs == 0 && point.baseOutputs() > 0) {
       writeEmptyOutputLog();
@@ -75,10 +76,11 @@ final class NodeWriter {
         draft.publish(directory.resolve(base.name()));
       }
       timestampNs = base.timestampNs();
+      rules.onSnapshot(directory.resolve(base.name()));
     }
   }
 
-  private void writeJournal() throws IOException {
+  private void writeJournal(long spareEpoch) throws IOException {
     long from = point.baseSequence();
     long maxLength = settings.getLong(Setting.OPERATION_MAX_LENGTH, 1, Integer.MAX_VALUE);
     hook.beforeChanging(directory);
@@ -92,6 +94,7 @@ final class NodeWriter {
         requireFits(record, maxLength);
         journal.append(record.buffer(), record.offset(), record.length());
         timestampNs = record.timestampNs();
+        rules.onRecord(record);
         double fraction = (double) (record.sequence() - from) / (point.sequence() - from);
         throttle.onBytes(record.length(), "journal", fraction);
       }
@@ -99,6 +102,7 @@ final class NodeWriter {
         throw new JournalException(
             "The records in " + point.backup() + " do not match its manifest. Use another copy.");
       }
+      rules.upgrade(journal, spareEpoch, timestampNs);
     }
   }
 

@@ -82,7 +82,7 @@ public final class Restore {
               directories.get(i).staging(),
               throttle,
               context.diskHook);
-      clusters.put(name, writer.write(plan.clusterId(node)));
+      clusters.put(name, writer.write(plan.clusterId(node), plan.id().spareEpoch()));
     }
     for (WatchdogSettings watchdog : plan.watchdogs()) {
       context.diskHook.beforeChanging(SourceNode.directoryOf(watchdog.all()));

@@ -90,12 +90,16 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
   }
 
   /**
-   * Returns the id of the restored cluster's register. The random part of the id is 0, so the first
-   * epoch depends only on the clock. A later restore of the same backup therefore gets higher
-   * epochs than an earlier restore.
+   * Returns the id of the restored cluster's register. Its random part gives two restores of one
+   * backup different epochs, so a subscriber cannot mistake one history for the other (O6).
    */
   long registerId() {
-    return (long) ballot << Integer.SIZE;
+    return (long) ballot << Integer.SIZE | (nonce & Integer.MAX_VALUE);
+  }
+
+  /** Returns an epoch above those of the backup, and below those of the restored cluster. */
+  long spareEpoch() {
+    return Ballot.base((long) ballot << Integer.SIZE);
   }
 
   @Override

@@ -309,6 +309,7 @@ final class ClientSession {
       }
       case SESSION_NAME -> {
         if (naming != null && state != State.OVER) {
+          requests.onSeen(sequence);
           naming.onReply(payload, offset, length);
         }
       }

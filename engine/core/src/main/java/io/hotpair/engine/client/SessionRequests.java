@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.client.AnswerAckPolicy;
+import io.hotpair.engine.internal.session.Generations;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.transport.ClientTransport;
@@ -72,7 +73,14 @@ final class SessionRequests {
   /** Continues the numbering of the earlier sessions that had the same name. */
   void continueAfter(NamedSession session) {
     outbox.continueAfter(session.firstRedelivered(), session.lastApplied(), clock.nanoTime());
-    seen = Math.max(seen, session.generation()); // queries must reflect the earlier sessions
+    if (Generations.isSequence(session.generation())) {
+      onSeen(session.generation()); // builds with rules version 6 send no sequence with their reply
+    }
+  }
+
+  /** Makes all later queries reflect a record, such as the one that opened the session's name. */
+  void onSeen(long sequence) {
+    seen = Math.max(seen, sequence);
   }
 
   private Outbox newOutbox(int window) {

@@ -6,8 +6,9 @@ import org.jspecify.annotations.NullMarked;
  * A named session at the moment it was opened.
  *
  * @param name the durable name.
- * @param generation increases whenever the name is opened. It is the sequence of the record that
- *     opened the name, so it never repeats, even after a release.
+ * @param generation increases whenever the name is opened. It also increases across a release and,
+ *     if the hosts' clocks are right, across a restore or another loss of history. It needs 64
+ *     bits.
  * @param holderId identifies the process that has the name. It stays the same across {@link
  *     #resume}.
  * @param lastApplied the last client sequence that was applied under this name, or 0. All earlier

@@ -114,12 +114,14 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
     Membership.open(directory).keep(clusterId, 1, 1);
     new SnapshotStore(directory).prepare();
     newEpoch();
-    new RulesEncoder()
-        .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
-        .hotpair(ReplicatedState.RULES)
-        .service(1);
-    commit(RecordKind.RULES, 0, 0, RulesEncoder.BLOCK_LENGTH);
+    rules(ReplicatedState.RULES);
     open(SESSION, "");
+  }
+
+  FakeNode rules(int hotpair) {
+    new RulesEncoder().wrap(buffer, RecordLayout.PAYLOAD_OFFSET).hotpair(hotpair).service(1);
+    commit(RecordKind.RULES, 0, 0, RulesEncoder.BLOCK_LENGTH);
+    return this;
   }
 
   private ChronicleJournal.Context context(Path path) {

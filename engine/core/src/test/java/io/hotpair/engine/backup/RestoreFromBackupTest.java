@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Lineage;
+import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.internal.watchdog.FileRegister;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.Membership;
+import io.hotpair.journal.RecordLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,5 +138,30 @@ class RestoreFromBackupTest extends BackupFixture {
     JournalException e = assertThrows(JournalException.class, () -> ChronicleJournal.open(context));
 
     assertTrue(e.getMessage().contains("is a backup"), e.getMessage());
+  }
+
+  @Test
+  void shouldStartUnderRulesWhoseGenerationsDoNotFall() {
+    node.rules(6).runTo(60).snapshot().runTo(65).backUp(backup);
+    for (int point : new int[] {55, 60, 65}) {
+      Path directory = newDirectory();
+      Restore.run(from(backup).toSequence(point).node(in(directory)));
+      JournalReader journal = JournalReader.open(directory);
+      assertEquals(point + 2, journal.lastSequence());
+      try (JournalCursor last = journal.cursor(point + 2)) {
+        assertTrue(last.next());
+        int payload = last.offset() + RecordLayout.PAYLOAD_OFFSET;
+        assertEquals(new RuleVersions(7, 1), RulesRecord.next(last.buffer(), payload));
+      }
+    }
+  }
+
+  @Test
+  void shouldGiveTwoRestoresOfOneBackupDifferentEpochs() {
+    RestoreId first = RestoreId.parse("40000000-77359409-00000000-00000001", 1);
+    RestoreId second = RestoreId.parse("a0000000-77359409-00000000-00000001", 1);
+    assertEquals(9_500000_0000000L, Ballot.base(first.registerId()));
+    assertEquals(9_250000_0000000L, Ballot.base(second.registerId()));
+    assertEquals(9_000000_0000000L, first.spareEpoch());
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.session.Generations;
 import io.hotpair.transport.IngressHandler;
 import org.agrona.DirectBuffer;
 
@@ -25,8 +26,8 @@ final class ObserverIngress implements IngressHandler {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (sessionId <= 0 || atLeast == SEQUENCED) {
-      return true;
+    if (sessionId <= 0 || !Generations.isSequence(atLeast)) {
+      return true; // only the primary can sequence a query
     }
     if (atLeast > node.protocol().committed()) {
       return false;

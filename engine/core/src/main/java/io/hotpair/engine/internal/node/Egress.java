@@ -164,12 +164,12 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   @Override
   public void onNameLost(Session session) {
     if (session.hasLostName()) {
-      onNameReply(session, NameReply.ended(session));
+      onNameReply(session, 0, NameReply.ended(session));
     }
   }
 
   @Override
-  public void onNameReply(Session session, NameReply reply) {
+  public void onNameReply(Session session, long sequence, NameReply reply) {
     if (!session.isRemote()) {
       InProcessClient client = inProcess.client(session.id());
       if (client != null) {
@@ -178,7 +178,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     } else if (isAnswering()) {
       SessionEgress egress = egresses.get(session.id());
       if (egress != null) {
-        egress.sendNameReply(reply);
+        egress.sendNameReply(sequence, reply);
         hasBacklog |= egress.hasBacklog();
       }
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.link.LinkIngress;
+import io.hotpair.engine.internal.session.Generations;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.journal.sbe.QueryEncoder;
@@ -225,7 +226,11 @@ public final class IngressFeed implements LinkIngress {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (acceptsQuery(sessionId, length)) {
+    if (!Generations.isSequence(atLeast)) {
+      // Clients of wire version 5 take their name's generation for a sequence. No state ever
+      // reaches that number, and only a sequenced query is sure to be recent enough.
+      onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
+    } else if (acceptsQuery(sessionId, length)) {
       // A relayed client may not reach the standby that normally answers first.
       boolean isDue = isAgain || relay.isRelayed(sessionId);
       publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);

@@ -29,6 +29,8 @@ final class SessionEgress {
   /** The latest unsent reply about the session's name, or null if there is none. */
   private DirectBuffer nameReplyDue;
 
+  private long nameReplySequence;
+
   /** The first client sequence whose answer is unsent, or 0 if all answers were sent. */
   private long firstUnsent;
 
@@ -116,7 +118,8 @@ final class SessionEgress {
     sendBacklog();
   }
 
-  void sendNameReply(NameReply reply) {
+  void sendNameReply(long sequence, NameReply reply) {
+    nameReplySequence = sequence;
     nameReplyDue = reply.encode();
     sendBacklog();
   }
@@ -175,7 +178,8 @@ final class SessionEgress {
       count++;
     }
     if (nameReplyDue != null) {
-      if (needsRetry(send(Status.SESSION_NAME, 0, 0, nameReplyDue, nameReplyDue.capacity()))) {
+      if (needsRetry(
+          send(Status.SESSION_NAME, 0, nameReplySequence, nameReplyDue, nameReplyDue.capacity()))) {
         return count;
       }
       nameReplyDue = null;

@@ -30,7 +30,7 @@ public interface AnswerOutput {
   default void onRejected(Session session, long clientSequence) {}
 
   /** Called when a request about a session name was applied. */
-  default void onNameReply(Session session, NameReply reply) {}
+  default void onNameReply(Session session, long sequence, NameReply reply) {}
 
   /**
    * Called when another session has taken over the name of {@code session}, which may already be

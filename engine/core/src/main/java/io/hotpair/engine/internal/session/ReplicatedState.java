@@ -21,7 +21,10 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 6;
+  public static final int RULES = 7;
+
+  /** The first rules version in which a name's generation rises even across lost history. */
+  public static final int GENERATIONS_FOLLOW_TIME = 7;
 
   /** The first rules version that supports durable session names. */
   public static final int SESSIONS_HAVE_NAMES = 6;
@@ -230,10 +233,14 @@ public final class ReplicatedState implements ServiceContext {
     Session session = sessions.get(record.sessionId());
     NameRequest request = NameRequest.decode(record.buffer(), record.offset(), record.length());
     if (session != null && request != null) {
-      NameReply reply = names.apply(session, request, record.sequence());
+      long generation =
+          rules.hotpair() >= GENERATIONS_FOLLOW_TIME
+              ? Generations.next(names.lastGeneration(), record.timestampNs())
+              : record.sequence();
+      NameReply reply = names.apply(session, request, generation);
       // The reason is left out, because its wording may differ between builds.
       digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
-      output.onNameReply(session, reply);
+      output.onNameReply(session, record.sequence(), reply);
     }
   }
 

@@ -20,6 +20,7 @@ final class SessionNames {
   private final Map<String, Entry> entries = new TreeMap<>();
   private final AnswerOutput output;
   private final int window;
+  private long lastGeneration;
 
   /**
    * A session name and the session that opened it most recently.
@@ -43,9 +44,9 @@ final class SessionNames {
   /**
    * Applies a session's request to open, resume or release a name, and returns the reply.
    *
-   * @param sequence the sequence of the record that carries the request.
+   * @param generation the generation that the name gets if the request opens it.
    */
-  NameReply apply(Session session, NameRequest request, long sequence) {
+  NameReply apply(Session session, NameRequest request, long generation) {
     if (session.hasLostName()) {
       return NameReply.ended(session);
     }
@@ -53,14 +54,14 @@ final class SessionNames {
     boolean isHolder = entry != null && entry.session() == session;
     return switch (request.action()) {
       case OPEN ->
-          isHolder ? entry.reply(NameResult.OPENED) : open(session, request, entry, sequence);
+          isHolder ? entry.reply(NameResult.OPENED) : open(session, request, entry, generation);
       case RESUME -> isHolder ? entry.reply(NameResult.RESUMED) : notOpen(request);
       case RELEASE -> isHolder ? release(entry) : notOpen(request);
       case NULL_VAL -> throw new IllegalArgumentException("invariant: a request has an action");
     };
   }
 
-  private NameReply open(Session session, NameRequest request, Entry entry, long sequence) {
+  private NameReply open(Session session, NameRequest request, Entry entry, long generation) {
     String name = request.name();
     if (session.naming() != Naming.ANONYMOUS || session.lastClientSequence() != 0) {
       return refused(name, "this session is already in use. Open the name in a new session.");
@@ -88,8 +89,9 @@ final class SessionNames {
       earlier.loseName(Naming.FENCED);
       output.onNameLost(earlier);
     }
-    Entry opened = new Entry(name, session.clientKey(), sequence, request.holderId(), session);
+    Entry opened = new Entry(name, session.clientKey(), generation, request.holderId(), session);
     entries.put(name, opened);
+    lastGeneration = generation;
     return opened.reply(NameResult.OPENED);
   }
 
@@ -130,6 +132,15 @@ final class SessionNames {
     return entry == null ? 0 : entry.generation();
   }
 
+  /** Returns the last generation of any name, including released names. */
+  long lastGeneration() {
+    return lastGeneration;
+  }
+
+  void restoreLastGeneration(long generation) {
+    lastGeneration = generation;
+  }
+
   /** Returns all entries, sorted by name. */
   Collection<Entry> entries() {
     return entries.values();
@@ -142,5 +153,6 @@ final class SessionNames {
 
   void clear() {
     entries.clear();
+    lastGeneration = 0;
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsDecoder;
+import io.hotpair.engine.internal.state.sbe.LastGenerationDecoder;
 import io.hotpair.engine.internal.state.sbe.LostNameDecoder;
 import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.internal.state.sbe.NameStateDecoder;
@@ -33,6 +34,7 @@ final class StateSnapshotReader {
   private final OutputStreamsDecoder outputStreams = new OutputStreamsDecoder();
   private final NameStateDecoder nameState = new NameStateDecoder();
   private final LostNameDecoder lostName = new LostNameDecoder();
+  private final LastGenerationDecoder lastGeneration = new LastGenerationDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private Session session;
@@ -84,6 +86,7 @@ final class StateSnapshotReader {
       case ReplyStateDecoder.TEMPLATE_ID -> onReply(buffer, body);
       case NameStateDecoder.TEMPLATE_ID -> onName(buffer, body, length);
       case LostNameDecoder.TEMPLATE_ID -> onLostName(buffer, body);
+      case LastGenerationDecoder.TEMPLATE_ID -> onLastGeneration(buffer, body);
       case TimerStateDecoder.TEMPLATE_ID -> onTimer(buffer, body);
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
       case OutputStreamsDecoder.TEMPLATE_ID -> onOutputStreams(buffer, body);
@@ -139,6 +142,11 @@ final class StateSnapshotReader {
     lostName.wrap(buffer, body, header.blockLength(), header.version());
     openSession(lostName.sessionId())
         .loseName(lostName.isReleased() == 1 ? Session.Naming.RELEASED : Session.Naming.FENCED);
+  }
+
+  private void onLastGeneration(DirectBuffer buffer, int body) {
+    lastGeneration.wrap(buffer, body, header.blockLength(), header.version());
+    names.restoreLastGeneration(lastGeneration.generation());
   }
 
   private Session openSession(long id) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsEncoder;
+import io.hotpair.engine.internal.state.sbe.LastGenerationEncoder;
 import io.hotpair.engine.internal.state.sbe.LostNameEncoder;
 import io.hotpair.engine.internal.state.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.internal.state.sbe.NameStateEncoder;
@@ -40,6 +41,7 @@ final class StateSnapshotWriter {
   private final OutputStreamsEncoder outputStreams = new OutputStreamsEncoder();
   private final NameStateEncoder nameState = new NameStateEncoder();
   private final LostNameEncoder lostName = new LostNameEncoder();
+  private final LastGenerationEncoder lastGeneration = new LastGenerationEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
 
   StateSnapshotWriter(SnapshotOutput output) {
@@ -63,6 +65,10 @@ final class StateSnapshotWriter {
       name(entry, sessions.get(entry.session().id()) == entry.session());
     }
     sorted.stream().filter(Session::hasLostName).forEach(this::lostName);
+    if (!Generations.isSequence(names.lastGeneration())) {
+      lastGeneration.wrapAndApplyHeader(frame, 0, header).generation(names.lastGeneration());
+      output.frame(frame, 0, lastGeneration.limit());
+    }
     if (streams != null) {
       outputStreams(streams);
     }

@@ -72,6 +72,18 @@ public final class SnapshotFile implements StateSnapshot {
     }
   }
 
+  /** Returns a snapshot's rules version, without reading the service's state. */
+  public static RuleVersions rulesOf(Path path) throws IOException {
+    SessionList sessions = new SessionList();
+    try (FrameReader reader = new FrameReader(path)) {
+      reader.next(); // the header
+      while (!sessions.isComplete && reader.next() == FrameKind.STATE) {
+        sessions.onFrame(reader);
+      }
+    }
+    return sessions.rules;
+  }
+
   private static SnapshotFile verify(Path path, FrameReader reader, Pacer pacer)
       throws IOException {
     HeaderCodec codec = new HeaderCodec();

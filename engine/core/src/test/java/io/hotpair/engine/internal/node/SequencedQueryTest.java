@@ -61,4 +61,16 @@ class SequencedQueryTest {
       assertEquals(0, Collections.frequency(primary.kinds(), RecordKind.QUERY));
     }
   }
+
+  @Test
+  void shouldAnswerAnOlderClientThatTakesItsGenerationForASequence() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.hear(ingress -> ingress.onQuery(5, 1, 1L << 52, false, QUERY, 0, 3));
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.1"), primary.sent);
+      assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.QUERY));
+    }
+  }
 }

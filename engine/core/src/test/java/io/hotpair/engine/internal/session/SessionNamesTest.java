@@ -35,6 +35,7 @@ class SessionNamesTest implements AnswerOutput {
   private ReplicatedState state = newState();
   private boolean isRestoring = true;
   private long sequence;
+  private long timeNs;
 
   private final class Client implements NamedSessionListener {
     private final long id = clients.size() + 1L;
@@ -101,7 +102,7 @@ class SessionNamesTest implements AnswerOutput {
 
   private void apply(RecordKind kind, long sessionId, long clientSequence, DirectBuffer payload) {
     BytesOperation record = new BytesOperation().wrap(payload, 0, payload.capacity());
-    state.apply(kind, 1, record.at(++sequence, 0).by(sessionId, clientSequence));
+    state.apply(kind, 1, record.at(++sequence, timeNs).by(sessionId, clientSequence));
     if (isRestoring) {
       ReplicatedState restored = newState();
       Frames.copy(state, restored);
@@ -126,7 +127,7 @@ class SessionNamesTest implements AnswerOutput {
   }
 
   @Override
-  public void onNameReply(Session session, NameReply reply) {
+  public void onNameReply(Session session, long sequence, NameReply reply) {
     DirectBuffer bytes = reply.encode();
     clients.get(session.id()).reply = NameReply.decode(bytes, 0, bytes.capacity());
   }
@@ -275,5 +276,29 @@ class SessionNamesTest implements AnswerOutput {
     assertThrows(IllegalArgumentException.class, () -> SessionName.of(name));
     DirectBuffer bytes = new NameRequest(NameAction.OPEN, name, 0, 1, 0).encode();
     assertNull(NameRequest.decode(bytes, 0, bytes.capacity()));
+  }
+
+  @Test
+  void shouldRaiseTheGenerationAcrossLostHistory() {
+    timeNs = 1_800_000_000_000_000_000L;
+    open(GATEWAY).offer(1, 20);
+    assertEquals(6_303_599_627_370_497L, open(GATEWAY).session.generation());
+
+    state = newState();
+    sequence = 0;
+    timeNs += 1_000_000;
+    assertEquals(6_303_599_627_371_496L, open(GATEWAY).session.generation());
+  }
+
+  @Test
+  void shouldUseSequencesAsGenerationsUntilTheUpgrade() {
+    state.onRules(new RuleVersions(6, 1));
+    int frames = Frames.of(state).toArray().length;
+    Client first = open(GATEWAY);
+    assertEquals(1, first.session.generation());
+    assertEquals(frames + 2, Frames.of(state).toArray().length, "only a session and a name");
+
+    state.onRules(new RuleVersions(7, 1));
+    assertEquals(1L << 52, open(first.session.resume()).session.generation());
   }
 }

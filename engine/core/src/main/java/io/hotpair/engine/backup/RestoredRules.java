@@ -1,0 +1,69 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.session.RulesRecord;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.RecordLayout;
+import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.sbe.EpochStartEncoder;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.RulesEncoder;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Raises a restored journal from Hotpair's rules version 6 to 7. Under version 6, the names'
+ * generations would fall back with the sequences (R5). The cluster itself would upgrade only when
+ * all nodes have joined, and clients can open names before that. Earlier versions have no names.
+ */
+final class RestoredRules {
+  private static final int RECORD_CAPACITY = 256;
+
+  private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[RECORD_CAPACITY]);
+  private RuleVersions rules = RuleVersions.FIRST;
+
+  void onSnapshot(Path file) throws IOException {
+    rules = SnapshotFile.rulesOf(file);
+  }
+
+  void onRecord(RecordFlyweight record) {
+    if (record.kind() == RecordKind.RULES) {
+      rules = RulesRecord.next(record.buffer(), record.offset() + RecordLayout.PAYLOAD_OFFSET);
+    }
+  }
+
+  /**
+   * Appends the upgrade if it is needed. Every node of a restore gets the same records.
+   *
+   * @param epoch an epoch that neither the original nor the restored cluster uses for records.
+   */
+  void upgrade(Journal journal, long epoch, long timestampNs) {
+    if (rules.hotpair() != ReplicatedState.SESSIONS_HAVE_NAMES) {
+      return;
+    }
+    new EpochStartEncoder()
+        .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
+        .version(epoch)
+        .previousEpoch(journal.epochs().lastEpoch());
+    append(journal, RecordKind.EPOCH_START, EpochStartEncoder.BLOCK_LENGTH, epoch, timestampNs);
+    new RulesEncoder()
+        .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
+        .hotpair(ReplicatedState.GENERATIONS_FOLLOW_TIME)
+        .service(rules.service())
+        .formerHotpair(rules.hotpair())
+        .formerService(rules.service());
+    append(journal, RecordKind.RULES, RulesEncoder.BLOCK_LENGTH, epoch, timestampNs);
+  }
+
+  private void append(
+      Journal journal, RecordKind kind, int payloadLength, long epoch, long timestampNs) {
+    RecordWriter writer = new RecordWriter();
+    int length = writer.encode(buffer, 0, kind, 0, 0, payloadLength);
+    writer.stamp(epoch, journal.lastSequence() + 1, timestampNs).seal();
+    journal.append(buffer, 0, length);
+  }
+}
