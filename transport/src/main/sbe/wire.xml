@@ -11,8 +11,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="5"
-                   semanticVersion="5.0"
+                   version="6"
+                   semanticVersion="6.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
@@ -60,7 +60,7 @@
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
       <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml).">15</validValue>
-      <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber whose Follow has version 5 or later. The payload is an output pack (docs/formats.md).">16</validValue>
+      <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/formats.md).">16</validValue>
     </enum>
   </types>
 

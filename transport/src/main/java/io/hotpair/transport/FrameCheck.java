@@ -12,8 +12,8 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>Builds with adjacent wire versions understand each other, which allows rolling upgrades.
  * Fields that a newer version appends are skipped. Decoders receive the frame's version, so they
- * know which fields an older frame lacks. Frames of the current version and of version 4 ({@link
- * Version4Layout}) must have exactly the expected sizes.
+ * know which fields an older frame lacks. Frames of the current version and of version 5 ({@link
+ * Version5Layout}) must have exactly the expected sizes.
  */
 final class FrameCheck {
   static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -30,8 +30,8 @@ final class FrameCheck {
   private int version;
   private int blockLength;
 
-  /** The sizes that the frame must have if it is of version 4; null for other versions. */
-  private Version4Layout released;
+  /** The sizes that the frame must have if it is of version 5; null for other versions. */
+  private Version5Layout released;
 
   FrameCheck(FrameRejections rejections) {
     this.rejections = rejections;
@@ -63,8 +63,8 @@ final class FrameCheck {
     }
     blockLength = uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
     int templateId = uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
-    released = version == Version4Layout.VERSION ? Version4Layout.of(templateId) : null;
-    if (version == Version4Layout.VERSION && released == null) {
+    released = version == Version5Layout.VERSION ? Version5Layout.of(templateId) : null;
+    if (version == Version5Layout.VERSION && released == null) {
       rejections.reject(Reason.TEMPLATE);
       return NO_TEMPLATE;
     }

@@ -46,8 +46,8 @@ class FrameRefusalTest {
     return FrameSamples.all().entrySet().stream();
   }
 
-  static Stream<Map.Entry<String, byte[]>> version4Frames() {
-    return FrameSamples.ofVersion4().entrySet().stream();
+  static Stream<Map.Entry<String, byte[]>> version5Frames() {
+    return FrameSamples.ofVersion5().entrySet().stream();
   }
 
   @ParameterizedTest
@@ -111,8 +111,8 @@ class FrameRefusalTest {
   }
 
   @ParameterizedTest
-  @MethodSource("version4Frames")
-  void shouldAcceptAVersion4FrameOnlyWithItsExactLayout(Map.Entry<String, byte[]> sample) {
+  @MethodSource("version5Frames")
+  void shouldAcceptAVersion5FrameOnlyWithItsExactLayout(Map.Entry<String, byte[]> sample) {
     byte[] frame = sample.getValue();
     deliver(sample.getKey(), frame);
     assertEquals(1, listener.heard);

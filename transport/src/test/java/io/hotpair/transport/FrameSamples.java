@@ -49,13 +49,13 @@ final class FrameSamples {
     return samples.frames;
   }
 
-  /** The messages that version 4 has, without the fields that were added since. */
-  static Map<String, byte[]> ofVersion4() {
+  /** The messages that version 5 has, without the fields that were added since. */
+  static Map<String, byte[]> ofVersion5() {
     Map<String, byte[]> older = new LinkedHashMap<>();
     all()
         .forEach(
             (name, frame) -> {
-              Version4Layout layout = Version4Layout.of(new UnsafeBuffer(frame).getShort(2));
+              Version5Layout layout = Version5Layout.of(new UnsafeBuffer(frame).getShort(2));
               if (layout != null) {
                 older.put(name, downgrade(frame, layout));
               }
@@ -63,7 +63,7 @@ final class FrameSamples {
     return older;
   }
 
-  private static byte[] downgrade(byte[] frame, Version4Layout layout) {
+  private static byte[] downgrade(byte[] frame, Version5Layout layout) {
     UnsafeBuffer from = new UnsafeBuffer(frame);
     int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + from.getShort(0);
     int tailEnd = layout.entryLength > 0 ? frame.length : tailStart;
@@ -75,7 +75,7 @@ final class FrameSamples {
     to.putBytes(0, frame, 0, blockEnd);
     to.putBytes(blockEnd, frame, tailStart, tailEnd - tailStart);
     to.putShort(0, (short) layout.blockLength);
-    to.putShort(VERSION_OFFSET, (short) Version4Layout.VERSION);
+    to.putShort(VERSION_OFFSET, (short) Version5Layout.VERSION);
     return to.byteArray();
   }
 

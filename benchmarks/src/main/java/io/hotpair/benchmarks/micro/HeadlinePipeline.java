@@ -87,7 +87,7 @@ final class HeadlinePipeline implements AutoCloseable {
   }
 
   private static FollowRequest request(long id, long owner, String stream) {
-    return new FollowRequest(id, 1, 1, owner, stream, 0, 0, (int) id, PipelinePair.CHANNEL, true);
+    return new FollowRequest(id, 1, 1, owner, stream, 0, 0, (int) id, PipelinePair.CHANNEL);
   }
 
   private static void fail(String reason) {

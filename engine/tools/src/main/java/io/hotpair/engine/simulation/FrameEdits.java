@@ -7,11 +7,14 @@ import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.OutputPackReader;
+import io.hotpair.journal.OutputPackWriter;
 import io.hotpair.transport.sbe.AckDecoder;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import io.hotpair.transport.sbe.AlignReplyDecoder;
 import io.hotpair.transport.sbe.AnswerDecoder;
+import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.CatchUpDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
@@ -181,10 +184,25 @@ final class FrameEdits {
     return frame.is(CatchUpDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;
   }
 
-  /** Returns a copy of an output frame in which {@code edit} has changed the output's record. */
+  /** Returns a copy of an output frame in which {@code edit} has changed each output's record. */
   static Frame output(Frame frame, Consumer<UnsafeBuffer> edit) {
     int offset = BODY + AnswerDecoder.BLOCK_LENGTH + AnswerDecoder.payloadHeaderLength();
-    return isAnswer(frame, AnswerStatus.OUTPUT) ? payload(frame, offset, edit) : frame;
+    if (!isAnswer(frame, AnswerStatus.OUTPUT_PACK)) {
+      return frame;
+    }
+    OutputPackReader sent = new OutputPackReader();
+    sent.load(frame.buffer(), offset, frame.length() - offset);
+    OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
+    while (sent.next()) {
+      UnsafeBuffer record = new UnsafeBuffer(new byte[sent.recordLength()]);
+      record.putBytes(0, sent.record(), 0, record.capacity());
+      edit.accept(record);
+      pack.add(record, 0, record.capacity());
+    }
+    UnsafeBuffer edited = new UnsafeBuffer(new byte[offset + pack.length()]);
+    edited.putBytes(0, frame.buffer(), 0, offset);
+    new AnswerEncoder().wrap(edited, BODY).putPayload(pack.seal(), 0, pack.length());
+    return frame.with(edited, edited.capacity());
   }
 
   /** Returns a copy of a SessionName frame in which {@code edit} has changed the request. */

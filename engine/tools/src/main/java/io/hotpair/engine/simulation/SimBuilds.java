@@ -18,7 +18,7 @@ import java.util.Set;
  * and a node cannot communicate if their builds differ by more than one version.
  */
 final class SimBuilds {
-  static final int FIRST = 4;
+  static final int FIRST = SpeaksFrame.OWN.newest();
   private static final int LAST = FIRST + 2;
   private static final String NAME = "operator";
 
@@ -32,8 +32,7 @@ final class SimBuilds {
   SimBuilds(SimRun sim, int endpoints) {
     this.sim = sim;
     installed = new int[endpoints];
-    Arrays.fill(
-        installed, sim.parameters().has(Fault.MIXED_WIRE) ? FIRST : SpeaksFrame.OWN.newest());
+    Arrays.fill(installed, FIRST);
     running = installed.clone();
     newestEverRun = installed.clone();
   }

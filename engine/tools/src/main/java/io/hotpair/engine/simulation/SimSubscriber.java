@@ -3,11 +3,9 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.output.OutputInbox;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.journal.OutputPackReader;
 import io.hotpair.transport.IngressPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
-import io.hotpair.transport.sbe.FollowEncoder;
-import io.hotpair.transport.sbe.MessageHeaderEncoder;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,10 +15,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * effect, so it resumes at the same position after a crash.
  */
 final class SimSubscriber implements OutputMerge.Taker {
-  /** One subscription in this many speaks wire version 4, and so gets no packs. */
-  private static final int OLDER_ONE_IN = 3;
-
-  private static final short OLDER_VERSION = 4;
 
   private final SimRun sim;
   private final String name;
@@ -69,12 +63,8 @@ final class SimSubscriber implements OutputMerge.Taker {
     nextNs = nowNs + merge.followIntervalNs();
     asked = merge.ask();
     String streamName = streamId < 0 ? SimService.STREAM : "";
-    FollowEncoder follow = ingress.beginFollow();
-    if (followerId % OLDER_ONE_IN == 0) {
-      int at = MessageHeaderEncoder.versionEncodingOffset();
-      follow.buffer().putShort(at, OLDER_VERSION, ByteOrder.LITTLE_ENDIAN);
-    }
-    follow
+    ingress
+        .beginFollow()
         .followerId(followerId)
         .startedNs(startedNs)
         .streamId(streamId)
@@ -94,14 +84,12 @@ final class SimSubscriber implements OutputMerge.Taker {
     byte[] bytes = answer.bytes();
     if (answer.status() == AnswerStatus.OUTPUT) {
       frame.wrap(bytes);
-      output.wrap(frame, 0, bytes.length);
-      if (output.number() <= number
-          && sim.injector().injects(InjectedBug.TAKE_AN_OUTPUT_OF_EACH_NODE)) {
-        onOutput(output);
-      }
       inbox.onRecord(nodeId, frame, 0, bytes.length, nowNs);
     } else if (answer.status() == AnswerStatus.OUTPUT_PACK) {
       frame.wrap(bytes);
+      if (sim.injector().injects(InjectedBug.TAKE_AN_OUTPUT_OF_EACH_NODE)) {
+        takeDuplicate();
+      }
       inbox.onPack(nodeId, frame, 0, bytes.length);
       inbox.deliver(Integer.MAX_VALUE, nowNs);
     } else if (answer.status() == AnswerStatus.OUTPUTS_UP_TO) {
@@ -110,6 +98,14 @@ final class SimSubscriber implements OutputMerge.Taker {
       merge.onGone(nodeId, answer.clientSequence(), nowNs);
     } else {
       merge.onRefused(new String(bytes, StandardCharsets.UTF_8));
+    }
+  }
+
+  private void takeDuplicate() {
+    OutputPackReader pack = new OutputPackReader();
+    pack.load(frame, 0, frame.capacity());
+    if (pack.next() && output.wrap(pack.record(), 0, pack.recordLength()).number() <= number) {
+      onOutput(output);
     }
   }
 

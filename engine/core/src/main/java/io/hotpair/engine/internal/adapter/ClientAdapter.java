@@ -13,7 +13,6 @@ import org.agrona.concurrent.NanoClock;
  * wait, and the clients retransmit them. Used on the sequencing thread.
  */
 final class ClientAdapter implements IngressHandler {
-  private static final int FIRST_VERSION_WITH_PACKS = 5;
 
   private final Node node;
   private final UnservedClients unserved;
@@ -119,8 +118,7 @@ final class ClientAdapter implements IngressHandler {
                   follow.number(),
                   follow.numberEpoch(),
                   follow.responseStreamId(),
-                  channel,
-                  follow.actingVersion() >= FIRST_VERSION_WITH_PACKS));
+                  channel));
     }
     return true;
   }

@@ -21,8 +21,8 @@ final class Feed {
   private final long streamId;
   private final AnswerChannel channel;
 
-  /** The outputs that wait for {@link #flush}. Null if the subscriber cannot read packs. */
-  private final OutputPackWriter pack;
+  /** The outputs that wait for {@link #flush}. */
+  private final OutputPackWriter pack = new OutputPackWriter(MAX_PACK_LENGTH);
 
   private OutputSender.Clients shared = OutputSender.Clients.NONE;
   private long lastPacked;
@@ -39,7 +39,6 @@ final class Feed {
     this.request = request;
     this.streamId = streamId;
     this.channel = channel;
-    pack = request.acceptsPacks() ? new OutputPackWriter(MAX_PACK_LENGTH) : null;
     next = request.number() + 1;
     epoch = request.epoch();
   }
@@ -85,7 +84,7 @@ final class Feed {
     if (output.stream() != streamId || output.number() < next) {
       return true;
     }
-    if (pack != null && length <= OutputPackWriter.MAX_RECORD_LENGTH) {
+    if (length <= OutputPackWriter.MAX_RECORD_LENGTH) {
       if (!pack.add(record, offset, length) && !(flush() && pack.add(record, offset, length))) {
         return false;
       }
@@ -110,7 +109,7 @@ final class Feed {
   }
 
   boolean hasUnsent() {
-    return pack != null && !pack.isEmpty();
+    return !pack.isEmpty();
   }
 
   /**
@@ -131,7 +130,7 @@ final class Feed {
 
   private boolean sendOutputs(
       AnswerChannel.Status status, long last, DirectBuffer buffer, int offset, int length) {
-    AnswerChannel answers = pack == null ? null : shared.answerChannel(request);
+    AnswerChannel answers = shared.answerChannel(request);
     boolean isSent =
         send(answers == null ? channel : answers, status, last, buffer, offset, length);
     if (isSent && answers == null) {

@@ -14,7 +14,6 @@ package io.hotpair.engine.internal.output;
  * @param epoch the epoch of that output, or 0 if it is unknown.
  * @param responseStreamId the Aeron stream on which the subscriber listens.
  * @param responseChannel the Aeron channel on which the subscriber listens.
- * @param acceptsPacks whether the subscriber's wire version has output packs.
  */
 public record FollowRequest(
     long followerId,
@@ -25,5 +24,4 @@ public record FollowRequest(
     long number,
     long epoch,
     int responseStreamId,
-    String responseChannel,
-    boolean acceptsPacks) {}
+    String responseChannel) {}

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import java.nio.BufferOverflowException;
@@ -127,7 +128,7 @@ final class SlotMetadataCodec {
           new ProcessRegistration(new Member(bytes.getInt(), bytes.getLong()), storage(bytes)));
     }
     // Earlier releases did not write this field.
-    int wireVersion = bytes.hasRemaining() ? bytes.getInt() : 0;
+    int wireVersion = bytes.hasRemaining() ? WireVersions.ofStored(bytes.getInt()) : 0;
     return new SlotMetadata(
         registerId,
         storage,

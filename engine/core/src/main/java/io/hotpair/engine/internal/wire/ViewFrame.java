@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Digest;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.ViewDecoder;
@@ -162,7 +163,7 @@ public final class ViewFrame {
         List.copyOf(former),
         List.copyOf(registrations),
         decoder.forcedNodeId(),
-        decoder.wireVersion());
+        WireVersions.ofStored(decoder.wireVersion()));
   }
 
   private static StorageIdentity storage(ViewDecoder.MembersDecoder entry) {

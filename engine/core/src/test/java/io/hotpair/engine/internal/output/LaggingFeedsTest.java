@@ -2,7 +2,6 @@ package io.hotpair.engine.internal.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
@@ -17,6 +16,8 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.OutputPackReader;
+import io.hotpair.journal.RecordCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
   }
 
   private Feed follow(long streamId, long number, long epoch) {
-    FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "", false);
+    FollowRequest request = new FollowRequest(1, 1, 1, streamId, "", number, epoch, 1, "");
     Feed feed = new Feed(request, streamId, this);
     late.take(
         new LaggingFeed(
@@ -144,11 +145,11 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
   @Test
   void shouldRestartImmediatelyWhenASubscriberChangesPosition() {
     OutputSender sender = newSender();
-    sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, "", false));
+    sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, ""));
     sender.poll(0, true, null);
     late.work();
     assertEquals(1, sent.get(0));
-    sender.onFollow(new FollowRequest(1, 1, 2, STREAM, "", 4_900, 0, 1, "", false));
+    sender.onFollow(new FollowRequest(1, 1, 2, STREAM, "", 4_900, 0, 1, ""));
     for (int turns = 0; !sent.contains(4_901L) && turns < COUNT; turns++) {
       sender.poll(0, true, null);
       late.work();
@@ -239,7 +240,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
 
   /** A subscriber reports its position, the watchdog its epoch (0 for silence), and time passes. */
   private void look(OutputSender sender, long taken, long epoch, long publishedEpoch) {
-    sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", taken, epoch, 1, "", false));
+    sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", taken, epoch, 1, ""));
     sender.onCurrentEpoch(publishedEpoch);
     for (int turn = 0; turn < 3; turn++) {
       nowNs += TimeUnit.MILLISECONDS.toNanos(50);
@@ -258,10 +259,13 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
       int offset,
       int length) {
     switch (status) {
-      case OUTPUT -> {
-        assertNotNull(output.wrap(buffer, offset, length));
-        assertTrue(output.isValid());
-        sent.add(output.number());
+      case OUTPUT_PACK -> {
+        OutputPackReader pack = new OutputPackReader();
+        assertEquals(RecordCheck.OK, pack.load(buffer, offset, length));
+        while (pack.next()) {
+          assertTrue(output.wrap(pack.record(), 0, pack.recordLength()).isValid());
+          sent.add(output.number());
+        }
       }
       case OUTPUTS_GONE -> sent.add(-number);
       case OUTPUTS_REFUSED -> {

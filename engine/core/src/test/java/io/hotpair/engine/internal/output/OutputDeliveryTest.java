@@ -168,14 +168,14 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     }
   }
 
-  private void follow(TestNode node, boolean acceptsPacks) {
-    node.sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", 0, 0, 1, "", acceptsPacks));
+  private void follow(TestNode node) {
+    node.sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", 0, 0, 1, ""));
     run(2, 0);
   }
 
   private void followBoth() {
-    follow(first, true);
-    follow(second, true);
+    follow(first);
+    follow(second);
   }
 
   /** Runs duty cycles that are a millisecond apart. */
@@ -191,7 +191,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
 
   @Test
   void shouldLogAndSendTheOutputsOfACycleTogether() {
-    follow(first, true);
+    follow(first);
     run(1, 1);
     long bytes = first.journal.appendedBytes();
     first.publish(50, Long.BYTES);
@@ -213,24 +213,6 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldSendPlainRecordsAtOnceToAnOlderSubscriber() {
-    follow(first, false);
-    follow(second, false);
-    run(20, 50);
-    assertEquals(List.of(1_000, 1_000), List.of(first.own.records, second.own.records));
-    assertEquals(0, first.own.packs + second.own.packs);
-  }
-
-  @Test
-  void shouldMergeThePacksOfOneNodeWithTheRecordsOfAnOlderNode() {
-    follow(first, true);
-    follow(second, false);
-    run(20, 50);
-    assertEquals(1_000, received);
-    assertEquals("", stopped);
-  }
-
-  @Test
   void shouldDeliverWithoutAPauseIfOneNodeFallsSilent() {
     followBoth();
     run(50, 20);
@@ -249,7 +231,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
 
   @Test
   void shouldKeepTheOrderThroughLongOutputsBackPressureAndTheLog() {
-    follow(first, true);
+    follow(first);
     first.own.isFull = true;
     for (int length : new int[] {8, 1_024, 1_025, 8, Outputs.MAX_LENGTH, 8}) {
       first.publish(3, length);
@@ -271,7 +253,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
       first.outputs.toOwner(OWNER + 1, 0);
     }
     first.publish(100, Long.BYTES);
-    follow(first, true);
+    follow(first);
     assertEquals(1, received);
     assertTrue(first.late.work() > 0);
     assertEquals(1, received);
@@ -281,13 +263,13 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   void shouldUseTheAnswerChannelOnceTheOwnChannelHasDeliveredEverything() {
     first.answers = new Channel(0);
     run(1, 10);
-    follow(first, true);
+    follow(first);
     assertEquals(1, first.own.packs); // from the log, on the other thread
     first.publish(1, Long.BYTES);
     first.poll();
     assertEquals(List.of(2, 0), List.of(first.own.packs, first.answers.packs));
 
-    first.sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", received, 1, 1, "", true));
+    first.sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", received, 1, 1, ""));
     run(3, 1);
     assertEquals(List.of(2, 3), List.of(first.own.packs, first.answers.packs));
     assertEquals(14, received);

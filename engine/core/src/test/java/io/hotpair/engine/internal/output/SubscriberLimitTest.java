@@ -15,6 +15,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.OutputPackReader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +74,7 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServ
   }
 
   private void follow(long followerId, int ask) {
-    sender.onFollow(new FollowRequest(followerId, 1, ask, 0, STREAM, 0, 0, 1, "", false));
+    sender.onFollow(new FollowRequest(followerId, 1, ask, 0, STREAM, 0, 0, 1, ""));
   }
 
   @Test
@@ -168,7 +169,15 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServ
       int offset,
       int length) {
     String reason = buffer.getStringWithoutLengthUtf8(offset, length);
-    sent++;
+    if (status == Status.OUTPUT_PACK) {
+      OutputPackReader pack = new OutputPackReader();
+      pack.load(buffer, offset, length);
+      while (pack.next()) {
+        sent++;
+      }
+    } else {
+      sent++;
+    }
     told.put(followerId, (status + " " + reason).strip());
     return Result.SENT;
   }

@@ -1,11 +1,11 @@
 package io.hotpair.transport;
 
 /**
- * The size of each message in version 4 of the wire protocol. The generated decoders know only the
- * current sizes, and they read every version-4 field without looking at the frame's block length.
+ * The size of each message in version 5 of the wire protocol. The generated decoders know only the
+ * current sizes, and they read every version-5 field without looking at the frame's block length.
  * These values are released and never change.
  */
-enum Version4Layout {
+enum Version5Layout {
   HEARTBEAT(257, 157, 20, 0),
   ACK(514, 36, 0, 0),
   VIEW(771, 67, 61, 0),
@@ -32,18 +32,21 @@ enum Version4Layout {
   ANSWERED(6168, 20, 0, 0),
   FOLLOW(6425, 48, 0, 3),
   QUERY(6682, 25, 0, 1),
-  ANSWER(7710, 29, 0, 1);
+  SESSION_NAME(6939, 8, 0, 1),
+  ANSWER(7710, 29, 0, 1),
+  RELAYED(10280, 8, 0, 1),
+  RELAY_REQUEST(10537, 13, 0, 0);
 
-  static final int VERSION = 4;
+  static final int VERSION = 5;
 
   /** Template ids are multiples of this. */
   private static final int TEMPLATE_STEP = 257;
 
-  private static final Version4Layout[] BY_STEP =
-      new Version4Layout[ANSWER.templateId / TEMPLATE_STEP + 1];
+  private static final Version5Layout[] BY_STEP =
+      new Version5Layout[RELAY_REQUEST.templateId / TEMPLATE_STEP + 1];
 
   static {
-    for (Version4Layout layout : values()) {
+    for (Version5Layout layout : values()) {
       BY_STEP[layout.templateId / TEMPLATE_STEP] = layout;
     }
   }
@@ -57,15 +60,15 @@ enum Version4Layout {
   /** The number of variable-length fields. */
   final int dataFields;
 
-  Version4Layout(int templateId, int blockLength, int entryLength, int dataFields) {
+  Version5Layout(int templateId, int blockLength, int entryLength, int dataFields) {
     this.templateId = templateId;
     this.blockLength = blockLength;
     this.entryLength = entryLength;
     this.dataFields = dataFields;
   }
 
-  /** Returns null if version 4 has no such message. */
-  static Version4Layout of(int templateId) {
+  /** Returns null if version 5 has no such message. */
+  static Version5Layout of(int templateId) {
     int step = templateId / TEMPLATE_STEP;
     return templateId % TEMPLATE_STEP == 0 && step < BY_STEP.length ? BY_STEP[step] : null;
   }
