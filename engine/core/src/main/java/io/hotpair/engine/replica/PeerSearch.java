@@ -48,7 +48,13 @@ final class PeerSearch {
       MediaDriverLauncher driver = context.process.driver();
       ControlListener listener = context.process.call(() -> listen(driver, probe, cluster));
       try {
-        return await(probe, listener::poll);
+        return await(
+            probe,
+            () -> {
+              // Only running replicas invoke the shared driver, and there may be none.
+              context.process.call(driver::invoke);
+              listener.poll();
+            });
       } finally {
         context.process.call(
             () -> {

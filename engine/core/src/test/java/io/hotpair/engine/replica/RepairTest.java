@@ -85,6 +85,19 @@ class RepairTest {
   }
 
   @Test
+  void shouldRepairInAHostWithoutAnotherRunningReplica() throws IOException {
+    offer(FEW);
+    int node = stopStandby();
+    flipValue(pair.journal(node).resolve("segments"), 100);
+
+    try (ReplicaHost host = ReplicaHost.launch(pair.settings(node), 1)) {
+      pair.launch(node, new ReplicaContext().settings(pair.settings(node)).host(host));
+
+      assertRepaired(node, "segments");
+    }
+  }
+
+  @Test
   void shouldRepairItsOnlySnapshot() throws IOException {
     offer(FEW);
     int node = 1 - pair.primary();
