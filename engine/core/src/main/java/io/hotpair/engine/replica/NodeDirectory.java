@@ -37,7 +37,7 @@ final class NodeDirectory implements MembershipKeeper.Store {
    * Returns the request with which this process registers with the watchdog. The request identifies
    * the host, the directory and the journal.
    */
-  RegistrationRequest registrationRequest(ReplicaSettings settings) {
+  RegistrationRequest registrationRequest(ReplicaSettings settings, Path systemRoot) {
     Topology topology = settings.host.topology();
     String address =
         topology.mode() == Topology.Mode.UNICAST
@@ -45,7 +45,8 @@ final class NodeDirectory implements MembershipKeeper.Store {
             : settings.all.get(Setting.INTERFACE);
     boolean isSingle = settings.all.getBoolean(Setting.VOLUME_SINGLE);
     StorageIdentity storage =
-        StorageIdentityReader.read(journal.lockFile(), address, membership.volumeId(), isSingle);
+        StorageIdentityReader.read(
+            systemRoot, journal.lockFile(), address, membership.volumeId(), isSingle);
     return new RegistrationRequest(
         settings.nodeId,
         ThreadLocalRandom.current().nextLong(),

@@ -9,11 +9,13 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.NoticeListener;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.StorageIdentityReader;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -55,6 +57,9 @@ public final class ReplicaContext {
    * clients a few milliseconds.
    */
   boolean isInTest;
+
+  /** Where the host's machine id and boot id are read. A test gives each node a host of its own. */
+  Path systemRoot = StorageIdentityReader.SYSTEM;
 
   /**
    * Whether the replica belongs to a {@link ScratchCluster}. It is then small, and hidden from

@@ -217,7 +217,7 @@ final class ReplicaWiring {
             settings.host.topology().nodeIds(),
             settings.heartbeatIntervalNs,
             context.isInTest ? timings.withoutDiscovery() : timings),
-        directory.registrationRequest(settings),
+        directory.registrationRequest(settings, context.systemRoot),
         new AdapterParts(
             node,
             journal,

@@ -22,7 +22,8 @@ import java.nio.file.Path;
  * </ul>
  */
 public final class StorageIdentityReader {
-  private static final Path SYSTEM = Path.of("/");
+  /** The root of this host's {@code /proc}, {@code /sys} and {@code /etc}. */
+  public static final Path SYSTEM = Path.of("/");
 
   private StorageIdentityReader() {}
 
@@ -40,7 +41,8 @@ public final class StorageIdentityReader {
     return read(SYSTEM, lockFile, address, volumeId, isVolumeSingle);
   }
 
-  static StorageIdentity read(
+  /** Reads a storage identity, with the host's ids from the files under {@code system}. */
+  public static StorageIdentity read(
       Path system, Path lockFile, String address, long volumeId, boolean isVolumeSingle) {
     Path file = lockFile.toAbsolutePath();
     return new StorageIdentity(

@@ -1,0 +1,196 @@
+package io.hotpair.engine.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.protocol.NodeIds;
+import io.hotpair.engine.process.FreePorts;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.replica.ReplicaStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/**
+ * The hosts that are in use. Between two steps, these are one or two nodes, one or two watchdogs,
+ * and possibly an observer.
+ */
+final class Cluster implements AutoCloseable {
+  static final int SESSION_WINDOW = 64;
+  static final int SEGMENT_RECORDS = 200;
+  static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("walk.timeout.s", 120));
+  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  final List<NodeHost> nodes = new ArrayList<>();
+  final List<NodeHost> observers = new ArrayList<>();
+  final List<WatchdogHost> watchdogs = new ArrayList<>();
+  private final List<AutoCloseable> everyHost = new ArrayList<>();
+  private final Path root;
+  private final Settings common;
+
+  /** The nodes have this id and the next one. The observer has the id after those. */
+  private int firstId;
+
+  private int build = 1;
+  private int paths;
+
+  Cluster(Path root) {
+    this.root = root;
+    int port = FreePorts.findBase();
+    common =
+        Settings.defaults()
+            .with(Setting.CLUSTER, root.getFileName())
+            .with(Setting.SERVICE, ChainService.class.getName())
+            .with(Setting.PORT_BASE, port)
+            .with(Setting.WATCHDOGS, "127.0.0.1:%s,127.0.0.1:%s".formatted(port + 50, port + 51))
+            .with(Setting.IDLE, "wait")
+            .with(Setting.HEARTBEAT_INTERVAL_US, 5_000)
+            .with(Setting.PATIENCE_FLOOR_US, 1_000_000)
+            .with(Setting.PATIENCE_START_MS, 1_000)
+            .with(Setting.SESSION_TIMEOUT_MS, 600_000)
+            .with(Setting.SESSION_WINDOW, SESSION_WINDOW)
+            .with(Setting.MTU, 1408)
+            .with(Setting.RING_SIZE, 256)
+            .with(Setting.DIGEST_INTERVAL, 8)
+            .with(Setting.OUTPUT_LOG_BYTES, 16 << 20)
+            .with(Setting.JOURNAL_SEGMENT_RECORDS, SEGMENT_RECORDS)
+            .with(Setting.SNAPSHOT_CPU_PERCENT, 100);
+  }
+
+  Settings settings() {
+    return common
+        .with(Setting.NODES, "%s=127.0.0.1,%s=127.0.0.1".formatted(firstId, firstId + 1))
+        .with(Setting.OBSERVERS, observerId() + "=127.0.0.1");
+  }
+
+  List<Integer> nodeIds() {
+    return List.of(firstId, firstId + 1);
+  }
+
+  int observerId() {
+    return (firstId + 2) % NodeIds.MAX;
+  }
+
+  /** Changes the settings so that the observer is a node, and the former nodes are unknown. */
+  void listObserverAsNode() {
+    firstId = observerId();
+  }
+
+  int build() {
+    return build;
+  }
+
+  /** Installs the next build on all hosts. A process runs it from its next start. */
+  void installNextBuild() {
+    build++;
+  }
+
+  Path newPath(String name) {
+    return root.resolve(++paths + "-" + name);
+  }
+
+  /** Adds a host with an empty directory. */
+  NodeHost addNode(int id) throws IOException {
+    NodeHost node = new NodeHost(id, newPath("node-" + id));
+    node.configure(settings());
+    everyHost.add(node::stop);
+    (id == observerId() ? observers : nodes).add(node);
+    return node;
+  }
+
+  /** Adds a host with an empty directory. */
+  WatchdogHost addWatchdog() {
+    WatchdogHost watchdog = new WatchdogHost(newPath("watchdog"), settings());
+    everyHost.add(watchdog::stop);
+    watchdogs.add(watchdog);
+    return watchdog;
+  }
+
+  List<NodeHost> replicas() {
+    return Stream.concat(nodes.stream(), observers.stream()).toList();
+  }
+
+  /** Starts the nodes and observers that are not running. */
+  void startReplicas() throws IOException {
+    for (NodeHost replica : replicas()) {
+      if (!replica.isRunning()) {
+        replica.start(build);
+      }
+    }
+  }
+
+  /** The holders of the roles. The standby is null if the primary is alone. */
+  record Roles(NodeHost primary, NodeHost standby, WatchdogHost watchdog) {}
+
+  /** Waits until exactly the running nodes serve, in the view of an active watchdog. */
+  Roles settle() throws IOException {
+    return awaitValue("the running nodes serve", this::roles);
+  }
+
+  Optional<Roles> roles() {
+    List<NodeHost> running = nodes.stream().filter(NodeHost::isRunning).toList();
+    View view = running.get(0).status().view();
+    Map<ReplicaRole, NodeHost> serving = new EnumMap<>(ReplicaRole.class);
+    for (NodeHost node : running) {
+      ReplicaStatus status = node.status();
+      ReplicaRole role = node.id == view.primaryId() ? ReplicaRole.PRIMARY : ReplicaRole.HOT;
+      if (status.role() != role || !status.view().equals(view)) {
+        return Optional.empty();
+      }
+      serving.put(role, node);
+    }
+    return watchdogs.stream()
+        .filter(each -> view.members().size() == running.size() && each.isActiveIn(view))
+        .map(
+            each -> new Roles(serving.get(ReplicaRole.PRIMARY), serving.get(ReplicaRole.HOT), each))
+        .findFirst();
+  }
+
+  void await(String what, BooleanSupplier condition) throws IOException {
+    awaitValue(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+  }
+
+  /** Waits for a value, and fails as soon as a process does. */
+  <T> T awaitValue(String what, Supplier<Optional<T>> probe) throws IOException {
+    long startNs = System.nanoTime();
+    while (true) {
+      Optional<T> value = probe.get();
+      if (value.isPresent()) {
+        return value.get();
+      }
+      for (NodeHost replica : replicas()) {
+        replica.supervise();
+      }
+      watchdogs.forEach(WatchdogHost::supervise);
+      assertTrue(
+          System.nanoTime() - startNs < TIMEOUT.toNanos(), () -> "timed out waiting until " + what);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Stream.concat(replicas().stream(), watchdogs.stream())
+        .map(Object::toString)
+        .collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(everyHost);
+  }
+}

@@ -1,0 +1,50 @@
+package io.hotpair.engine.recovery;
+
+import java.io.IOException;
+
+/** The steps of a walk. Any step can follow any other. */
+enum Step {
+  FAILOVER,
+  TAKEOVER,
+  POWER_FAILURE,
+  ACCEPT,
+  MOVE_CLUSTER,
+  PROMOTE,
+  PROMOTE_WITHOUT_REGISTER,
+  SKIP,
+  REPAIR,
+  EMPTY_NODE,
+  PRUNE,
+  BACKUP,
+  RESTORE,
+  RESTORE_EARLIER,
+  RETURN_NODE,
+  RETURN_WATCHDOG,
+  ADD_OBSERVER,
+  PROMOTE_OBSERVER,
+  UPGRADE;
+
+  void run(Procedures procedures) throws IOException, InterruptedException {
+    switch (this) {
+      case FAILOVER -> procedures.failOver();
+      case TAKEOVER -> procedures.takeOver();
+      case POWER_FAILURE -> procedures.losePower();
+      case ACCEPT -> procedures.acceptVolume();
+      case MOVE_CLUSTER -> procedures.moveCluster();
+      case PROMOTE -> procedures.promote();
+      case PROMOTE_WITHOUT_REGISTER -> procedures.promoteWithoutRegister();
+      case SKIP -> procedures.skip();
+      case REPAIR -> procedures.repair();
+      case EMPTY_NODE -> procedures.emptyNode();
+      case PRUNE -> procedures.prune();
+      case BACKUP -> procedures.backUp();
+      case RESTORE -> procedures.restore();
+      case RESTORE_EARLIER -> procedures.restoreEarlier();
+      case RETURN_NODE -> procedures.returnNode();
+      case RETURN_WATCHDOG -> procedures.returnWatchdog();
+      case ADD_OBSERVER -> procedures.addObserver();
+      case PROMOTE_OBSERVER -> procedures.promoteObserver();
+      case UPGRADE -> procedures.upgrade();
+    }
+  }
+}

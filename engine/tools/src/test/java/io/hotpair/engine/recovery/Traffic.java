@@ -1,0 +1,88 @@
+package io.hotpair.engine.recovery;
+
+import io.hotpair.engine.client.ClientDriver;
+import java.io.IOException;
+import java.util.List;
+import org.agrona.CloseHelper;
+
+/** Runs the client and the subscriber, and compares all that can be observed with the model. */
+final class Traffic implements AutoCloseable {
+  static final int BURST = 10;
+
+  final Gateway gateway;
+  private final ReferenceModel model = new ReferenceModel();
+  private final Cluster cluster;
+  private final ClientDriver driver;
+  private final Subscriber subscriber;
+
+  Traffic(Cluster cluster) {
+    this.cluster = cluster;
+    driver = ClientDriver.launch(cluster.settings(), Throwable::printStackTrace);
+    gateway = new Gateway(cluster, model, driver);
+    subscriber = new Subscriber(cluster, driver);
+  }
+
+  /** Restarts the client and the subscriber, as a new cluster id or new settings require. */
+  void restart() throws IOException {
+    subscriber.restart();
+    gateway.restart();
+  }
+
+  /** Has some operations acknowledged and their outputs received. Returns the last sequence. */
+  long run() throws IOException {
+    int surviving = model.outputs().size();
+    gateway.submitBurst(BURST);
+    gateway.awaitAnswers();
+    subscriber.check(model.outputs(), surviving);
+    return model.lastSequence();
+  }
+
+  /** Runs traffic that is about to be lost, together with a generation of the name. */
+  void runDoomed() throws IOException {
+    run();
+    gateway.restart();
+    run();
+  }
+
+  /** Accepts a stated loss. Returns whether it includes acknowledged operations. */
+  boolean loseAfter(long sequence) {
+    return model.loseAfter(sequence);
+  }
+
+  /** Checks the session that has lived through a step, a new session, and every replica. */
+  void check() throws IOException {
+    NodeHost primary = cluster.settle().primary();
+    gateway.awaitAnswers();
+    awaitState(primary);
+    run();
+    gateway.restart();
+    checkReplicas();
+  }
+
+  /** Checks the state and the output log of every node and observer. */
+  void checkReplicas() throws IOException {
+    run();
+    List<Long> outputs = model.outputs();
+    for (NodeHost replica : cluster.replicas()) {
+      awaitState(replica);
+      // A new node copies the old outputs after it has joined.
+      cluster.await(
+          "node " + replica.id + " stores all " + outputs.size() + " outputs",
+          () -> replica.storedOutputs().equals(outputs));
+    }
+  }
+
+  private void awaitState(NodeHost replica) throws IOException {
+    cluster.await(
+        "node "
+            + replica.id
+            + " has the state that was acknowledged at record "
+            + model.lastSequence(),
+        () -> replica.service().digest() == model.state());
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(gateway, subscriber, driver);
+  }
+}
