@@ -143,6 +143,7 @@
     <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <field name="lastEpoch" id="5" type="int64"/>
     <field name="lastSequence" id="6" type="int64"/>
+    <field name="skipIndex" id="20" type="int32" sinceVersion="6" description="The row of the primary's skip table that the replica needs next."/>
   </sbe:message>
 
   <sbe:message name="AlignReply" id="1542" description="Primary to replica: the response to AlignRequest.">
@@ -155,6 +156,13 @@
     <field name="prefixEpoch" id="7" type="int64" description="The primary's highest epoch that does not exceed askedEpoch, or 0 for none."/>
     <field name="prefixEnd" id="8" type="int64" description="The last record of prefixEpoch in the primary's journal."/>
     <field name="firstSequence" id="9" type="int64" description="The oldest record in the primary's journal."/>
+    <field name="skipCount" id="20" type="int32" sinceVersion="6" description="The number of rows in the primary's skip table. If negative, the following fields are unused."/>
+    <field name="skipIndex" id="21" type="int32" sinceVersion="6" description="The request's skipIndex."/>
+    <field name="skipEpoch" id="22" type="int64" sinceVersion="6" description="The epoch in that row, or 0 if there is no such row."/>
+    <field name="skipSequence" id="23" type="int64" sinceVersion="6" description="The sequence number in that row."/>
+    <field name="applied" id="24" type="int64" sinceVersion="6" description="The last record that the primary has applied."/>
+    <field name="baselineSequence" id="25" type="int64" sinceVersion="6" description="The record up to which skips may exist only in snapshots, or 0."/>
+    <field name="baselineDigest" id="26" type="int64" sinceVersion="6" description="The digest after that record."/>
   </sbe:message>
 
   <sbe:message name="CatchUpRequest" id="1799" description="Replica to primary: requests a range of records.">

@@ -16,6 +16,7 @@ import java.util.List;
  *     records.
  * @param outputs the output segments in ascending order, which may also have gaps.
  * @param snapshots the snapshots in ascending order.
+ * @param skips the skipped operations up to the end of the backup.
  */
 public record BackupManifest(
     Source source,
@@ -23,7 +24,8 @@ public record BackupManifest(
     long untilNs,
     List<Segment> journal,
     List<Segment> outputs,
-    List<Snapshot> snapshots) {
+    List<Snapshot> snapshots,
+    SkipTable skips) {
   /** A node, its cluster, and the register that the node followed. */
   public record Source(String clusterName, long clusterId, long registerId, int nodeId) {}
 
@@ -32,6 +34,17 @@ public record BackupManifest(
     journal = List.copyOf(journal);
     outputs = List.copyOf(outputs);
     snapshots = List.copyOf(snapshots);
+  }
+
+  /** Describes a backup without skipped operations. */
+  public BackupManifest(
+      Source source,
+      EpochTable epochs,
+      long untilNs,
+      List<Segment> journal,
+      List<Segment> outputs,
+      List<Snapshot> snapshots) {
+    this(source, epochs, untilNs, journal, outputs, snapshots, SkipTable.NONE);
   }
 
   /** Returns the sequence of the last record that can be restored. */

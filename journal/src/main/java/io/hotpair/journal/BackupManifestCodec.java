@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hotpair.journal.BackupFile.Log;
 import io.hotpair.journal.BackupFile.Segment;
 import io.hotpair.journal.BackupFile.Snapshot;
+import io.hotpair.journal.SkipTable.Skip;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class BackupManifestCodec {
   private final List<Segment> journal = new ArrayList<>();
   private final List<Segment> outputs = new ArrayList<>();
   private final List<Snapshot> snapshots = new ArrayList<>();
+  private final List<Skip> skips = new ArrayList<>();
 
   private BackupManifestCodec() {}
 
@@ -38,6 +40,7 @@ public final class BackupManifestCodec {
     for (int i = 0; i < table.size(); i++) {
       line(text, "epoch", table.epochAt(i), table.firstSequenceAt(i));
     }
+    manifest.skips().rows().forEach(skip -> line(text, "skip", skip.epoch(), skip.sequence()));
     for (BackupFile file : manifest.files()) {
       if (file instanceof Snapshot it) {
         values(text, "snapshot", it.sequence(), it.epoch(), it.timestampNs(), it.outputs());
@@ -63,7 +66,7 @@ public final class BackupManifestCodec {
     }
   }
 
-  private static String trailer(byte[] bytes, int length) {
+  static String trailer(byte[] bytes, int length) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, length);
     return String.format(Locale.ROOT, "checksum %08x", crc.getValue()) + '\n';
@@ -100,7 +103,8 @@ public final class BackupManifestCodec {
     long[] end = numbers(lines.get(2), "end", 2);
     lines.subList(3, lines.size()).forEach(line -> parseRow(line, end[0]));
     epochs.restoreEnd(end[0]);
-    return new BackupManifest(source, epochs, end[1], journal, outputs, snapshots);
+    return new BackupManifest(
+        source, epochs, end[1], journal, outputs, snapshots, new SkipTable(skips));
   }
 
   private void parseRow(String[] line, long lastSequence) {
@@ -108,6 +112,10 @@ public final class BackupManifestCodec {
       case "epoch" -> {
         long[] row = numbers(line, "epoch", 2);
         epochs.restore(row[0], row[1]);
+      }
+      case "skip" -> {
+        long[] row = numbers(line, "skip", 2);
+        skips.add(new Skip(row[0], row[1]));
       }
       case "snapshot" -> {
         long[] row = numbers(line, "snapshot", 6);

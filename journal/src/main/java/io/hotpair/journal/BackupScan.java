@@ -191,6 +191,11 @@ public final class BackupScan extends JournalScan {
   }
 
   @Override
+  public SkipTable skips() {
+    return log == Log.JOURNAL ? manifest.skips() : SkipTable.NONE;
+  }
+
+  @Override
   public long epochBeforeSegment() {
     boolean isKnown = reader != null && log == Log.JOURNAL;
     return isKnown ? manifest.epochs().epochOf(reader.segment().first() - 1) : 0;

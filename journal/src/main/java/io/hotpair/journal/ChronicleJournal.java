@@ -23,6 +23,7 @@ public final class ChronicleJournal implements Journal {
   private final DiskFailures failures;
   private final EpochTable epochs;
   private volatile EpochTable publishedEpochs;
+  private volatile SkipTable skips;
   private final int maxRecordLength;
   private final RollPlan rollPlan;
   private final long incarnation;
@@ -45,6 +46,7 @@ public final class ChronicleJournal implements Journal {
     new NodeIdentity(context.clusterName, context.nodeId)
         .claim(context.directory, !store.list().isEmpty());
     store.prepare();
+    skips = SkipFile.read(context.directory);
     WriteErrors writeErrors = new WriteErrors(context.directory);
     failures = new DiskFailures(context.directory, writeErrors);
     new FoundFiles(store, writeErrors).settle();
@@ -143,6 +145,18 @@ public final class ChronicleJournal implements Journal {
   @Override
   public EpochTable epochs() {
     return epochs;
+  }
+
+  @Override
+  public SkipTable skips() {
+    return skips;
+  }
+
+  @Override
+  public void storeSkips(SkipTable table) {
+    failures.requireUsable();
+    failures.runUninterrupted("store its skips", () -> SkipFile.write(context.directory, table));
+    skips = table;
   }
 
   @Override

@@ -35,7 +35,7 @@ public final class DurableFiles {
    * Replaces a file's text atomically. After any crash, the file has either the old text or the new
    * text.
    */
-  static void replace(Path file, String text) throws IOException {
+  public static void replace(Path file, String text) throws IOException {
     Path aside = file.resolveSibling(ASIDE_PREFIX + file.getFileName());
     write(aside, text);
     rename(aside, file);

@@ -25,6 +25,16 @@ public interface Journal extends AutoCloseable {
    */
   EpochTable epochs();
 
+  /** Returns the skipped operations, including those of pruned records. Thread-safe. */
+  default SkipTable skips() {
+    return SkipTable.NONE;
+  }
+
+  /** Replaces the skipped operations atomically, and fsyncs the change. */
+  default void storeSkips(SkipTable skips) {
+    throw new UnsupportedOperationException("this journal cannot store skips");
+  }
+
   /**
    * Appends one encoded record. When this method returns, the record survives a process crash.
    * After {@link #force} has returned, the record also survives a power failure.

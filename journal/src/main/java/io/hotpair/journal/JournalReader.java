@@ -104,6 +104,11 @@ public final class JournalReader {
     return found.epochs().copy();
   }
 
+  /** Reads the skipped operations as they are now. */
+  public SkipTable skips() {
+    return SkipFile.read(directory);
+  }
+
   /**
    * Opens a cursor that reads up to {@link #lastSequence()}. After a {@link #refresh}, the cursor
    * also reads the new records.

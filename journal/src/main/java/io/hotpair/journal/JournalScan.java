@@ -75,6 +75,9 @@ public abstract class JournalScan implements JournalCursor {
    */
   public abstract EpochTable epochs();
 
+  /** Reads the skipped operations as they are now, regardless of the scan's position. */
+  public abstract SkipTable skips();
+
   /**
    * Returns the epoch of the record that precedes the current segment, according to the segment's
    * header. Returns 0 if there is no such record.

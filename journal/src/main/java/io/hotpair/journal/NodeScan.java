@@ -187,6 +187,11 @@ final class NodeScan extends JournalScan {
   }
 
   @Override
+  public SkipTable skips() {
+    return SkipFile.read(directory);
+  }
+
+  @Override
   public long epochBeforeSegment() {
     return walk == null ? 0 : walk.segment().epoch();
   }

@@ -42,6 +42,10 @@ public final class SegmentArchive {
     if (!continues(archive, segment)) {
       setAside(archive.journalDirectory());
     }
+    SkipTable skips = SkipFile.read(store.journalDirectory());
+    if (!skips.rows().isEmpty()) {
+      SkipFile.write(archive.journalDirectory(), skips);
+    }
     if (isSameDisk) {
       DurableFiles.rename(store.path(segment), target);
     } else {

@@ -13,6 +13,8 @@ import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.SkipTable.Skip;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,7 +93,8 @@ final class BackupTargets {
         9,
         List.of(new Segment(Log.JOURNAL, 1, 1, 9, 9, 60, segment.length, checksum(segment))),
         List.of(new Segment(Log.OUTPUTS, 1, 2, 9, 9, 200, 80, 5)),
-        List.of(new Snapshot(1, 1, 9, 2, 100, 6)));
+        List.of(new Snapshot(1, 1, 9, 2, 100, 6)),
+        new SkipTable(List.of(new Skip(1, 1))));
   }
 
   private static byte[] framedRecord() {

@@ -9,6 +9,8 @@ import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.Membership;
 import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.SkipTable.Skip;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,6 +44,7 @@ final class JournalTargets {
         byte[] record = record(sequence);
         journal.append(new UnsafeBuffer(record), 0, record.length);
       }
+      journal.storeSkips(new SkipTable(List.of(new Skip(1, 2), new Skip(2, 3))));
       journal.force();
     }
     Files.writeString(
@@ -56,7 +59,7 @@ final class JournalTargets {
   static List<Target> all() throws IOException {
     JournalTargets journal = new JournalTargets();
     List<Target> targets = new ArrayList<>();
-    for (String name : List.of("NODE", "INCARNATION", "MEMBERSHIP", "SEGMENT", "FORCED")) {
+    for (String name : List.of("NODE", "INCARNATION", "MEMBERSHIP", "SEGMENT", "FORCED", "SKIPS")) {
       targets.add(journal.replacing(name));
     }
     targets.add(journal.patching("journal-records", ".cq4", journal.firstEntryOfLastSegment()));

@@ -12,6 +12,7 @@ import io.hotpair.journal.BackupFile.Snapshot;
 import io.hotpair.journal.BackupManifest;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.SkipTable.Skip;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -149,6 +150,18 @@ final class ClusterBackup implements AutoCloseable {
               + " power failure of all hosts. Nothing was written. Keep that backup, and back up"
               + " into a new directory.",
           store.directory());
+    }
+    List<Skip> disputed =
+        backup
+            .skips()
+            .differenceFrom(node.journal().skips())
+            .within(backup.epochs().upTo(common))
+            .rows();
+    if (!disputed.isEmpty()) {
+      throw BackupException.refusal(
+          "%s and the node disagree on whether record %d was skipped. Nothing was written. Keep"
+              + " that backup, and back up into a new directory.",
+          store.directory(), disputed.get(0).sequence());
     }
     if (applied < backup.lastSequence()) {
       throw BackupException.retriable(

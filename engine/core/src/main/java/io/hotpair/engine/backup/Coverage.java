@@ -73,6 +73,7 @@ final class Coverage {
         manifest.untilNs(),
         manifest.journal().stream().filter(it -> it.last() > base.sequence()).toList(),
         manifest.outputs().stream().filter(it -> it.last() >= firstOutput).toList(),
-        manifest.snapshots().stream().filter(it -> it.sequence() >= base.sequence()).toList());
+        manifest.snapshots().stream().filter(it -> it.sequence() >= base.sequence()).toList(),
+        manifest.skips());
   }
 }

@@ -15,6 +15,7 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class Increment {
   private final Throttle throttle;
   private final CorruptSnapshots corrupt;
   private final EpochTable epochs;
+  private final SkipTable skips;
   private final List<Segment> journal;
   private final List<Segment> outputs;
   private final List<Snapshot> snapshots;
@@ -62,6 +64,7 @@ final class Increment {
     this.store = store;
     this.throttle = throttle;
     epochs = node.journal().epochs();
+    skips = node.journal().skips();
     journal = new ArrayList<>(before.journal());
     outputs = new ArrayList<>(before.outputs());
     snapshots = new ArrayList<>(before.snapshots());
@@ -99,6 +102,7 @@ final class Increment {
       if (!copySnapshot(base)) {
         return false;
       }
+      copyUpToBaseline(available);
       if (!copySnapshot(newest)) {
         copyFirstIntact(available.subList(1, available.size()));
       }
@@ -179,10 +183,27 @@ final class Increment {
 
   /**
    * Returns whether an output was produced by a committed record that the backup covers. After a
-   * power failure, the output log may end with outputs of discarded records (O4).
+   * power failure, the output log may end with outputs of discarded records (O4). It may also end
+   * with outputs that a skipped operation published before it threw.
    */
   private boolean isCommitted(OutputRecord output) {
-    return output.madeBy() <= last && output.epoch() == epochs.epochOf(output.madeBy());
+    return output.madeBy() <= last
+        && output.epoch() == epochs.epochOf(output.madeBy())
+        && !skips.contains(output.epoch(), output.madeBy());
+  }
+
+  /** Copies the snapshots that may be the only record of a skip, and are therefore not optional. */
+  private void copyUpToBaseline(List<SnapshotStore.Entry> newestFirst) throws IOException {
+    long baseline = node.baseline().sequence();
+    for (int i = newestFirst.size() - 1; i >= 0 && newestCopied() < baseline; i--) {
+      try (PinnedSnapshot pinned = SourceNode.pin(newestFirst.get(i))) {
+        copySnapshot(pinned);
+      }
+    }
+  }
+
+  private long newestCopied() {
+    return snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).sequence();
   }
 
   private void copyFirstIntact(List<SnapshotStore.Entry> newestFirst) throws IOException {
@@ -197,7 +218,7 @@ final class Increment {
 
   /** Copies a snapshot if the backup can use it. Returns false if the snapshot is corrupt. */
   private boolean copySnapshot(@Nullable PinnedSnapshot pinned) throws IOException {
-    long newest = snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).sequence();
+    long newest = newestCopied();
     if (pinned == null || pinned.entry().sequence() <= newest || pinned.entry().sequence() > last) {
       return true;
     }
@@ -256,6 +277,12 @@ final class Increment {
             snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).timestampNs());
     long endNs = Math.max(coveredNs, Math.max(untilNs, lastNs));
     return new BackupManifest(
-        node.identity(), epochs.upTo(last), endNs, journal, outputs, snapshots);
+        node.identity(),
+        epochs.upTo(last),
+        endNs,
+        journal,
+        outputs,
+        snapshots,
+        skips.within(epochs.upTo(last)));
   }
 }

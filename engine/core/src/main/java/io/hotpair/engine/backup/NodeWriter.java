@@ -13,6 +13,7 @@ import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.Membership;
 import io.hotpair.journal.NodeFiles;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.Topology;
 import java.io.IOException;
@@ -103,6 +104,10 @@ final class NodeWriter {
             "The records in " + point.backup() + " do not match its manifest. Use another copy.");
       }
       rules.upgrade(journal, spareEpoch, timestampNs);
+      SkipTable skips = point.manifest().skips().within(journal.epochs());
+      if (!skips.rows().isEmpty()) {
+        journal.storeSkips(skips);
+      }
     }
   }
 

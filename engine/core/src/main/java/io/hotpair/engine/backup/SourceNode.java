@@ -2,6 +2,7 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.snapshot.Baseline;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.journal.BackupManifest;
 import io.hotpair.journal.JournalException;
@@ -75,6 +76,10 @@ final class SourceNode {
 
   JournalReader journal() {
     return journal;
+  }
+
+  Baseline baseline() {
+    return Baseline.read(new SnapshotStore(directory));
   }
 
   BackupManifest.Source identity() {

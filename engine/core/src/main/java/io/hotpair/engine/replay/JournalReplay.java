@@ -5,16 +5,20 @@ import io.hotpair.engine.internal.session.RecordPlayer;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,6 +36,7 @@ public final class JournalReplay implements AutoCloseable {
   private final RecordFlyweight record = new RecordFlyweight();
   private final RecordPlayer player = new RecordPlayer(record);
   private final ReplayPacer pacer;
+  private final Long2ObjectHashMap<Path> snapshots = new Long2ObjectHashMap<>();
   private boolean isPending;
   private long sequence;
   private long epoch;
@@ -42,6 +47,10 @@ public final class JournalReplay implements AutoCloseable {
     this.context = context;
     this.scan = scan;
     state = new ReplicatedState(context.service, new Answers(), context.sessionWindow);
+    state.skipping(scan::skips);
+    new SnapshotStore(context.directory)
+        .list()
+        .forEach(it -> snapshots.put(it.sequence(), it.path()));
     pacer = new ReplayPacer(context.speed, SystemNanoClock.INSTANCE, LockSupport::parkNanos);
     if (context.snapshot != null) {
       context.snapshot.restore(scan, state);
@@ -109,13 +118,32 @@ public final class JournalReplay implements AutoCloseable {
   private void apply(RecordFlyweight next) {
     record.wrap(next.buffer(), next.offset(), next.length());
     long ignored = state.ignored();
-    player.apply(state);
+    SnapshotFile replacement = snapshotInsteadOfRecord();
+    if (replacement == null) {
+      player.apply(state);
+    } else {
+      state.leaveOut(player.operation());
+      replacement.restore(state);
+    }
     if (record.kind() == RecordKind.OPERATION) {
       operations++;
       if (state.ignored() != ignored) {
         listener().onIgnored(player.operation());
       }
     }
+  }
+
+  /** Returns the snapshot with which an earlier release skipped the current record, or null. */
+  private SnapshotFile snapshotInsteadOfRecord() {
+    boolean isPossible =
+        state.rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED
+            && record.kind() == RecordKind.OPERATION;
+    Path path = isPossible ? snapshots.get(record.sequence()) : null;
+    SnapshotFile file =
+        path != null && Files.exists(path)
+            ? SnapshotFile.verifyOrSkip(path, (at, why) -> {})
+            : null;
+    return file != null && file.replacesLastRecord(state) ? file : null;
   }
 
   /** Returns the listener for the current record. Records before fromSequence are not reported. */

@@ -4,6 +4,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.SegmentArchive;
+import io.hotpair.journal.SkipTable;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ final class ReplaySource implements AutoCloseable {
   private final @Nullable Path archive;
   private final String clusterName;
   private final long firstSequence;
+  private final SkipTable skips;
   private JournalScan scan;
   private boolean isInArchive;
   private long next;
@@ -25,6 +27,7 @@ final class ReplaySource implements AutoCloseable {
     scan = JournalScan.open(directory, from);
     clusterName = scan.clusterName();
     try {
+      skips = scan.skips(); // the node's table covers its archived records, too
       archive =
           configuredArchive == null
               ? null
@@ -42,6 +45,10 @@ final class ReplaySource implements AutoCloseable {
 
   String clusterName() {
     return clusterName;
+  }
+
+  SkipTable skips() {
+    return skips;
   }
 
   long firstSequence() {

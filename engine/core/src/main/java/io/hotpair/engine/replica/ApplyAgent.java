@@ -3,6 +3,7 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.snapshot.CorruptSnapshotException;
 import org.agrona.concurrent.Agent;
 
 /** The duty cycle that applies committed records to the service. */
@@ -24,7 +25,10 @@ final class ApplyAgent implements Agent {
       return node.apply();
     } catch (Throwable e) {
       // Do not suggest skipping the operation if the cause is a lack of memory or a disk fault.
-      boolean isOfHost = e instanceof OutOfMemoryError || e instanceof InternalError;
+      boolean isOfHost =
+          e instanceof OutOfMemoryError
+              || e instanceof InternalError
+              || e instanceof CorruptSnapshotException;
       if (node.replicated().failedAt() > 0 && !isOfHost) {
         reportFailedOperation(node.replicated().failedAt(), e);
       }

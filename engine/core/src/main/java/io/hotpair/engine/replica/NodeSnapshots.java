@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
+import io.hotpair.engine.internal.snapshot.OutputRebuilder;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.Retention;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
@@ -73,12 +74,30 @@ final class NodeSnapshots implements AutoCloseable {
 
   /** Returns the snapshot to start from, or null. */
   SnapshotFile base() {
-    return store.baseOf(
-        journal.firstSequence(),
-        journal.epochs(),
-        cluster,
-        context.service.name(),
-        events::onSkipped);
+    SnapshotFile base =
+        store.baseOf(
+            journal.firstSequence(),
+            journal.epochs(),
+            cluster,
+            context.service.name(),
+            events::onSkipped);
+    store.onStart(base);
+    return base;
+  }
+
+  /**
+   * Recreates the outputs between the end of the log and a snapshot.
+   *
+   * @throws SnapshotException if that is impossible. The log is then unchanged.
+   */
+  void rebuildOutputs(Journal log, SnapshotFile base) {
+    if (context.serviceFactory == null) {
+      throw new SnapshotException("the replica has no service factory");
+    }
+    long last = log.lastSequence();
+    int window = context.checked.pipeline.configuration().sessionWindow();
+    new OutputRebuilder(journal, store, log).rebuild(base, context.serviceFactory, window);
+    context.eventLog.event("outputsRebuilt", "from", last + 1, "to", log.lastSequence());
   }
 
   /** Returns why the node could not restart from its snapshots, or null. Thread-safe. */

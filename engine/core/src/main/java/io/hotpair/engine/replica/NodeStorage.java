@@ -1,11 +1,14 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.SetAside;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -61,26 +64,43 @@ final class NodeStorage {
     resources.add(snapshots);
     resources.add(() -> CloseHelper.close(outputLog));
     health.onCorruption(null); // an earlier launch may have raised the notice in the same log
-    checkOutputsReachSnapshot();
+    if (base != null && base.outputs() > 0 && base.outputs() > outputLog().lastSequence()) {
+      closeOutputGap(base);
+    }
   }
 
   /**
-   * Records a corruption if the output log ends before the snapshot's last output. Replay cannot
-   * recreate outputs from before the snapshot, so only another node can supply them.
+   * Handles an output log that ends before the snapshot's last output. If replay cannot recreate
+   * the missing outputs, only another node can supply them, so the gap counts as corruption.
    */
-  private void checkOutputsReachSnapshot() {
-    long last = outputLog == null ? 0 : outputLog.lastSequence();
-    if (base != null && base.outputs() > last) {
+  private void closeOutputGap(SnapshotFile snapshot) {
+    long last = outputLog().lastSequence();
+    try {
+      snapshots.rebuildOutputs(outputLog(), snapshot);
+    } catch (SnapshotException e) {
+      String kept = last == 0 ? "" : ". The earlier outputs are kept in " + setOutputsAside();
       missingOutputs =
           new JournalException(
               outputDirectory()
                   + " ends at output "
                   + last
                   + ", but the snapshot "
-                  + base.path()
+                  + snapshot.path()
                   + " was taken after output "
-                  + base.outputs());
+                  + snapshot.outputs()
+                  + ", and "
+                  + e.getMessage()
+                  + kept,
+              e);
     }
+  }
+
+  /** A log cannot have a hole, so the node continues in a new log, and keeps the old one (R3). */
+  private Path setOutputsAside() {
+    Path kept = SetAside.order(outputDirectory(), List.of());
+    outputLog().close();
+    outputLog = openOutputLog();
+    return kept;
   }
 
   /** Returns the output log, which is created on the first call if it does not exist. */

@@ -279,7 +279,13 @@ public final class Replica implements AutoCloseable {
    */
   private void setAsideOtherHistory(Throwable error) {
     if (error instanceof DivergentHistoryException other) {
-      Path kept = SetAside.order(settings.directory, List.of(SnapshotStore.DIRECTORY_NAME));
+      // Outputs that differ because of a skip have the same epochs, so catch-up could keep them.
+      Path kept =
+          SetAside.order(
+              settings.directory,
+              other.isOfSkip()
+                  ? List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME)
+                  : List.of(SnapshotStore.DIRECTORY_NAME));
       log.event(
           "historyGivenUp",
           "sharedTo",
@@ -292,8 +298,11 @@ public final class Replica implements AutoCloseable {
           .raise(
               NoticeCode.HISTORY_DISCARDED,
               "historyGivenUp",
-              "Operations may be LOST: this node had records that the primary does not have. It"
-                  + " re-initializes itself from the primary, and keeps its old files in "
+              "Operations may be LOST: this node had "
+                  + (other.isOfSkip()
+                      ? "other skips than the primary"
+                      : "records that the primary does not have")
+                  + ". It re-initializes itself from the primary, and keeps its old files in "
                   + kept
                   + ". To list the lost operations, run 'hotpair journal diff' on that directory"
                   + " and the primary's journal.");

@@ -24,6 +24,7 @@ import io.hotpair.journal.Membership;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.RecordLayout;
 import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.SkipTable.Skip;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;
@@ -113,6 +114,7 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
     outputs = ChronicleJournal.open(context(directory.resolve("outputs")));
     Membership.open(directory).keep(clusterId, 1, 1);
     new SnapshotStore(directory).prepare();
+    state.skipping(journal::skips);
     newEpoch();
     rules(ReplicatedState.RULES);
     open(SESSION, "");
@@ -165,6 +167,12 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
       commit(RecordKind.OPERATION, SESSION, ++clientSequence, Long.BYTES);
     }
     return this;
+  }
+
+  /** Commits an operation, and skips it. */
+  FakeNode skipNext() {
+    journal.storeSkips(journal.skips().with(List.of(new Skip(epoch, applied() + 1))));
+    return runTo(applied() + 1);
   }
 
   /** Commits an operation that came over a link. */

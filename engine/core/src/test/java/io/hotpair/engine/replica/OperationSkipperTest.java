@@ -1,28 +1,43 @@
 package io.hotpair.engine.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.node.DivergentHistoryException;
+import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.snapshot.EarlierRelease;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalReader;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An operation that makes the service throw stops the cluster, until an operator skips the
@@ -34,22 +49,39 @@ class OperationSkipperTest implements AnswerListener {
   private static final int OPERATIONS = 50;
 
   @TempDir private Path directory;
-  private final AtomicLong poisonedAt = new AtomicLong();
+  private final NavigableSet<Long> poisoned = new ConcurrentSkipListSet<>();
   private final LongArrayList answers = new LongArrayList();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[Long.BYTES]);
 
-  /** Sums operations. For the poison operation, it changes half of its state and then throws. */
+  private volatile boolean isFixed;
+  private PairHarness pair;
+  private HotpairClient client;
+
+  /**
+   * Sums operations, and publishes each sum. For the poison operation, it changes half of its state
+   * and then throws.
+   */
   private final class Fragile implements ReplicatedService {
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
+    private Outputs outputs;
     private long sum;
+
+    @Override
+    public void onStart(ServiceContext context) {
+      outputs = context.outputs("sums");
+    }
 
     @Override
     public int onOperation(Operation given, MutableDirectBuffer answer) {
       long value = given.buffer().getLong(given.offset());
       sum += value;
+      outputs.buffer().putLong(0, sum);
+      outputs.toStream(1, Long.BYTES);
       if (value == POISON) {
-        poisonedAt.set(given.sequence());
-        throw new IllegalStateException("a poisonous value");
+        poisoned.add(given.sequence());
+        if (!isFixed) {
+          throw new IllegalStateException("a poisonous value");
+        }
       }
       answer.putLong(0, sum);
       return Long.BYTES;
@@ -72,58 +104,176 @@ class OperationSkipperTest implements AnswerListener {
     }
   }
 
-  private void offer(HotpairClient client, long value) {
+  @BeforeEach
+  void startPair() {
+    pair =
+        new PairHarness(
+                directory,
+                "multicast",
+                2,
+                Fragile::new,
+                10_000_000_000L,
+                settings -> settings.with(Setting.SESSION_TIMEOUT_MS, 600_000))
+            .startAll();
+    PairHarness.await("both are members", pair::isWhole);
+    client = pair.connect(this);
+    client.awaitOpen(20_000);
+    for (int i = 0; i < OPERATIONS; i++) {
+      offer(1);
+    }
+  }
+
+  @AfterEach
+  void stopPair() {
+    client.close();
+    pair.close();
+  }
+
+  @Test
+  void shouldResumeOnceEveryNodeSkipsTheOperation() throws IOException {
+    offer(POISON);
+    PairHarness.await(
+        "both have stopped", client, () -> pair.failure(0) != null && pair.failure(1) != null);
+    pair.stop(0);
+    pair.stop(1);
+
+    for (int node = 0; node < 2; node++) {
+      assertRefused("without an exception", node, poisoned.first() - 1);
+      assertEquals("a poisonous value", skip(node, poisoned.first()).getMessage());
+      assertRefused("already", node, poisoned.first());
+      assertRefused("the journal has records", node, poisoned.first() + 1000);
+    }
+    pair.startAll();
+
+    assertContinues(OPERATIONS, OPERATIONS);
+    assertEquals(OPERATIONS + 2, answers.size());
+    assertEquals(0, answers.getLong(OPERATIONS), "a skipped operation has an empty answer");
+  }
+
+  @Test
+  void shouldSendTwoSkipsToAnEmptiedNode() throws IOException {
+    int primary = applyWithFixedBuildAndStop(POISON, 1, POISON);
+    assertRefused("Skip that record first", primary, poisoned.last());
+    poisoned.forEach(sequence -> skip(primary, sequence));
+    pair.empty(1 - primary);
+
+    pair.startAll();
+
+    assertContinues(OPERATIONS + 1, OPERATIONS + 1);
+    assertEquals(2, JournalReader.open(pair.journal(1 - primary)).skips().rows().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldFollowThePrimaryIfOnlyOneNodeSkips(boolean isOnPrimary) throws IOException {
+    int primary = applyWithFixedBuildAndStop(POISON);
+    skip(isOnPrimary ? primary : 1 - primary, poisoned.first());
+    isFixed = true;
+
+    pair.startAll();
+
+    int applied = isOnPrimary ? 0 : 1;
+    assertContinues(OPERATIONS - applied, OPERATIONS + applied);
+  }
+
+  @Test
+  void shouldReinitializeANodeThatHasAppliedTheOperation() throws IOException {
+    int primary = applyWithFixedBuildAndStop(POISON, 1);
+    skip(primary, poisoned.first());
+    isFixed = true;
+
+    pair.startAll();
+
+    assertInstanceOf(DivergentHistoryException.class, relaunch(1 - primary));
+    assertContinues(OPERATIONS + 1, OPERATIONS + 1);
+    Path kept = pair.journal(1 - primary).resolve("given-up/1/outputs");
+    assertEquals(OPERATIONS + 2, JournalReader.open(kept).lastSequence());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldRepairANodeThatLacksASkipOfAnEarlierRelease(boolean isFixedLater) throws IOException {
+    int primary = applyWithFixedBuildAndStop(POISON);
+    skip(primary, poisoned.first());
+    Path files = pair.journal(primary);
+    try (Journal journal = open(primary, files);
+        Journal log = open(primary, files.resolve("outputs"))) {
+      EarlierRelease.storeSkipsAsSnapshot(journal, files, new Fragile(), poisoned.first());
+      log.cut(OPERATIONS / 2); // the last pack was never written
+    }
+    isFixed = isFixedLater;
+
+    pair.startAll();
+
+    assertInstanceOf(RepairNeededException.class, relaunch(1 - primary));
+    assertContinues(OPERATIONS, OPERATIONS);
+  }
+
+  /** Leaves equal journals, and returns the node that will be the next primary. */
+  private int applyWithFixedBuildAndStop(long... values) {
+    isFixed = true;
+    LongStream.of(values).forEach(this::offer);
+    PairHarness.await(
+        "both have applied all",
+        client,
+        () -> client.unanswered() == 0 && pair.replica(0).applied() == pair.replica(1).applied());
+    int primary = pair.primary();
+    pair.stop(1 - primary);
+    PairHarness.await("the primary is alone", () -> pair.view().members().size() == 1);
+    pair.stop(primary);
+    isFixed = false;
+    return primary;
+  }
+
+  private Throwable relaunch(int node) {
+    PairHarness.await("the node stops", () -> pair.failure(node) != null);
+    Throwable failure = pair.failure(node);
+    pair.stop(node);
+    pair.start(node);
+    return failure;
+  }
+
+  /** Checks the sum and the number of outputs on both nodes, by way of one more operation. */
+  private void assertContinues(long sum, long outputs) throws IOException {
+    PairHarness.await("both are members again", client, pair::isWhole);
+    offer(1);
+    PairHarness.await("all is answered", client, () -> client.unanswered() == 0);
+    assertEquals(sum + 1, answers.getLong(answers.size() - 1));
+    pair.stopInSameState(client);
+    for (int node = 0; node < 2; node++) {
+      JournalReader log = JournalReader.open(pair.journal(node).resolve("outputs"));
+      assertEquals(1, log.firstSequence());
+      assertEquals(outputs + 1, log.lastSequence());
+    }
+  }
+
+  private void assertRefused(String expected, int node, long sequence) {
+    String message = assertThrows(SnapshotException.class, () -> skip(node, sequence)).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  private void offer(long value) {
     operation.putLong(0, value);
     PairHarness.await("room", client, () -> client.offer(operation, 0, Long.BYTES) > 0);
   }
 
-  private RuntimeException leaveOut(PairHarness pair, int nodeId, long sequence) {
-    Path node = Path.of(pair.settings(nodeId).get(Setting.DIR));
-    try (ChronicleJournal journal =
-        ChronicleJournal.open(
-            new ChronicleJournal.Context()
-                .directory(node)
-                .clusterName(pair.settings(nodeId).get(Setting.CLUSTER))
-                .nodeId(nodeId))) {
-      return new OperationSkipper(journal, node, "hotpair", Fragile::new, 4096).leaveOut(sequence);
+  private Throwable skip(int node, long sequence) {
+    Path files = pair.journal(node);
+    try (Journal journal = open(node, files)) {
+      return new OperationSkipper(
+              journal,
+              () -> open(node, files.resolve("outputs")),
+              files,
+              "hotpair",
+              Fragile::new,
+              4096)
+          .leaveOut(sequence);
     }
   }
 
-  @Test
-  void shouldResumeOnceEveryNodeSkipsTheOperation() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, Fragile::new).startAll();
-        HotpairClient client = pair.connect(this)) {
-      client.awaitOpen(20_000);
-      PairHarness.await("both are members", pair::isWhole);
-      for (int i = 0; i < OPERATIONS; i++) {
-        offer(client, 1);
-      }
-      offer(client, POISON);
-      PairHarness.await(
-          "both have stopped", client, () -> pair.failure(0) != null && pair.failure(1) != null);
-      pair.stop(0);
-      pair.stop(1);
-
-      long sequence = poisonedAt.get();
-      for (int nodeId = 0; nodeId < 2; nodeId++) {
-        int id = nodeId;
-        assertEquals("a poisonous value", leaveOut(pair, id, sequence).getMessage());
-        SnapshotException again =
-            assertThrows(SnapshotException.class, () -> leaveOut(pair, id, sequence));
-        assertTrue(again.getMessage().contains("already"), again.getMessage());
-        SnapshotException sound =
-            assertThrows(SnapshotException.class, () -> leaveOut(pair, id, sequence + 1000));
-        assertTrue(sound.getMessage().contains("the journal has records"), sound.getMessage());
-      }
-
-      pair.startAll();
-      offer(client, 1);
-      PairHarness.await("all is answered", client, () -> client.unanswered() == 0);
-      assertEquals(OPERATIONS + 2, answers.size());
-      assertEquals(0, answers.getLong(OPERATIONS), "the answer of what was left out is empty");
-      assertEquals(OPERATIONS + 1, answers.getLong(OPERATIONS + 1), "it has changed nothing");
-      PairHarness.await("both are members again", pair::isWhole);
-    }
+  private static Journal open(int node, Path files) {
+    return ChronicleJournal.open(
+        new ChronicleJournal.Context().directory(files).clusterName("hotpair").nodeId(node));
   }
 
   @Override

@@ -198,6 +198,17 @@ public final class PairHarness implements AutoCloseable {
             context.failureHandler(failure -> onFailure(nodeId, failure)).serviceFactory(services));
   }
 
+  /** Starts a replica that cannot create a second service instance. */
+  void launchWithoutFactory(int nodeId) {
+    failures.set(nodeId, null);
+    replicas[nodeId] =
+        Replica.launch(
+            new ReplicaContext()
+                .settings(settings(nodeId))
+                .failureHandler(failure -> onFailure(nodeId, failure))
+                .service(services.get()));
+  }
+
   public void stop(int nodeId) {
     CloseHelper.close(replicas[nodeId]);
     replicas[nodeId] = null;

@@ -13,8 +13,10 @@ import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.SetAside;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -116,16 +118,41 @@ class RepairTest {
   }
 
   @Test
-  void shouldFetchOutputsThatAreOlderThanItsSnapshot() throws IOException {
+  void shouldRecreateOutputsThatAreOlderThanItsSnapshot() throws IOException {
     offer(FEW);
     takeSnapshot(1 - pair.primary());
     int node = stopStandby();
-    Files.move(pair.journal(node).resolve("outputs"), directory.resolve("lost"));
+    Path outputs = pair.journal(node).resolve("outputs");
+    Files.move(outputs, directory.resolve("lost"));
 
     pair.start(node);
+
+    PairHarness.await("both are members", pair::isWhole);
+    assertTrue(pair.hasEvent(node, "outputsRebuilt"));
+    assertEquals(1, JournalReader.open(outputs).firstSequence());
+  }
+
+  @Test
+  void shouldFetchOutputsThatItCannotRecreateAndKeepTheEarlierOnes() throws IOException {
+    offer(FEW);
+    takeSnapshot(1 - pair.primary());
+    int node = stopStandby();
+    Path files = pair.journal(node);
+    try (ChronicleJournal log =
+        ChronicleJournal.open(
+            new ChronicleJournal.Context()
+                .directory(files.resolve("outputs"))
+                .clusterName("hotpair")
+                .nodeId(node))) {
+      log.cut(3);
+    }
+
+    pair.launchWithoutFactory(node);
     relaunchAfterFailure(node);
 
     assertRepaired(node, "snapshots");
+    assertEquals(
+        3, JournalReader.open(files.resolve("given-up/1/outputs/given-up/1")).lastSequence());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +58,10 @@ final class SkipCommand extends Subcommand {
     String name = "node-" + settings.get(Setting.NODE_ID);
     try (ChronicleJournal journal = open(settings, directory);
         EventLog log = EventLog.open(directory.resolve(name + "-events.jsonl"), name)) {
-      RuntimeException failure =
+      Throwable failure =
           new OperationSkipper(
                   journal,
+                  () -> open(settings, directory.resolve(NodeFiles.OUTPUTS)),
                   directory,
                   settings.get(Setting.CLUSTER),
                   ServiceKind.of(settings)::newService,

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
@@ -39,6 +40,8 @@ final class RestoreReference implements AnswerOutput {
    */
   RestoreReference advance(Path directory, long toSequence) {
     try (JournalScan scan = JournalScan.open(directory, sequence + 1)) {
+      SkipTable skips = scan.skips();
+      state.skipping(() -> skips);
       RecordFlyweight record = new RecordFlyweight();
       RecordPlayer player = new RecordPlayer(record);
       while (sequence < toSequence && scan.next()) {

@@ -11,6 +11,7 @@ import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ public final class Shadow implements AutoCloseable {
   private final ServiceCodec codec;
   private final OperationStats stats;
   private JournalScan scan;
+  private SkipTable skips = SkipTable.NONE;
   private ShadowBuild present;
   private ShadowBuild next;
   private long sequence;
@@ -75,8 +77,10 @@ public final class Shadow implements AutoCloseable {
   private void begin() {
     long committed = plan.committed().getAsLong();
     present =
-        new ShadowBuild(plan.present().newService(), plan.sessionWindow(), ShadowBuild.RECORDED);
-    next = new ShadowBuild(plan.next().newService(), plan.sessionWindow(), plan.rules());
+        new ShadowBuild(
+            plan.present().newService(), plan.sessionWindow(), ShadowBuild.RECORDED, () -> skips);
+    next =
+        new ShadowBuild(plan.next().newService(), plan.sessionWindow(), plan.rules(), () -> skips);
     SnapshotFile snapshot = newestSnapshot(committed);
     long before = sequence;
     sequence = snapshot == null ? 0 : snapshot.sequence();
@@ -135,6 +139,9 @@ public final class Shadow implements AutoCloseable {
    */
   public int run(int limit) {
     long committed = plan.committed().getAsLong();
+    if (sequence < committed) {
+      skips = scan.skips(); // an operator may have added a skip since the last call
+    }
     int count = 0;
     while (count < limit && sequence < committed && readNext()) {
       apply(scan.record());

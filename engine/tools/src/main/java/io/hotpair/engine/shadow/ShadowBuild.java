@@ -8,8 +8,10 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import java.lang.management.ManagementFactory;
+import java.util.function.Supplier;
 
 /**
  * Runs one build of a service in a replica's state machine, and keeps the result of the last
@@ -32,10 +34,11 @@ final class ShadowBuild {
   private long tookNs;
   private long allocatedBytes;
 
-  ShadowBuild(ReplicatedService service, int sessionWindow, int rules) {
+  ShadowBuild(ReplicatedService service, int sessionWindow, int rules, Supplier<SkipTable> skips) {
     this.rules = rules;
     newestRules = service.rulesVersion();
     state = new ReplicatedState(service, effects, sessionWindow);
+    state.skipping(skips);
   }
 
   void restore(SnapshotFile snapshot, String cluster) {

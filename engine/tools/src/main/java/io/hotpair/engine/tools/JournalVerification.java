@@ -53,6 +53,7 @@ public record JournalVerification(
             order.onGap();
           });
       try {
+        scan.skips(); // verifies their checksum
         while (scan.next()) {
           records++;
           order.onRecord(scan);

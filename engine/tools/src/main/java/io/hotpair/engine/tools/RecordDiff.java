@@ -4,6 +4,7 @@ import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,6 +36,7 @@ public final class RecordDiff {
 
   private Comparison compare(
       JournalScan a, JournalScan b, long from, Consumer<JournalScan> progress) {
+    SkipTable disputed = a.skips().differenceFrom(b.skips());
     long last = from - 1;
     while (true) {
       boolean hasLeft = a.next();
@@ -48,6 +50,9 @@ public final class RecordDiff {
       }
       if (!isSame(a.record(), b.record())) {
         return different(a.record(), b.record(), from, last);
+      }
+      if (disputed.contains(a.record().epoch(), a.sequence())) {
+        return skippedInOne(a, from, last);
       }
       last = a.sequence();
       progress.accept(a);
@@ -83,6 +88,13 @@ public final class RecordDiff {
     out.append("\n< ").append(left).append(": ").append(text.line(a));
     out.append("\n> ").append(right).append(": ").append(text.line(b));
     return Comparison.different(last, out.toString());
+  }
+
+  private Comparison skippedInOne(JournalScan a, long from, long last) {
+    Path skipping = a.skips().contains(a.record().epoch(), a.sequence()) ? left : right;
+    String finding = "record " + a.sequence() + " is skipped only in " + skipping;
+    return Comparison.different(
+        last, finding + " (" + same(from, last) + ")\n" + text.line(a.record()));
   }
 
   private static String what(RecordFlyweight a, RecordFlyweight b) {

@@ -3,10 +3,12 @@ package io.hotpair.engine.internal.node;
 import com.lmax.disruptor.Sequence;
 import io.hotpair.engine.internal.query.QueryHandler;
 import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.snapshot.Baseline;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 
@@ -29,6 +31,7 @@ final class ApplyStage {
   private final Sequence appliedRecord = new Sequence(0);
   private volatile StateSnapshot installing;
   private volatile boolean isRestored;
+  private volatile Baseline baseline;
 
   /** The snapshot that another thread is restoring, or null. */
   private StateSnapshot restoring;
@@ -58,6 +61,7 @@ final class ApplyStage {
     this.waits = waits;
     this.transfers = transfers;
     this.queries = queries;
+    baseline = transfers.baseline();
     position = ring.applied().get();
   }
 
@@ -161,7 +165,12 @@ final class ApplyStage {
 
   private void apply(RingSlot slot) {
     long sequence = slot.sequence();
-    state.apply(slot.kind(), slot.epoch(), slot);
+    Baseline expected = baseline;
+    if (sequence > expected.sequence()) {
+      state.apply(slot.kind(), slot.epoch(), slot);
+    } else {
+      applyTowards(expected, slot);
+    }
     if (slot.kind() == RecordKind.OPERATION) {
       waits.onAnswered(slot.timestampNs());
       observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
@@ -178,6 +187,28 @@ final class ApplyStage {
     if (egress.areOutputsLogged()) {
       appliedRecord.set(sequence);
     }
+  }
+
+  /** Applies a record that an earlier release may have skipped without a trace in the journal. */
+  private void applyTowards(Baseline expected, RingSlot slot) {
+    try {
+      state.apply(slot.kind(), slot.epoch(), slot);
+    } catch (RuntimeException e) {
+      throw state.failedAt() == 0 || e instanceof JournalException
+          ? e
+          : expected.notReached("record " + slot.sequence() + " throws " + e, e);
+    }
+    if (slot.sequence() == expected.sequence() && state.digest() != expected.digest()) {
+      throw expected.notReached("the digests differ", null);
+    }
+  }
+
+  /**
+   * Makes replay verify the primary's baseline, if it is later. Call this on the sequencing thread.
+   */
+  void expect(Baseline ofPrimary) {
+    Baseline own = transfers.baseline();
+    baseline = ofPrimary.sequence() > own.sequence() ? ofPrimary : own;
   }
 
   private void refuse(RingSlot slot) {

@@ -21,9 +21,11 @@ final class JournalAligner {
   private final CommitStage commitStage;
   private final AckSender acks;
   private final CatchUp catchUp;
+  private final SkipExchange skips;
   private final int maxRecordsPerRequest;
 
-  JournalAligner(NodeParts parts) {
+  JournalAligner(NodeParts parts, SkipExchange skips) {
+    this.skips = skips;
     journal = parts.journal;
     protocol = parts.protocol;
     output = parts.output;
@@ -51,7 +53,12 @@ final class JournalAligner {
         long last = journal.epochs().lastSequence();
         output.send(
             new PeerMessage.AlignRequest(
-                protocol.self(), view.primaryId(), view.epoch(), lastEpoch, last));
+                protocol.self(),
+                view.primaryId(),
+                view.epoch(),
+                lastEpoch,
+                last,
+                skips.nextIndex()));
       }
       case SNAPSHOT -> catchUp.askForSnapshot(nowNs);
       case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted()));
@@ -78,9 +85,9 @@ final class JournalAligner {
     if (!protocol.isSequencing()) { // the EpochStart record may still be in the ring
       journalStage.pollAll();
     }
-    PeerMessage reply = protocol.answer(request, catchUp.firstRecordFor(request));
+    PeerMessage.AlignReply reply = protocol.answer(request, catchUp.firstRecordFor(request));
     if (reply != null) {
-      output.send(reply);
+      output.send(reply.with(skips.row(request.skipIndex())));
     }
   }
 
@@ -90,6 +97,9 @@ final class JournalAligner {
    */
   void onReply(PeerMessage.AlignReply reply) {
     journalStage.pollAll();
+    if (!skips.onReply(reply)) {
+      return;
+    }
     long lastShared = protocol.onAlignReply(reply);
     if (lastShared < journal.epochs().lastSequence()) {
       long formerLast = journal.lastSequence();

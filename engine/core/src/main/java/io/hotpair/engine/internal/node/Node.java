@@ -58,6 +58,7 @@ public final class Node implements AutoCloseable {
   private final RolePublisher role;
   private final ViewChange views;
   private final Admitter admitter;
+  private final SkipExchange skips;
   private final JournalAligner aligner;
   private final SnapshotInstaller snapshots;
   private final RelayInbox relayInbox;
@@ -97,7 +98,8 @@ public final class Node implements AutoCloseable {
     role = new RolePublisher(parts);
     views = new ViewChange(parts, role);
     admitter = new Admitter(parts);
-    aligner = new JournalAligner(parts);
+    skips = new SkipExchange(parts);
+    aligner = new JournalAligner(parts, skips);
     snapshots = new SnapshotInstaller(parts);
     relayInbox = new RelayInbox(parts);
   }
@@ -120,6 +122,7 @@ public final class Node implements AutoCloseable {
             holds,
             parts.settings.maxSessions());
     egress.outputs(outputs);
+    skips.outputs(log);
     if (kept != null) {
       catchUp.withOutputs(kept, log, parts.events::onUnreadableOutput);
     }
@@ -347,7 +350,9 @@ public final class Node implements AutoCloseable {
    * caller must retry with the same record.
    */
   public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
-    return !replay.isDone() || (isTaking() && parts.records.onLive(buffer, offset, length));
+    return !replay.isDone()
+        || skips.isPending()
+        || (isTaking() && parts.records.onLive(buffer, offset, length));
   }
 
   /**

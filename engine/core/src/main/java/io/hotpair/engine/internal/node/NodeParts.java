@@ -102,6 +102,7 @@ final class NodeParts {
 
     egress = new Egress(output::openAnswers, sharedRole, inProcess, settings, nanoClock);
     ReplicatedState state = new ReplicatedState(service, egress, configuration.sessionWindow());
+    state.skipping(journal::skips);
     egress.sessions(state.sessions());
     digests = new DigestLog(configuration.digestInterval());
     comparison = new DigestComparison(digests, protocol, events);

@@ -26,9 +26,16 @@ public sealed interface PeerMessage {
   /**
    * A standby's request for the point at which its journal diverges from the primary's journal
    * (P6). It carries the position of the standby's last record.
+   *
+   * @param skipIndex the row of the primary's skip table that the standby needs next
    */
-  record AlignRequest(Member from, int toId, long epoch, long lastEpoch, long lastSequence)
-      implements PeerMessage {}
+  record AlignRequest(
+      Member from, int toId, long epoch, long lastEpoch, long lastSequence, int skipIndex)
+      implements PeerMessage {
+    public AlignRequest(Member from, int toId, long epoch, long lastEpoch, long lastSequence) {
+      this(from, toId, epoch, lastEpoch, lastSequence, 0);
+    }
+  }
 
   /**
    * The primary's response to an {@link AlignRequest}. An unsolicited reply reports only how far
@@ -50,8 +57,36 @@ public sealed interface PeerMessage {
       long askedSequence,
       long prefixEpoch,
       long prefixEnd,
-      long firstSequence)
+      long firstSequence,
+      SkipRow skips)
       implements PeerMessage {
+    public AlignReply(
+        int fromId,
+        Member to,
+        long epoch,
+        long askedEpoch,
+        long askedSequence,
+        long prefixEpoch,
+        long prefixEnd,
+        long firstSequence) {
+      this(
+          fromId,
+          to,
+          epoch,
+          askedEpoch,
+          askedSequence,
+          prefixEpoch,
+          prefixEnd,
+          firstSequence,
+          SkipRow.ABSENT);
+    }
+
+    /** Returns this reply with a row of the primary's skip table. */
+    public AlignReply with(SkipRow row) {
+      return new AlignReply(
+          fromId, to, epoch, askedEpoch, askedSequence, prefixEpoch, prefixEnd, firstSequence, row);
+    }
+
     @Override
     public int toId() {
       return to.nodeId();

@@ -7,8 +7,10 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -25,6 +27,9 @@ public final class ReplicatedState implements ServiceContext {
 
   /** The first rules version in which a name's generation rises even across lost history. */
   public static final int GENERATIONS_FOLLOW_TIME = 7;
+
+  /** The first rules version in which every node stores skips with its journal. */
+  public static final int SKIPS_ARE_STORED = 7;
 
   /** The first rules version that supports durable session names. */
   public static final int SESSIONS_HAVE_NAMES = 6;
@@ -57,6 +62,7 @@ public final class ReplicatedState implements ServiceContext {
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_ANSWER_CAPACITY);
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
+  private Supplier<SkipTable> skips = () -> SkipTable.NONE;
   private OutputStreams outputs;
   private RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
@@ -83,13 +89,26 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
+   * Sets the source of the operations that {@link #apply} skips. It is called for each operation.
+   */
+  public void skipping(Supplier<SkipTable> source) {
+    skips = source;
+  }
+
+  /**
    * Applies the next record. The {@code record} argument supplies its payload, sequence and
    * timestamp.
    */
   public void apply(RecordKind kind, long epoch, Operation record) {
     at(epoch, record.sequence(), record.timestampNs());
     switch (kind) {
-      case OPERATION -> onOperation(record);
+      case OPERATION -> {
+        if (skips.get().contains(epoch, record.sequence())) {
+          leaveOut(record);
+        } else {
+          onOperation(record);
+        }
+      }
       case SESSION_OPEN -> {
         sessionOpened.wrap(
             record.buffer(),
@@ -308,6 +327,14 @@ public final class ReplicatedState implements ServiceContext {
    */
   public long digest() {
     return digest.with(service.digest());
+  }
+
+  /** Returns the digest that would result from skipping the next record. Changes nothing. */
+  public long digestIfSkipped(long sequence) {
+    OutputDigest next = new OutputDigest();
+    next.restore(digest.value());
+    next.add(sequence, answer, 0);
+    return next.with(service.digest());
   }
 
   /**

@@ -67,7 +67,12 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     SnapshotStore.Newest newest = store.newest();
     long saved = newest.sequence() - lastSequence;
     boolean isShorter = shortcutRecords > 0 && saved >= shortcutRecords && newest.isWorth(saved);
-    return isShorter ? newest.sequence() : 0;
+    return isShorter || lastSequence < baseline().sequence() ? newest.sequence() : 0;
+  }
+
+  @Override
+  public Baseline baseline() {
+    return store.baseline();
   }
 
   @Override

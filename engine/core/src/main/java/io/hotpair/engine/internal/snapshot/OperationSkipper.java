@@ -1,20 +1,25 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.SkipTable.Skip;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Lets a stopped node skip an operation that makes its service throw. This class applies every
- * earlier operation, skips the failing operation, and writes the result as a snapshot. The node
- * starts from that snapshot next time. Every node computes the same state, so the nodes stay
- * consistent. Not thread-safe.
+ * Lets a stopped node skip an operation that makes its service throw. This class reproduces the
+ * failure, and then adds the operation to the journal's {@link SkipTable}. Not thread-safe.
  *
+ * @param outputLog opens the node's output log
  * @param services a supplier of new, empty instances of the node's service
  */
 public record OperationSkipper(
     Journal journal,
+    Supplier<Journal> outputLog,
     Path directory,
     String cluster,
     Supplier<ReplicatedService> services,
@@ -22,10 +27,10 @@ public record OperationSkipper(
   /**
    * Skips an operation and returns the exception that the service throws for it.
    *
-   * @throws SnapshotException if the service does not throw, the journal does not contain the
-   *     operation, or a disk write fails; nothing is changed in these cases
+   * @throws SnapshotException if the service does not throw, or the journal does not contain the
+   *     operation; nothing is changed in these cases
    */
-  public RuntimeException leaveOut(long sequence) {
+  public Throwable leaveOut(long sequence) {
     if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {
       throw new SnapshotException(
           "the journal has records "
@@ -35,33 +40,65 @@ public record OperationSkipper(
               + ", which do not include "
               + sequence);
     }
+    SkipTable before = journal.skips();
+    Skip skip = new Skip(journal.epochs().epochOf(sequence), sequence);
+    if (before.rows().contains(skip)) {
+      throw new SnapshotException("this node already skips record " + sequence);
+    }
+    if (before.rows().size() >= SkipTable.LIMIT) {
+      throw new SnapshotException(
+          "the limit of " + SkipTable.LIMIT + " skips is reached. Fix the service");
+    }
     SnapshotStore store = new SnapshotStore(directory);
     store.prepare();
-    RuntimeException failure = failureAt(sequence, store);
-    ShadowState state = stateBefore(sequence, store);
-    state.leaveOut(journal);
-    journal.forceUpTo(sequence);
-    store.write(state.header(cluster), state.state(), Pacer.none());
+    ShadowState shadow = stateBefore(sequence, store);
+    Throwable failure = failureAt(sequence, shadow);
+    journal.storeSkips(before.with(List.of(skip)));
+    if (shadow.state().rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED) {
+      try {
+        writeSnapshot(sequence, store);
+      } catch (SnapshotException | JournalException e) {
+        store.list().stream().filter(entry -> entry.sequence() == sequence).forEach(store::delete);
+        journal.storeSkips(before);
+        throw e;
+      }
+    }
     return failure;
   }
 
-  /**
-   * Reproduces the failure on a throwaway instance, because an instance that has thrown may have
-   * partly updated its state.
-   */
-  private RuntimeException failureAt(long sequence, SnapshotStore store) {
-    ShadowState state = stateBefore(sequence, store);
+  private Throwable failureAt(long sequence, ShadowState shadow) {
     try {
-      state.replay(journal, sequence, Pacer.none(), any -> {});
-    } catch (SnapshotException e) {
-      throw e;
-    } catch (RuntimeException e) {
+      shadow.replay(journal, sequence);
+    } catch (SnapshotException | JournalException | OutOfMemoryError | InternalError e) {
+      throw e; // the host has failed, not the operation
+    } catch (RuntimeException | Error e) {
+      if (shadow.state().failedAt() != sequence) {
+        throw new SnapshotException(
+            "record " + sequence + " is not an operation, so it cannot be skipped", e);
+      }
       return e;
     }
     throw new SnapshotException(
         "the service applies record "
             + sequence
             + " without an exception, so it must not be skipped");
+  }
+
+  /**
+   * Stores the skip as a snapshot too, because the node can still be rolled back to a release that
+   * knows no other form. That release needs the output log to reach the snapshot.
+   */
+  private void writeSnapshot(long sequence, SnapshotStore store) {
+    ShadowState shadow = stateBefore(sequence, store);
+    shadow.replay(journal, sequence);
+    SnapshotHeader header = shadow.header(cluster);
+    store.write(header, shadow.state(), Pacer.none());
+    SnapshotFile written = SnapshotFile.verify(store.path(sequence, header.epoch()), Pacer.none());
+    if (written.outputs() > 0) {
+      try (Journal log = outputLog.get()) {
+        new OutputRebuilder(journal, store, log).rebuild(written, services, sessionWindow);
+      }
+    }
   }
 
   private ShadowState stateBefore(long sequence, SnapshotStore store) {
@@ -77,7 +114,15 @@ public record OperationSkipper(
       }
       state.restore(base, Pacer.none());
     }
-    state.replay(journal, sequence - 1, Pacer.none(), any -> {});
+    try {
+      state.replay(journal, sequence - 1);
+    } catch (RuntimeException e) {
+      long failedAt = state.state().failedAt();
+      throw failedAt == 0
+          ? e
+          : new SnapshotException(
+              "the service already throws at record " + failedAt + ". Skip that record first", e);
+    }
     return state;
   }
 }

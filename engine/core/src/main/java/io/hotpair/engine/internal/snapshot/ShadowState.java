@@ -8,7 +8,6 @@ import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
-import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
 
 /**
@@ -24,7 +23,11 @@ final class ShadowState {
   private long timestampNs;
 
   ShadowState(ReplicatedService service, int sessionWindow) {
-    state = new ReplicatedState(service, AnswerOutput.NONE, sessionWindow);
+    this(service, AnswerOutput.NONE, sessionWindow);
+  }
+
+  ShadowState(ReplicatedService service, AnswerOutput output, int sessionWindow) {
+    state = new ReplicatedState(service, output, sessionWindow);
   }
 
   void restore(SnapshotFile snapshot, Pacer pacer) {
@@ -44,6 +47,7 @@ final class ShadowState {
     if (toSequence == sequence) {
       return;
     }
+    state.skipping(journal::skips);
     try (JournalCursor cursor = journal.cursor(sequence + 1)) {
       while (sequence < toSequence) {
         if (!cursor.next()) {
@@ -56,7 +60,9 @@ final class ShadowState {
         }
         record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
         player.apply(state);
-        onApplied();
+        timestampNs = record.timestampNs();
+        epochs.onRecord(record.epoch(), record.sequence());
+        sequence = record.sequence();
         check.accept(sequence);
         pacer.onWork();
         if (Thread.currentThread().isInterrupted()) {
@@ -66,28 +72,9 @@ final class ShadowState {
     }
   }
 
-  /**
-   * Advances past the next record without passing it to the service. The record must be an
-   * operation.
-   */
-  void leaveOut(Journal journal) {
-    try (JournalCursor cursor = journal.cursor(sequence + 1)) {
-      cursor.next();
-      record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-      if (record.kind() != RecordKind.OPERATION) {
-        throw new SnapshotException(
-            "record " + record.sequence() + " is not an operation, so it cannot be skipped");
-      }
-      state.at(record.epoch(), record.sequence(), record.timestampNs());
-      state.leaveOut(player.operation());
-      onApplied();
-    }
-  }
-
-  private void onApplied() {
-    timestampNs = record.timestampNs();
-    epochs.onRecord(record.epoch(), record.sequence());
-    sequence = record.sequence();
+  /** Applies the records up to {@code toSequence} at full speed. */
+  void replay(Journal journal, long toSequence) {
+    replay(journal, toSequence, Pacer.none(), any -> {});
   }
 
   ReplicatedState state() {

@@ -229,6 +229,24 @@ public final class SnapshotFile implements StateSnapshot {
     };
   }
 
+  /**
+   * Returns whether a release that stored skips only in snapshots may have written this snapshot.
+   */
+  boolean mayHideSkips() {
+    return rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED;
+  }
+
+  /**
+   * Returns whether an earlier release may have written this snapshot to skip its last record.
+   * Restore the snapshot then, instead of applying the record. Merely skipping the record would be
+   * wrong, because an applied operation can lead to the same digest.
+   *
+   * @param before the state before the snapshot's last record
+   */
+  public boolean replacesLastRecord(ReplicatedState before) {
+    return mayHideSkips() && before.digestIfSkipped(sequence()) == header.digest();
+  }
+
   public Path path() {
     return path;
   }

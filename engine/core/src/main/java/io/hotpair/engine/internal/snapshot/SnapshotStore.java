@@ -44,6 +44,7 @@ public final class SnapshotStore {
   private final Path directory;
   private final LongSupplier freeBytes;
   private volatile Newest newest = Newest.NONE;
+  private volatile Baseline baseline = Baseline.NONE;
 
   /**
    * A snapshot file, with the last record as parsed from its name. The content has not been read.
@@ -131,6 +132,16 @@ public final class SnapshotStore {
    */
   public Newest newest() {
     return newest;
+  }
+
+  /** Updates the baseline. {@code base} is the snapshot from which the node starts, or null. */
+  public void onStart(SnapshotFile base) {
+    baseline = Baseline.update(this, base);
+  }
+
+  /** Returns the baseline as of {@link #onStart}. Thread-safe. */
+  Baseline baseline() {
+    return baseline;
   }
 
   private void look() {

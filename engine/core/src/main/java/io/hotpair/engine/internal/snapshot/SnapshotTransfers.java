@@ -46,6 +46,11 @@ public interface SnapshotTransfers {
     return 0;
   }
 
+  /** Returns this node's baseline. A replica that lacks its records always gets a shortcut. */
+  default Baseline baseline() {
+    return Baseline.NONE;
+  }
+
   /**
    * Returns the snapshot to send to a joining replica, or null if none is ready.
    *

@@ -209,7 +209,8 @@ public final class Snapshotter {
         }
       }
     }
-    corruption = source.journal().firstSequence() > 1 ? corrupt : null;
+    boolean isNeeded = source.journal().firstSequence() > 1 || store.baseline().sequence() > 0;
+    corruption = isNeeded ? corrupt : null;
     return null;
   }
 

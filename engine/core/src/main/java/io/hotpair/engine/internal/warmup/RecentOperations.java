@@ -42,7 +42,10 @@ public final class RecentOperations implements OperationGenerator {
       while (cursor.next() && cursor.sequence() <= lastSequence) {
         record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
         int length = record.payloadLength();
-        if (record.kind() == RecordKind.OPERATION && length > 0 && length <= maxLength) {
+        if (record.kind() == RecordKind.OPERATION
+            && length > 0
+            && length <= maxLength
+            && !journal.skips().contains(record.epoch(), record.sequence())) {
           recent.addIfItFits(record);
         }
       }

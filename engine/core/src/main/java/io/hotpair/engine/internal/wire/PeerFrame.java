@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.wire;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.SkipRow;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import io.hotpair.transport.sbe.AdmitRequestEncoder;
@@ -51,6 +52,7 @@ public final class PeerFrame {
           .epoch(request.epoch())
           .lastEpoch(request.lastEpoch())
           .lastSequence(request.lastSequence())
+          .skipIndex(request.skipIndex())
           .encodedLength();
     }
     if (message instanceof PeerMessage.AlignReply reply) {
@@ -65,6 +67,13 @@ public final class PeerFrame {
           .prefixEpoch(reply.prefixEpoch())
           .prefixEnd(reply.prefixEnd())
           .firstSequence(reply.firstSequence())
+          .skipCount(reply.skips().count())
+          .skipIndex(reply.skips().index())
+          .skipEpoch(reply.skips().epoch())
+          .skipSequence(reply.skips().sequence())
+          .applied(reply.skips().applied())
+          .baselineSequence(reply.skips().baselineSequence())
+          .baselineDigest(reply.skips().baselineDigest())
           .encodedLength();
     }
     if (message instanceof PeerMessage.CatchUpRequest request) {
@@ -154,7 +163,8 @@ public final class PeerFrame {
             frame.targetId(),
             frame.epoch(),
             frame.lastEpoch(),
-            frame.lastSequence());
+            frame.lastSequence(),
+            frame.skipIndex());
       }
       case AlignReplyDecoder.TEMPLATE_ID -> {
         var frame = new AlignReplyDecoder().wrapAndApplyHeader(buffer, at, header);
@@ -166,7 +176,15 @@ public final class PeerFrame {
             frame.askedSequence(),
             frame.prefixEpoch(),
             frame.prefixEnd(),
-            frame.firstSequence());
+            frame.firstSequence(),
+            new SkipRow(
+                frame.skipCount(),
+                frame.skipIndex(),
+                frame.skipEpoch(),
+                frame.skipSequence(),
+                frame.applied(),
+                frame.baselineSequence(),
+                frame.baselineDigest()));
       }
       case CatchUpRequestDecoder.TEMPLATE_ID -> {
         var frame = new CatchUpRequestDecoder().wrapAndApplyHeader(buffer, at, header);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.snapshot.Baseline;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
@@ -30,6 +31,9 @@ class SnapshotInstallerTest {
       Silent.except(SnapshotTransfers.class, this::onTransfers);
 
   private Object onTransfers(String methodName, Object... arguments) {
+    if (methodName.equals("baseline")) {
+      return Baseline.NONE;
+    }
     StateSnapshot snapshot = received;
     if (methodName.equals("onReceivedUsed")) {
       received = null;

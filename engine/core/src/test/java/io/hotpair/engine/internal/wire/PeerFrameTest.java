@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.SkipRow;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlAdapter;
@@ -20,8 +21,9 @@ class PeerFrameTest implements ControlHandler {
   private static final Member FOLLOWER = new Member(1, 2);
   private static final List<PeerMessage> EACH =
       List.of(
-          new PeerMessage.AlignRequest(FOLLOWER, 3, 4, 5, 6),
-          new PeerMessage.AlignReply(3, FOLLOWER, 4, 5, 6, 7, 8, 9),
+          new PeerMessage.AlignRequest(FOLLOWER, 3, 4, 5, 6, 7),
+          new PeerMessage.AlignReply(3, FOLLOWER, 4, 5, 6, 7, 8, 9)
+              .with(new SkipRow(10, 11, 12, 13, 14, 15, 16)),
           new PeerMessage.CatchUpRequest(FOLLOWER, 3, 4, 5, 6),
           new PeerMessage.OutputsRequest(FOLLOWER, 3, 4, 5, 6),
           new PeerMessage.OutputsReply(3, FOLLOWER, 4, 5),

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.SkipTable;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -74,6 +75,8 @@ public final class ReferenceRun implements AnswerOutput {
       List<OutputSink> outputs) {
     ReferenceRun run = new ReferenceRun(sessionId, answers, outputs);
     ReplicatedState state = new ReplicatedState(service, run, sessionWindow);
+    SkipTable skips = journal.reader().skips();
+    state.skipping(() -> skips);
     journal.snapshot().ifPresent(file -> run.begin(file, state));
     long end =
         ends.stream().mapToLong(Long::longValue).filter(last -> last > 0).max().orElse(NO_END);
