@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestFactory;
 final class RecoveryWalkTest {
   private static final String FIXED =
       """
-      failover, accept, skip, restore, repair, add_observer, promote_without_register, return_node,
-      return_watchdog, takeover, power_failure, backup, skip, upgrade, empty_node, restore, prune,
+      failover, accept, skip, restore, repair, add_observer, prune, promote_without_register,
+      return_node, return_watchdog, takeover, power_failure, backup, skip, upgrade, empty_node,
       promote, skip, return_node, move_cluster, promote_observer, return_watchdog, restore_earlier
       """;
 

@@ -137,6 +137,9 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     } else {
       node.onHeard(fromId, fromIncarnation, nowNs);
     }
+    if (heartbeat.role() == WireRole.OBSERVER) {
+      node.onObserverAt(fromId, heartbeat.lastEpoch(), heartbeat.held());
+    }
     node.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version(), nowNs);
     PeerTable heard = node.protocol().peers();
     heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());

@@ -307,6 +307,16 @@ public final class Node implements AutoCloseable {
     }
   }
 
+  /**
+   * Handles an observer's append position, which is no ack (P12) but shows that its catch-up has
+   * ended.
+   */
+  public void onObserverAt(int fromId, long lastEpoch, long held) {
+    if (NodeIds.isValid(fromId)) {
+      catchUp.onAck(fromId, lastEpoch, held);
+    }
+  }
+
   /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
   public void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
     protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
