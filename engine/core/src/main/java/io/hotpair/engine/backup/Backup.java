@@ -86,15 +86,13 @@ public final class Backup implements AutoCloseable {
    * Updates the backup, up to the last record that the node has applied.
    *
    * @return one result for each cluster.
-   * @throws BackupException if the run fails or is stopped.
+   * @throws BackupException if the run fails or is stopped. A run also fails if the node is cut off
+   *     or still catching up, but it first copies what the node has.
    */
   public List<BackupResult> run() {
     requireOpen();
     try {
-      List<BackupResult> results = new ArrayList<>();
-      for (ClusterBackup cluster : clusters) {
-        results.add(cluster.run(false));
-      }
+      List<BackupResult> results = runEach();
       // A restore can use a component's snapshot only if the backups of the components that feed
       // it reach at least as far. A second, short pass ensures that.
       if (clusters.size() > 1) {
@@ -108,6 +106,24 @@ public final class Backup implements AutoCloseable {
       throw BackupException.retriable(
           "The backup was stopped before it was complete. Earlier backups are still valid.", e);
     }
+  }
+
+  /** Backs up every cluster, even if an earlier one fails, and then throws the first failure. */
+  private List<BackupResult> runEach() {
+    List<BackupResult> results = new ArrayList<>();
+    List<BackupException> failures = new ArrayList<>();
+    for (ClusterBackup cluster : clusters) {
+      try {
+        results.add(cluster.run(false));
+      } catch (BackupException e) {
+        failures.add(e);
+      }
+    }
+    if (!failures.isEmpty()) {
+      failures.stream().skip(1).forEach(listener::onWarning);
+      throw failures.get(0);
+    }
+    return results;
   }
 
   private static BackupResult combine(BackupResult first, BackupResult second) {

@@ -3,7 +3,6 @@ package io.hotpair.engine.backup;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +32,6 @@ public final class BackupContext {
   // Tests replace these.
   DiskHook diskHook = DiskHook.NONE;
   Function<Path, Optional<NodePosition>> positions = NodePosition::ofRunningNode;
-  Clock clock = Clock.systemUTC();
 
   /** Creates a context without a source or a target. */
   public BackupContext() {}

@@ -12,7 +12,7 @@ import io.hotpair.journal.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +39,6 @@ final class BackupStore implements AutoCloseable {
 
   private final Path directory;
   private final DiskHook hook;
-  private final Clock clock;
   private final LockFile lock;
 
   /**
@@ -48,10 +47,9 @@ final class BackupStore implements AutoCloseable {
    */
   private final Map<Long, BackupManifest> manifests = new HashMap<>();
 
-  BackupStore(Path directory, DiskHook hook, Clock clock) throws IOException {
+  BackupStore(Path directory, DiskHook hook) throws IOException {
     this.directory = directory;
     this.hook = hook;
-    this.clock = clock;
     // In this order, because another backup may be creating the directory right now.
     if (!Directories.isEmpty(directory, Set.of()) && !isOwn(directory)) {
       throw BackupException.refusal(
@@ -140,8 +138,8 @@ final class BackupStore implements AutoCloseable {
    * Writes a manifest, which becomes the backup's newest manifest. The caller must already have
    * fsynced every file that the manifest lists.
    */
-  void commit(BackupManifest manifest) throws IOException {
-    long number = ManifestRetention.nextNumber(BackupManifests.numbers(directory), clock.instant());
+  void commit(BackupManifest manifest, Instant now) throws IOException {
+    long number = ManifestRetention.nextNumber(BackupManifests.numbers(directory), now);
     try (DraftFile draft = newFile(BackupManifests.DIRECTORY)) {
       draft.write(BackupManifestCodec.encode(manifest));
       draft.publish(directory.resolve(BackupManifests.name(number)));
@@ -153,11 +151,10 @@ final class BackupStore implements AutoCloseable {
    * Deletes old manifests, and every backup file that no remaining manifest lists. This includes
    * the leftovers of an interrupted run.
    */
-  void deleteUnlisted() throws IOException {
+  void deleteUnlisted(Instant now) throws IOException {
     Set<String> listed = new HashSet<>();
     Set<BackupFile> files = new HashSet<>();
-    List<Long> numbers =
-        ManifestRetention.kept(BackupManifests.numbers(directory), clock.instant());
+    List<Long> numbers = ManifestRetention.kept(BackupManifests.numbers(directory), now);
     manifests.keySet().retainAll(numbers);
     for (long number : numbers) {
       try {

@@ -56,7 +56,7 @@ final class ClusterBackup implements AutoCloseable {
     this.isStopped = isStopped;
     corruptSnapshots = new CorruptSnapshots(context.listener);
     try {
-      store = new BackupStore(target, context.diskHook, context.clock);
+      store = new BackupStore(target, context.diskHook);
     } catch (IOException | UncheckedIOException e) {
       throw failure(target, e);
     }
@@ -94,25 +94,31 @@ final class ClusterBackup implements AutoCloseable {
     BackupManifest current = stored;
     boolean isHurried = false;
     for (int i = 0; i < MAX_INCREMENTS; i++) {
-      Instant start = context.clock.instant();
       SourceNode node = new SourceNode(settings, context.positions);
       BackupManifest before = current == null ? empty(node) : current;
       requireContinuation(node, before);
-      store.deleteUnlisted();
+      // The host's clock is never used. Without the cluster's time, nothing counts as old.
+      Instant currentAt = node.position().currentAt();
+      Instant start = currentAt == null ? Instant.EPOCH : currentAt;
+      long startNs = System.nanoTime();
+      store.deleteUnlisted(start);
       Increment increment = new Increment(node, store, before, throttle, corruptSnapshots);
       if (!increment.copy(isHurried, it -> !skipsSnapshots || isWorthCopying(it, before, start))) {
         continue;
       }
       isHurried = true;
       node.requireNotRestarted();
-      boolean isCurrent = increment.isComplete() && node.position().isCurrent();
-      BackupManifest after = increment.manifest(isCurrent ? EpochNanos.of(start) : 0);
+      BackupManifest after = increment.manifest();
       if (after.lastSequence() > 0) {
-        current = commit(after, start, increment.firstRetainedOutput());
+        current = withoutExpired(after, start, increment.firstRetainedOutput());
+        store.commit(current, start.plusNanos(System.nanoTime() - startNs));
         warnOfGaps(before, after);
       }
       if (increment.isComplete() && current != null) {
-        recordOnNode(current);
+        if (currentAt == null) {
+          throw notCurrent(current);
+        }
+        recordOnNode(current, currentAt);
         return result(stored == null ? empty(node) : stored, after, current);
       }
     }
@@ -120,6 +126,17 @@ final class ClusterBackup implements AutoCloseable {
         "The node prunes its journal faster than the backup copies it, or has no snapshot that is"
             + " intact and that the journal continues. The backup is valid, but not current. Raise --rate or"
             + " hotpair.snapshot.keep, or back up the other node.",
+        null);
+  }
+
+  private BackupException notCurrent(BackupManifest manifest) {
+    return BackupException.retriable(
+        "The backup "
+            + store.directory()
+            + " may LACK committed operations, because the node is cut off from its cluster or is"
+            + " still catching up. The backup is valid up to sequence "
+            + manifest.lastSequence()
+            + ". Check the node with 'hotpair status', or back up another node.",
         null);
   }
 
@@ -198,15 +215,13 @@ final class ClusterBackup implements AutoCloseable {
         || !EpochNanos.toInstant(newest.timestampNs()).plus(interval).isAfter(now);
   }
 
-  private BackupManifest commit(BackupManifest manifest, Instant now, long firstRetainedOutput)
-      throws IOException {
-    BackupManifest kept = manifest;
-    if (context.keep != null) {
-      long cutoffNs = EpochNanos.of(now) - TimeUnit.NANOSECONDS.convert(context.keep);
-      kept = Coverage.since(manifest, cutoffNs, firstRetainedOutput);
+  private BackupManifest withoutExpired(
+      BackupManifest manifest, Instant now, long firstRetainedOutput) {
+    if (context.keep == null) {
+      return manifest;
     }
-    store.commit(kept);
-    return kept;
+    long cutoffNs = EpochNanos.of(now) - TimeUnit.NANOSECONDS.convert(context.keep);
+    return Coverage.since(manifest, cutoffNs, firstRetainedOutput);
   }
 
   /**
@@ -235,9 +250,8 @@ final class ClusterBackup implements AutoCloseable {
         BackupException.retriable("The backup has a gap: the node had pruned " + pruned, null));
   }
 
-  private void recordOnNode(BackupManifest manifest) {
+  private void recordOnNode(BackupManifest manifest, Instant time) {
     Path directory = SourceNode.directoryOf(settings);
-    Instant time = EpochNanos.toInstant(manifest.untilNs());
     try {
       new LastBackup(time, manifest.lastSequence(), store.directory().toAbsolutePath().toString())
           .write(directory);
@@ -279,7 +293,7 @@ final class ClusterBackup implements AutoCloseable {
   private void freeSpace(Exception failure) {
     try {
       if (!(failure instanceof BackupException known) || known.isRetriable()) {
-        store.deleteUnlisted();
+        store.deleteUnlisted(Instant.EPOCH);
       }
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(e); // the next run deletes them

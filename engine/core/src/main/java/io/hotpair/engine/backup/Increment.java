@@ -18,6 +18,7 @@ import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.SkipTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -267,15 +268,18 @@ final class Increment {
   }
 
   /**
-   * Returns a manifest of the backup, including the files that this increment copied. The manifest
-   * covers at least the time up to {@code untilNs}.
+   * Returns a manifest of the backup, including the files that this increment copied. A node that
+   * is current replaces the time that earlier runs have covered, which corrects a time from a wrong
+   * clock.
    */
-  BackupManifest manifest(long untilNs) {
+  BackupManifest manifest() {
+    Instant currentAt = node.position().currentAt();
+    long untilNs = currentAt != null && isComplete() ? EpochNanos.of(currentAt) : coveredNs;
     long lastNs =
         Math.max(
             journal.isEmpty() ? 0 : journal.get(journal.size() - 1).lastNs(),
             snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).timestampNs());
-    long endNs = Math.max(coveredNs, Math.max(untilNs, lastNs));
+    long endNs = Math.max(untilNs, lastNs);
     return new BackupManifest(
         node.identity(),
         epochs.upTo(last),

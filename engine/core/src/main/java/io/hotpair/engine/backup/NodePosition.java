@@ -3,45 +3,79 @@ package io.hotpair.engine.backup;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The apply position of a running node.
  *
  * @param applied the last record that the node has applied. That record is committed (P5), and its
  *     outputs are in the output log.
- * @param isCurrent false while the node is recovering, catching up or partitioned.
+ * @param currentAt the cluster's time up to which the node has applied every committed record. Null
+ *     if the node is recovering, catching up or partitioned.
  */
-record NodePosition(long applied, boolean isCurrent) {
-  private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
+record NodePosition(long applied, @Nullable Instant currentAt) {
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
    * Reads the position from the counters of the node that is running in a directory. The counters
    * are needed because the node's files do not show which records are committed.
    */
   static Optional<NodePosition> ofRunningNode(Path directory) {
-    return ProcessState.of(directory).stream()
-        .filter(process -> process.isNode() && process.process().isAlive())
-        .map(ProcessState::own)
-        .map(node -> new NodePosition(node.known("applied").orElse(0), isCurrent(node)))
-        .findFirst();
+    return await(
+        () -> {
+          LockSupport.parkNanos(POLL_INTERVAL_NS);
+          return ProcessState.of(directory).stream()
+              .filter(process -> process.isNode() && process.process().isAlive())
+              .map(ProcessState::own)
+              .findFirst();
+        },
+        SystemNanoClock.INSTANCE);
   }
 
   /**
-   * Returns whether a node or an observer is up to date and in contact with the cluster. The role
-   * alone does not show this: a partitioned node keeps its role, and an observer has its role even
-   * while it catches up.
+   * Waits until a node has heard from its cluster, and has applied all that was committed by then.
+   * One reading is not enough: a partitioned node keeps its role, and a busy one always lags a
+   * little.
    */
-  static boolean isCurrent(NodeStatus node) {
-    if (node.value("watchdog silent ns") >= MAX_SILENCE_NS
-        || node.value("primary silent ns") >= MAX_SILENCE_NS) {
-      return false;
+  static Optional<NodePosition> await(Supplier<Optional<NodeStatus>> readings, NanoClock clock) {
+    long startNs = clock.nanoTime();
+    long needed = Long.MAX_VALUE;
+    Instant time = null;
+    for (Optional<NodeStatus> next = readings.get(); next.isPresent(); next = readings.get()) {
+      NodeStatus node = next.get();
+      long waitedNs = clock.nanoTime() - startNs;
+      long silentNs = silentNs(node);
+      long counterAgeNs = node.value("silent ns");
+      if (time == null && silentNs < waitedNs - counterAgeNs) {
+        time = node.clusterTime().minusNanos(silentNs + counterAgeNs);
+        needed = node.known("committed in the cluster").orElse(node.value("held"));
+      }
+      long applied = node.known("applied").orElse(0);
+      if (applied >= needed || waitedNs >= TIMEOUT_NS) {
+        return Optional.of(new NodePosition(applied, applied >= needed ? time : null));
+      }
     }
-    return node.isServing()
-        || (node.role().equals("observer")
-            && node.state().equals("observing")
-            && node.value("lag") == 0
-            && node.value("committed") <= node.value("applied"));
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the time since the node last knew its view to be current. All members together can
+   * confirm a view, so backups continue while the watchdog is down.
+   */
+  private static long silentNs(NodeStatus node) {
+    if (!node.isServing() && !node.state().equals("observing")) {
+      return Long.MAX_VALUE;
+    }
+    return Math.min(
+        Math.max(node.value("watchdog silent ns"), node.value("primary silent ns")),
+        node.known("members silent ns").orElse(Long.MAX_VALUE));
   }
 }

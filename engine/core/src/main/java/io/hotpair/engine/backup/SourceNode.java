@@ -40,11 +40,15 @@ final class SourceNode {
       throws IOException {
     this.settings = settings;
     directory = directoryOf(settings);
-    requireRunning(directory, positions);
     // In this order: the position belongs to this opening of the directory, and the journal is
     // listed after every truncation that preceded the position.
-    files = NodeFiles.read(directory);
-    position = requireRunning(directory, positions);
+    try {
+      files = NodeFiles.read(directory);
+    } catch (NoSuchFileException e) {
+      throw notRunning();
+    }
+    position =
+        positions.apply(directory).filter(it -> it.applied() > 0).orElseThrow(this::notRunning);
     journal = JournalReader.open(directory);
     if (journal.lastSequence() < position.applied()) {
       throw restarted();
@@ -55,19 +59,13 @@ final class SourceNode {
     return Path.of(settings.get(Setting.DIR)).toAbsolutePath().normalize();
   }
 
-  static NodePosition requireRunning(
-      Path directory, Function<Path, Optional<NodePosition>> positions) {
-    return positions
-        .apply(directory)
-        .filter(position -> position.applied() > 0)
-        .orElseThrow(
-            () ->
-                BackupException.retriable(
-                    "No node or observer that has applied a record is running with the directory "
-                        + directory
-                        + " (hotpair.dir), so nothing was backed up. Start it, or use the"
-                        + " settings of one that is running on this host.",
-                    null));
+  private BackupException notRunning() {
+    return BackupException.retriable(
+        "No node or observer that has applied a record is running with the directory "
+            + directory
+            + " (hotpair.dir), so nothing was backed up. Start it, or use the"
+            + " settings of one that is running on this host.",
+        null);
   }
 
   NodePosition position() {

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.host.ClockNotices;
+import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.NodeRole;
@@ -64,6 +65,7 @@ final class ReplicaAgent implements Agent {
   private final Registration registration;
 
   private final NodeAdapters adapters;
+  private final HostClocks clocks;
   private final ClockNotices clockNotices;
   private final NodeCounters counters;
   private final Runnable showStorage;
@@ -79,6 +81,7 @@ final class ReplicaAgent implements Agent {
       Node node,
       Journal journal,
       NodeAdapters adapters,
+      HostClocks clocks,
       ClockNotices clockNotices,
       NodeCounters counters,
       Runnable showStorage,
@@ -95,6 +98,7 @@ final class ReplicaAgent implements Agent {
     this.adapters = adapters;
     heartbeats = adapters.heartbeats();
     registration = adapters.registration();
+    this.clocks = clocks;
     this.clockNotices = clockNotices;
     this.counters = counters;
     this.showStorage = showStorage;
@@ -193,6 +197,7 @@ final class ReplicaAgent implements Agent {
     if (registration.isRegistered()) {
       clockNotices.onDuty(nowNs);
     }
+    counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
     counters.primarySilent(primarySilentNs(protocol, nowNs));
     counters.progress(
         journal.lastSequence(),
@@ -225,6 +230,25 @@ final class ReplicaAgent implements Agent {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns the longest silence of any other member. Returns {@link Long#MAX_VALUE} if a member has
+   * a newer view, because that view may exclude this node.
+   */
+  private static long membersSilentNs(ReplicaProtocol protocol, long nowNs) {
+    long longestNs = 0;
+    List<Member> members = protocol.view().members();
+    for (int i = 0; i < members.size(); i++) {
+      int id = members.get(i).nodeId();
+      if (id != protocol.self().nodeId()) {
+        if (protocol.peers().version(id) > protocol.view().version()) {
+          return Long.MAX_VALUE;
+        }
+        longestNs = Math.max(longestNs, protocol.peers().silentNs(id, nowNs));
+      }
+    }
+    return longestNs;
   }
 
   private static long primarySilentNs(ReplicaProtocol protocol, long nowNs) {

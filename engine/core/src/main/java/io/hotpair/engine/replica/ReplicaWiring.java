@@ -158,6 +158,7 @@ final class ReplicaWiring {
             node,
             journal,
             adapters,
+            clocks,
             new ClockNotices(log.notices(), clocks, topology),
             counters,
             () -> upkeep.show(counters, snapshots.newest()),

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +48,8 @@ class BackupFaultsTest extends BackupFixture {
     context.diskHook = path -> crashes.add(copyOf(backup));
     for (int run = 0; run < 4; run++) { // the last run deletes the dropped history
       FakeNode.run(context);
-      context.clock = Clock.offset(context.clock, ManifestRetention.COPY_TIME);
+      context.positions =
+          node.currentAfter(ManifestRetention.COPY_TIME.multipliedBy(2L * (run + 1)));
     }
     assertFalse(contents(backup).containsKey("snapshots/s10-e1"));
 
@@ -207,7 +207,7 @@ class BackupFaultsTest extends BackupFixture {
     for (int minutes = 1; minutes < 60; minutes += 8) {
       node.runTo(node.applied() + 1).snapshot().runTo(node.applied() + 1);
       BackupContext context = node.backupContext(backup).keep(Duration.ZERO);
-      context.clock = Clock.offset(context.clock, Duration.ofMinutes(minutes));
+      context.positions = node.currentAfter(Duration.ofMinutes(minutes));
       FakeNode.run(context);
     }
     for (String name : contents(backup).keySet()) {

@@ -15,10 +15,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,7 @@ class BackupTest extends BackupFixture {
   void shouldCopyOnlyCommittedRecordsAndTheirOutputs() {
     node.runTo(30).snapshot().runTo(40).snapshot().appendUncommitted();
     BackupContext context = node.backupContext(backup);
-    context.positions = path -> Optional.of(new NodePosition(35, true));
+    context.positions = path -> Optional.of(new NodePosition(35, FakeNode.timeOf(35)));
 
     assertEquals(ranges(1, 35), FakeNode.run(context).restorable());
 
@@ -197,7 +195,7 @@ class BackupTest extends BackupFixture {
     assertTrue(contents(backup).containsKey("snapshots/s20-e1"), "a copy may still need it");
     for (int hours = 1; hours <= 3; hours++) {
       BackupContext later = node.backupContext(backup);
-      later.clock = Clock.offset(later.clock, Duration.ofHours(hours));
+      later.positions = node.currentAfter(Duration.ofHours(hours));
       FakeNode.run(later);
     }
     assertFalse(contents(backup).containsKey("snapshots/s20-e1"));
@@ -255,11 +253,11 @@ class BackupTest extends BackupFixture {
   @Test
   void shouldStillCoverATimeAfterARunBesideANodeThatIsNotCurrent() {
     BackupContext context = node.runTo(10).backupContext(backup);
-    context.clock = Clock.fixed(FakeNode.timeOf(100), ZoneOffset.UTC);
+    context.positions = node.currentAfter(Duration.ofSeconds(90));
     FakeNode.run(context);
 
-    context.positions = path -> Optional.of(new NodePosition(10, false));
-    FakeNode.run(context);
+    context.positions = path -> Optional.of(new NodePosition(10, null));
+    assertRefused("is cut off", () -> FakeNode.run(context));
 
     assertRestores(10, from(backup).toTime(FakeNode.timeOf(100)));
   }
@@ -301,9 +299,7 @@ class BackupTest extends BackupFixture {
     BackupContext context = node.backupContext(backup);
     context.positions =
         path ->
-            events.size() == 1
-                ? Optional.empty()
-                : Optional.of(new NodePosition(node.applied(), true));
+            events.size() == 1 ? Optional.empty() : node.currentAfter(Duration.ZERO).apply(path);
     context.listener(
         new BackupListener() {
           @Override
@@ -339,5 +335,30 @@ class BackupTest extends BackupFixture {
     }
 
     assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(80));
+  }
+
+  @Test
+  void shouldCopyFromANodeThatIsCutOffButNeitherSucceedNorExpireHistory() {
+    node.runTo(10).backUp(backup);
+    BackupContext context = node.runTo(20).snapshot().backupContext(backup).keep(Duration.ZERO);
+    context.positions = path -> Optional.of(new NodePosition(20, null));
+
+    assertRefused("valid up to sequence 20", () -> FakeNode.run(context));
+
+    assertEquals(ranges(1, 20), Backup.restorable(backup));
+    assertEquals(FakeNode.timeOf(10), LastBackup.read(node.directory).orElseThrow().time());
+  }
+
+  @Test
+  void shouldCorrectATimeThatAWrongClockHasLeft() {
+    BackupContext context = node.runTo(10).backupContext(backup);
+    context.positions = node.currentAfter(Duration.ofDays(40));
+    FakeNode.run(context);
+
+    node.runTo(20).backUp(backup);
+
+    assertEquals(FakeNode.timeOf(20), LastBackup.read(node.directory).orElseThrow().time());
+    assertRefused(
+        "does not cover", () -> assertRestores(0, from(backup).toTime(FakeNode.timeOf(21))));
   }
 }

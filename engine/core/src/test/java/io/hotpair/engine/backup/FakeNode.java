@@ -30,12 +30,12 @@ import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.sbe.SessionOpenedEncoder;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -230,12 +230,16 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
     return this;
   }
 
-  /** Returns a context whose clock shows the time of the last record. */
+  /** Returns a context in which the cluster's time is that of the last record. */
   BackupContext backupContext(Path target) {
     BackupContext context = new BackupContext().settings(settings).to(target).maxBytesPerSecond(0);
-    context.positions = path -> Optional.of(new NodePosition(applied(), true));
-    context.clock = Clock.fixed(timeOf(applied()), ZoneOffset.UTC);
+    context.positions = currentAfter(Duration.ZERO);
     return context;
+  }
+
+  /** Returns this node's position at some time after its last record. */
+  Function<Path, Optional<NodePosition>> currentAfter(Duration idle) {
+    return path -> Optional.of(new NodePosition(applied(), timeOf(applied()).plus(idle)));
   }
 
   BackupResult backUp(Path target) {

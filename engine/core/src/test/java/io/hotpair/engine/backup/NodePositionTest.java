@@ -1,50 +1,72 @@
 package io.hotpair.engine.backup;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.internal.node.NodeState;
 import io.hotpair.engine.internal.status.NodeStatus;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class NodePositionTest {
-  private static final long PARTITIONED_NS = 5_000_000_000L;
+  private static final long STEP_NS = 100_000_000;
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final Instant CLUSTER_TIME = Instant.ofEpochSecond(1000);
+  private static final String WATCHDOG = "watchdog silent ns";
+  private static final String PRIMARY = "primary silent ns";
+  private static final String MEMBERS = "members silent ns";
+  private static final String COMMITTED = "committed in the cluster";
 
   @Test
-  void aPartitionedNodeShouldNotBeCurrent() {
-    assertTrue(isCurrent("primary", NodeState.SEQUENCING, 0, 3));
-    assertFalse(isCurrent("primary", NodeState.SEQUENCING, PARTITIONED_NS, 0));
-    assertFalse(isCurrent("observer", NodeState.OBSERVING, PARTITIONED_NS, 0));
+  void shouldBeCurrentAtTheClustersTimeOfItsLastContact() {
+    assertEquals(
+        CLUSTER_TIME.minusNanos(7),
+        await("hot", step -> Map.of(WATCHDOG, 5L, PRIMARY, 7L)).currentAt());
   }
 
   @Test
-  void anObserverShouldBeCurrentOnlyAfterItHasAppliedItsJournal() {
-    assertTrue(isCurrent("observer", NodeState.OBSERVING, 0, 0));
-    assertFalse(isCurrent("observer", NodeState.ALIGNING, 0, 0));
-    assertFalse(isCurrent("observer", NodeState.OBSERVING, 0, 1000));
+  void shouldBeCurrentWithoutAWatchdogIfAllMembersConfirmTheView() {
+    assertEquals(
+        CLUSTER_TIME, await("primary", step -> Map.of(WATCHDOG, NEVER, MEMBERS, 0L)).currentAt());
   }
 
   @Test
-  void anObserverThatIsCutOffFromThePrimaryShouldNotBeCurrent() {
-    assertTrue(isObserverCurrent(Map.of("primary silent ns", 1000L)));
-    assertFalse(isObserverCurrent(Map.of("primary silent ns", PARTITIONED_NS)));
-    assertFalse(isObserverCurrent(Map.of("primary silent ns", Long.MAX_VALUE)));
-    assertFalse(isObserverCurrent(Map.of("committed", 9L, "applied", 8L)));
+  void shouldNotBeCurrentEvenIfThePartitionHasJustBegun() {
+    for (String role : List.of("primary", "hot", "observer")) {
+      assertNull(await(role, step -> Map.of(WATCHDOG, step * STEP_NS)).currentAt());
+      assertNull(await(role, step -> Map.of("silent ns", step * STEP_NS)).currentAt());
+    }
+    assertNull(await("observer", step -> Map.of(PRIMARY, step * STEP_NS)).currentAt());
+  }
+
+  @Test
+  void shouldWaitForABusyObserverButNotForOneThatIsFarBehind() {
+    assertEquals(
+        new NodePosition(4, CLUSTER_TIME),
+        await("observer", step -> Map.of("applied", step, COMMITTED, step + 3)));
+    assertEquals(
+        new NodePosition(50, null),
+        await("observer", step -> Map.of("applied", step, COMMITTED, 1000L)));
+    assertNull(await("catching up", step -> Map.of()).currentAt());
   }
 
   @SuppressWarnings("EnumOrdinal") // the counter holds the ordinal
-  private static boolean isObserverCurrent(Map<String, Long> others) {
-    Map<String, Long> counters = new HashMap<>(others);
-    counters.put("state", NodeState.OBSERVING.ordinal() + 1L);
-    return NodePosition.isCurrent(new NodeStatus("observer", counters));
-  }
-
-  @SuppressWarnings("EnumOrdinal") // the counter holds the ordinal
-  private static boolean isCurrent(String role, NodeState state, long watchdogSilentNs, long lag) {
-    Map<String, Long> counters =
-        Map.of("state", state.ordinal() + 1L, "watchdog silent ns", watchdogSilentNs, "lag", lag);
-    return NodePosition.isCurrent(new NodeStatus(role, counters));
+  private static NodePosition await(String role, LongFunction<Map<String, Long>> atStep) {
+    AtomicLong step = new AtomicLong();
+    Supplier<Optional<NodeStatus>> readings =
+        () -> {
+          Map<String, Long> counters = new HashMap<>(atStep.apply(step.incrementAndGet()));
+          counters.put("cluster time us", CLUSTER_TIME.toEpochMilli() * 1000);
+          counters.put("state", role.equals("observer") ? NodeState.OBSERVING.ordinal() + 1L : 0);
+          return Optional.of(new NodeStatus(role, counters));
+        };
+    return NodePosition.await(readings, () -> step.get() * STEP_NS).orElseThrow();
   }
 }

@@ -60,7 +60,8 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
 
   /** Reads the storage status. This call blocks if the disk is stalled. */
   StorageStatus readStorage() {
-    return StorageStatus.of(settings, System.currentTimeMillis());
+    return StorageStatus.of(
+        settings, System.currentTimeMillis(), state.own().clusterTime().toEpochMilli());
   }
 
   /** Returns the full status in the format of {@code status --json}. */

@@ -51,7 +51,8 @@ record StorageStatus(
    */
   record BackupAge(LastBackup last, long seconds) {
     static BackupAge of(LastBackup last, long nowMs) {
-      return new BackupAge(last, Math.max(0, nowMs / 1000 - last.time().getEpochSecond()));
+      // A time in the future comes from a wrong clock, and must not pass for a fresh backup.
+      return new BackupAge(last, Math.abs(nowMs / 1000 - last.time().getEpochSecond()));
     }
 
     String text() {
@@ -64,7 +65,7 @@ record StorageStatus(
     }
   }
 
-  static StorageStatus of(Settings settings, long nowMs) {
+  static StorageStatus of(Settings settings, long nowMs, long clusterTimeMs) {
     Path directory = Path.of(settings.get(Setting.DIR));
     SnapshotStore store = new SnapshotStore(directory);
     List<SnapshotStore.Entry> entries = store.list();
@@ -93,7 +94,7 @@ record StorageStatus(
         archive.isEmpty() ? DiskUsage.UNKNOWN : DiskUsage.realBytes(Path.of(archive)),
         settings.get(Setting.RETENTION),
         settings.getLong(Setting.DISK_LOW_BYTES),
-        LastBackup.read(directory).map(last -> BackupAge.of(last, nowMs)));
+        LastBackup.read(directory).map(last -> BackupAge.of(last, clusterTimeMs)));
   }
 
   /** Formats the status for display, using the counters of the running node. */

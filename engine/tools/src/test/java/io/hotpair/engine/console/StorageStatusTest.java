@@ -24,7 +24,7 @@ class StorageStatusTest {
 
   private StorageStatus status() {
     Settings settings = Settings.defaults().with(Setting.DIR, directory);
-    return StorageStatus.of(settings, NOW_MS);
+    return StorageStatus.of(settings, NOW_MS, NOW_MS);
   }
 
   private void snapshot(String name, int bytes, long ageMs) throws IOException {
@@ -93,5 +93,11 @@ class StorageStatusTest {
     List<String> low = status().text(Map.of("disk free bytes", 1L << 29, "disk low", 1L));
     assertTrue(low.get(2).startsWith("  disk: 512.0 MiB free"), low.get(2));
     assertTrue(low.get(2).contains("INTAKE IS PAUSED"), low.get(2));
+  }
+
+  @Test
+  void shouldNotTakeABackupFromTheFutureForFresh() throws IOException {
+    new LastBackup(Instant.ofEpochMilli(NOW_MS + 300_000), 1, "/backup").write(directory);
+    assertEquals(300L, status().toJson().get("backupAgeSeconds"));
   }
 }

@@ -89,6 +89,7 @@ class BackupManualIT {
     following.awaitEnd(Long.MAX_VALUE);
     killWhileWriting();
     assertTrue(step("status").contains(" old, up to record "));
+    next("rsync"); // OffSiteCopyTest runs both passes with rsync itself
     String[] copy = next("rsync");
     Files.createDirectory(directory.resolve("vault"));
     ProcessBuilder cp = new ProcessBuilder("cp", "-a", copy[3], copy[4].replace("vault:", ""));

@@ -35,6 +35,9 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter failingStorageTasks;
   private final Counter primarySilentNs;
   private final Counter warm;
+  private final Counter membersSilentNs;
+  private final Counter announced;
+  private final Counter clockOffsetNs;
 
   /**
    * Opens the counters.
@@ -70,6 +73,9 @@ public final class NodeCounters implements AutoCloseable {
     failingStorageTasks = counters.add(type + 23, "failing storage tasks");
     primarySilentNs = counters.add(type + 24, "primary silent ns");
     warm = counters.add(type + 25, "warm (1: the warm-up has finished)");
+    membersSilentNs = counters.add(type + 26, "members silent ns");
+    announced = counters.add(type + 27, "committed in the cluster");
+    clockOffsetNs = counters.add(type + 28, "clock offset ns (cluster time minus monotonic time)");
   }
 
   /** Publishes the node's role and view. */
@@ -106,6 +112,19 @@ public final class NodeCounters implements AutoCloseable {
   /** Publishes the time since the last message from the primary, which is 0 on the primary. */
   public void primarySilent(long silentNs) {
     primarySilentNs.setRelease(silentNs);
+  }
+
+  /**
+   * Publishes what the node knows about its cluster.
+   *
+   * @param silentNs the longest silence of any other member
+   * @param committedTo the highest commit position that the node has heard of
+   * @param offsetNs the cluster's time minus this host's monotonic time
+   */
+  public void cluster(long silentNs, long committedTo, long offsetNs) {
+    announced.setRelease(committedTo);
+    clockOffsetNs.setRelease(offsetNs);
+    membersSilentNs.setRelease(silentNs);
   }
 
   /**

@@ -72,6 +72,11 @@ public final class HostClocks implements EpochNanoClock {
     return nanoClock.nanoTime() + offsetNs;
   }
 
+  /** Returns what {@link #nanoTime} adds to the monotonic clock. */
+  public long offsetNs() {
+    return offsetNs;
+  }
+
   /**
    * Returns this host's uncorrected time, which the other hosts compare with their own. Call this
    * regularly, because the call also detects steps in the local clock.

@@ -298,6 +298,11 @@ public final class ReplicaProtocol implements AdoptedView {
     return committed;
   }
 
+  /** Returns the highest commit position that this node has heard of, even beyond its journal. */
+  public long announced() {
+    return Math.max(announced, committed);
+  }
+
   @Override
   public Member self() {
     return self;

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.internal.node.NodeState;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +33,7 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    */
   static final long NO_VALUE = Long.MAX_VALUE;
 
+  static final String CLUSTER_TIME_US = "cluster time us";
   static final String UNKNOWN = "unknown";
   private static final String DROPPED = "dropped";
   private static final String PRIMARY = "primary";
@@ -130,5 +133,14 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   public OptionalLong known(String name) {
     long value = counters.getOrDefault(name, NO_VALUE);
     return value == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(value);
+  }
+
+  /**
+   * Returns the cluster's time at which a node's own counters were read. That time ignores a wrong
+   * clock on the node's host. Returns the host's time if the node's build publishes no other.
+   */
+  public Instant clusterTime() {
+    long timeUs = value(CLUSTER_TIME_US);
+    return timeUs == 0 ? Instant.now() : Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS);
   }
 }

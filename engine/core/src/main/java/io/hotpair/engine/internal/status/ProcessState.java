@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -104,6 +105,10 @@ public record ProcessState(
         });
     long turnedAtNs = taken(own, "turned at ns");
     long ageNs = turnedAtNs == 0 ? 0 : Math.max(0, nowNs - turnedAtNs);
+    long clockOffsetNs = taken(own, "clock offset ns");
+    if (clockOffsetNs != 0) {
+      own.put(NodeStatus.CLUSTER_TIME_US, TimeUnit.NANOSECONDS.toMicros(nowNs + clockOffsetNs));
+    }
     long waitsSinceNs = taken(own, "disk waits since ns");
     own.put(SILENT_NS, process.isAlive() ? ageNs : NodeStatus.NO_VALUE);
     own.computeIfPresent(WATCHDOG_SILENT_NS, (name, ns) -> aged(ns, ageNs));
