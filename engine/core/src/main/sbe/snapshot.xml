@@ -121,4 +121,9 @@
   <sbe:message name="LastGeneration" id="11" description="occurs once a name has been opened under Hotpair's rules 7 or later">
     <field name="generation" id="1" type="int64" description="the highest generation of any name, including released names"/>
   </sbe:message>
+
+  <sbe:message name="LinkBinding" id="12" description="follows the state of a link's session; only under Hotpair's rules 7 or later">
+    <field name="sessionId" id="1" type="int64"/>
+    <field name="clusterId" id="2" type="int64" description="the cluster whose outputs the link delivers"/>
+  </sbe:message>
 </sbe:messageSchema>

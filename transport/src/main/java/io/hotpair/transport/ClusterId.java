@@ -51,7 +51,7 @@ public final class ClusterId {
   }
 
   /**
-   * Sets the id, which cannot be changed afterwards.
+   * Sets the id, which then stays until {@link #forget} is called.
    *
    * @param value any value except {@link #UNKNOWN}.
    * @throws IllegalStateException if a different id has already been set.
@@ -65,6 +65,11 @@ public final class ClusterId {
           "this process belongs to cluster " + text(id) + ", not to " + text(value));
     }
     id = value;
+  }
+
+  /** Makes the id unknown again, so that a subscriber can find out which cluster responds now. */
+  public synchronized void forget() {
+    id = UNKNOWN;
   }
 
   /** Returns the id, or {@link #UNKNOWN} if it has not been set. */

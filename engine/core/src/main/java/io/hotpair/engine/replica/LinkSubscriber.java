@@ -13,21 +13,30 @@ import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.sbe.AnswerStatus;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
  * Subscribes to another component's stream over the network, through the node's own media driver.
  */
 final class LinkSubscriber implements LinkStream, AutoCloseable {
+  /** Several times the interval at which a source reports to an idle subscriber. */
+  private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(3);
+
   private final Source source;
   private final long followerId;
   private final ClusterFinder finder = new ClusterFinder();
   private final ClusterId cluster = new ClusterId((other, address) -> {});
   private final ClientTransport transport;
   private Following following;
-  private OutputMerge.Taker outputs;
-  private boolean isFound;
   private long timeNs;
+  private long foundId;
+
+  /** A cluster that has responded while the source was silent, or 0. */
+  private long otherId;
+
+  /** When the source last responded, or the other cluster first did. */
+  private long heardNs;
 
   /**
    * The source of a link: a component's name, its stream, and the client settings for that
@@ -54,7 +63,6 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
 
   @Override
   public void follow(long number, long epoch, OutputMerge.Taker next) {
-    outputs = next;
     if (following == null) {
       String pair = source.settings().get(Setting.CLUSTER);
       following =
@@ -69,16 +77,50 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     timeNs = nowNs;
     boolean isAny = following.hasUndelivered() || transport.poll(1) > 0;
     following.deliver(1, nowNs);
-    if (!isFound && finder.isDone(nowNs)) {
-      isFound = true;
-      if (finder.isAmbiguous()) {
-        outputs.onStopped(finder.ambiguity());
-      } else {
-        cluster.set(finder.clusterId());
-      }
+    if (foundId == 0 && finder.isDone(nowNs)) {
+      onFound();
+    } else if (foundId != 0 && !isAny && nowNs - heardNs > SILENT_NS) {
+      onSilence();
     }
     following.onTime(nowNs);
     return isAny;
+  }
+
+  @Override
+  public long clusterId() {
+    return foundId;
+  }
+
+  private void onFound() {
+    if (finder.isAmbiguous()) {
+      following.merge().onRefused(finder.ambiguity());
+    } else {
+      foundId = finder.clusterId();
+      heardNs = timeNs;
+      cluster.set(foundId);
+    }
+  }
+
+  /**
+   * Looks for a cluster that has replaced the source. Such a cluster ignores requests that carry
+   * the source's id. The link never switches by itself, because that cluster may be a trial restore
+   * (B2).
+   */
+  private void onSilence() {
+    heardNs = timeNs;
+    if (otherId == 0) {
+      cluster.forget();
+    } else {
+      following
+          .merge()
+          .onRefused(
+              "cluster "
+                  + ClusterId.text(otherId)
+                  + " has replaced the source's cluster "
+                  + ClusterId.text(foundId)
+                  + ". Restart this component's nodes one at a time. The link then continues if the"
+                  + " new cluster has the same history");
+    }
   }
 
   private void onFrame(
@@ -93,10 +135,19 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     if (toId != followerId || !Following.isAbout(status)) {
       return;
     }
-    if (isFound || status == AnswerStatus.OUTPUTS_REFUSED) {
+    long fromId = transport.answeringCluster();
+    if (foundId == 0 && status != AnswerStatus.OUTPUTS_REFUSED) {
+      finder.onOpened(fromId, transport.answeringSource(), timeNs);
+    } else if (foundId == 0 || fromId == foundId) {
+      heardNs = timeNs;
+      otherId = 0;
+      if (cluster.get() != foundId) {
+        cluster.set(foundId);
+      }
       following.onFrame(nodeId, status, number, payload, offset, length, timeNs);
-    } else {
-      finder.onOpened(transport.answeringCluster(), transport.answeringSource(), timeNs);
+    } else if (otherId == 0) {
+      heardNs = timeNs;
+      otherId = fromId;
     }
   }
 

@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.watchdog.SystemWatchdog;
+import io.hotpair.engine.watchdog.Watchdog;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -167,6 +168,54 @@ class LinkedComponentsTest {
       }
       assertEquals(3, second.resources.size());
     }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the processes only have to run
+  void shouldStopIfTheSourceIsRecreated() throws IOException {
+    load(PortSearch.findBase(2).orElseThrow());
+    LastAnswer counted = new LastAnswer();
+    try (Watchdog watchdog = Watchdog.launch(single("counter", "target-watchdog"))) {
+      try (Replica target = launchTarget();
+          HotpairClient counter = connect("counter", counted)) {
+        withSource("old", () -> awaitCount(counter, counted, OPERATIONS));
+        withSource("new", () -> awaitNotice(target, "has replaced the source's cluster"));
+      }
+      try (Replica target = launchTarget()) {
+        withSource("newer", () -> awaitNotice(target, "is a new cluster that does not continue"));
+      }
+    }
+  }
+
+  private Settings single(String component, String name) {
+    return system
+        .replica(component, "a")
+        .with(Setting.NODES, "0=127.0.0.1")
+        .with(Setting.DIR, directory.resolve(name));
+  }
+
+  private Replica launchTarget() {
+    return Replica.launch(
+        new ReplicaContext()
+            .settings(single("counter", "target"))
+            .service(new CountingService())
+            .link("crier", PublishingService.STREAM, system.component("crier")));
+  }
+
+  @SuppressWarnings("try") // the processes only have to run
+  private void withSource(String name, Runnable check) {
+    ReplicaContext context =
+        new ReplicaContext().settings(single("crier", name)).service(new PublishingService());
+    try (Watchdog watchdog = Watchdog.launch(single("crier", name + "-watchdog"));
+        Replica source = Replica.launch(context);
+        HotpairClient crier = connect("crier", new LastAnswer())) {
+      cry(crier);
+      check.run();
+    }
+  }
+
+  private static void awaitNotice(Replica replica, String text) {
+    PairHarness.await(text, () -> replica.status().notices().toString().contains(text));
   }
 
   private static boolean isWhole(SystemWatchdog watchdog) {

@@ -2,9 +2,12 @@ package io.hotpair.engine.internal.link;
 
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.service.Outputs;
 import java.nio.ByteOrder;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -16,6 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class LinkFeed implements OutputMerge.Taker {
   private static final int LIMIT = 512;
+  private static final long BIND_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final String source;
   private final long sessionId;
@@ -31,6 +35,7 @@ final class LinkFeed implements OutputMerge.Taker {
   private boolean isFollowing;
   private boolean isStopped;
   private long taken;
+  private long nextBindNs;
 
   /**
    * The number of the last output that was skipped because the source had deleted it before this
@@ -82,14 +87,44 @@ final class LinkFeed implements OutputMerge.Taker {
         return 0;
       }
       isFollowing = true;
+      nextBindNs = nowNs;
       taken = position.number();
       stream.follow(taken, position.epoch(), this);
     }
     int work = 0;
-    while (work < LIMIT && offerHeld() && stream.poll(nowNs)) {
+    while (work < LIMIT && checkSource(nowNs) && offerHeld() && stream.poll(nowNs)) {
       work++;
     }
     return work;
+  }
+
+  /**
+   * Returns whether the stream may be read. Its outputs wait until the replicated state names their
+   * cluster. A restored source has the lineage of the original, and is checked by its epochs (O6).
+   */
+  private boolean checkSource(long nowNs) {
+    long found = stream.clusterId();
+    LinkPosition.Binding bound = position.binding();
+    if (found == 0
+        || bound == null
+        || (bound.clusterId() != 0 && Lineage.of(bound.clusterId()) == Lineage.of(found))) {
+      return true;
+    }
+    if (bound.isFinal()) {
+      onStopped(
+          String.format(
+              Locale.ROOT,
+              "history differs from output 1 on: this component has applied outputs of cluster %016x,"
+                  + " and cluster %016x is a new cluster that does not continue it. Restore the source"
+                  + " from a backup. To apply the new cluster's outputs from the first one"
+                  + " instead, give the source component a new name",
+              bound.clusterId(),
+              found));
+    } else if (nowNs - nextBindNs >= 0) {
+      nextBindNs = nowNs + BIND_INTERVAL_NS;
+      ingress.bindLink(sessionId, found);
+    }
+    return false;
   }
 
   private boolean offerHeld() {

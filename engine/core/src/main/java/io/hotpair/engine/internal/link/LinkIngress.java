@@ -27,4 +27,10 @@ public interface LinkIngress {
    * without sequencing them. If so, the link must fetch those outputs again.
    */
   boolean hasDiscarded(long sessionId, long number);
+
+  /**
+   * On the primary, sequences a record that binds a link to its source's cluster. The record may be
+   * lost, so repeat the call until the replicated state shows the binding.
+   */
+  void bindLink(long sessionId, long clusterId);
 }

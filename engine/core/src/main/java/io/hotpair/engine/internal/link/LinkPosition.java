@@ -14,6 +14,10 @@ final class LinkPosition {
   private long epoch;
   private volatile boolean isAsked;
   private boolean isAwaited;
+  private volatile Binding binding;
+
+  /** The cluster to which the link is bound, or 0, and whether that can no longer change. */
+  record Binding(long clusterId, boolean isFinal) {}
 
   LinkPosition(long sessionId) {
     this.sessionId = sessionId;
@@ -41,8 +45,15 @@ final class LinkPosition {
    * position. Call this on the apply thread.
    */
   void report(ReplicatedState state) {
+    Session session = state.session(sessionId);
+    if (state.rules().hotpair() >= ReplicatedState.LINKS_ARE_BOUND) {
+      long clusterId = session == null ? 0 : session.linkCluster();
+      boolean isFinal = session != null && session.isBindingFinal();
+      if (binding == null || binding.clusterId() != clusterId || binding.isFinal() != isFinal) {
+        binding = new Binding(clusterId, isFinal);
+      }
+    }
     if (isAsked) {
-      Session session = state.session(sessionId);
       number = session == null ? 0 : session.lastClientSequence();
       epoch = session == null ? 0 : session.linkEpoch();
       isAsked = false;
@@ -57,5 +68,10 @@ final class LinkPosition {
   /** Returns the epoch of the last applied output. */
   long epoch() {
     return epoch;
+  }
+
+  /** Returns the current binding, which needs no request. Null if the rules version has none. */
+  Binding binding() {
+    return binding;
   }
 }

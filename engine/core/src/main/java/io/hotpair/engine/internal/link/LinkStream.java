@@ -15,4 +15,9 @@ public interface LinkStream {
    * nothing has arrived.
    */
   boolean poll(long nowNs);
+
+  /** Returns the id of the cluster that sends the outputs, or 0 while it is unknown. */
+  default long clusterId() {
+    return 0;
+  }
 }

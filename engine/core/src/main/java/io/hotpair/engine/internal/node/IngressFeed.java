@@ -135,6 +135,13 @@ public final class IngressFeed implements LinkIngress {
   }
 
   @Override
+  public void bindLink(long sessionId, long clusterId) {
+    if (protocol.isSequencing()) {
+      publisher.sessionName(sessionId, LinkSession.binding(clusterId));
+    }
+  }
+
+  @Override
   public boolean onLinked(
       long sessionId, long before, long number, DirectBuffer buffer, int length) {
     long last = clientSequences.last(sessionId);

@@ -151,6 +151,9 @@ public final class RingSlot implements Operation {
 
   @Override
   public int length() {
-    return LinkSession.operationLength(sessionId, length - RecordLayout.PAYLOAD_OFFSET);
+    int payloadLength = length - RecordLayout.PAYLOAD_OFFSET;
+    return kind == RecordKind.OPERATION
+        ? LinkSession.operationLength(sessionId, payloadLength)
+        : payloadLength;
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.service.Operation;
+import io.hotpair.journal.sbe.NameAction;
 import java.nio.ByteOrder;
 
 /**
@@ -27,6 +28,14 @@ public final class LinkSession {
   /** Returns the session id for a component's stream, such as {@code matching.trades}. */
   public static long idOf(String source) {
     return Long.MIN_VALUE + Integer.toUnsignedLong(source.hashCode());
+  }
+
+  /**
+   * Returns the payload of the SESSION_NAME record that binds a link to its source's cluster.
+   * Epochs cannot reveal a re-created source, because they count from 1 again.
+   */
+  public static NameRequest binding(long clusterId) {
+    return new NameRequest(NameAction.OPEN, "source", 0, clusterId, 0);
   }
 
   public static boolean isLink(long sessionId) {

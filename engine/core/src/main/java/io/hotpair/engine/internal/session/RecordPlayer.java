@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
 
 /**
  * Applies journal records to a replicated state, in the same way as a live node's apply stage. It
@@ -31,7 +32,10 @@ public final class RecordPlayer {
 
   /** Returns the current record as the service sees it. */
   public Operation operation() {
-    int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
+    int length =
+        record.kind() == RecordKind.OPERATION
+            ? LinkSession.operationLength(record.sessionId(), record.payloadLength())
+            : record.payloadLength();
     return operation
         .wrap(record.buffer(), record.payloadOffset(), length)
         .at(record.sequence(), record.timestampNs())

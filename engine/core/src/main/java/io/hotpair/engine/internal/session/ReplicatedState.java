@@ -31,6 +31,9 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version in which every node stores skips with its journal. */
   public static final int SKIPS_ARE_STORED = 7;
 
+  /** The first rules version in which a link is bound to its source's cluster. */
+  public static final int LINKS_ARE_BOUND = 7;
+
   /** The first rules version that supports durable session names. */
   public static final int SESSIONS_HAVE_NAMES = 6;
 
@@ -251,7 +254,12 @@ public final class ReplicatedState implements ServiceContext {
   private void onSessionName(Operation record) {
     Session session = sessions.get(record.sessionId());
     NameRequest request = NameRequest.decode(record.buffer(), record.offset(), record.length());
-    if (session != null && request != null) {
+    if (session == null || request == null) {
+      return;
+    }
+    if (session.isLink()) {
+      session.bindLink(request.holderId());
+    } else {
       long generation =
           rules.hotpair() >= GENERATIONS_FOLLOW_TIME
               ? Generations.next(names.lastGeneration(), record.timestampNs())

@@ -15,6 +15,7 @@ public final class Session {
   private Naming naming = Naming.ANONYMOUS;
   private long lastClientSequence;
   private long linkEpoch;
+  private long linkCluster;
 
   /** A session's relation to a durable name. A session only moves forward through these states. */
   enum Naming {
@@ -116,6 +117,22 @@ public final class Session {
 
   void linkEpoch(long epoch) {
     linkEpoch = epoch;
+  }
+
+  /** Returns the id of the cluster to which a link is bound, or 0 if it is not bound yet. */
+  public long linkCluster() {
+    return linkCluster;
+  }
+
+  /** Returns whether a link's binding is permanent, because the link has delivered outputs. */
+  public boolean isBindingFinal() {
+    return linkCluster != 0 && lastClientSequence > 0;
+  }
+
+  void bindLink(long clusterId) {
+    if (!isBindingFinal()) {
+      linkCluster = clusterId;
+    }
   }
 
   /** Returns the Aeron stream id on which the client receives answers. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.session;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsDecoder;
 import io.hotpair.engine.internal.state.sbe.LastGenerationDecoder;
+import io.hotpair.engine.internal.state.sbe.LinkBindingDecoder;
 import io.hotpair.engine.internal.state.sbe.LostNameDecoder;
 import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.internal.state.sbe.NameStateDecoder;
@@ -34,6 +35,7 @@ final class StateSnapshotReader {
   private final OutputStreamsDecoder outputStreams = new OutputStreamsDecoder();
   private final NameStateDecoder nameState = new NameStateDecoder();
   private final LostNameDecoder lostName = new LostNameDecoder();
+  private final LinkBindingDecoder linkBinding = new LinkBindingDecoder();
   private final LastGenerationDecoder lastGeneration = new LastGenerationDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
@@ -86,6 +88,7 @@ final class StateSnapshotReader {
       case ReplyStateDecoder.TEMPLATE_ID -> onReply(buffer, body);
       case NameStateDecoder.TEMPLATE_ID -> onName(buffer, body, length);
       case LostNameDecoder.TEMPLATE_ID -> onLostName(buffer, body);
+      case LinkBindingDecoder.TEMPLATE_ID -> onLinkBinding(buffer, body);
       case LastGenerationDecoder.TEMPLATE_ID -> onLastGeneration(buffer, body);
       case TimerStateDecoder.TEMPLATE_ID -> onTimer(buffer, body);
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
@@ -149,10 +152,15 @@ final class StateSnapshotReader {
     names.restoreLastGeneration(lastGeneration.generation());
   }
 
+  private void onLinkBinding(DirectBuffer buffer, int body) {
+    linkBinding.wrap(buffer, body, header.blockLength(), header.version());
+    openSession(linkBinding.sessionId()).bindLink(linkBinding.clusterId());
+  }
+
   private Session openSession(long id) {
     Session found = sessions.get(id);
     if (found == null) {
-      throw new IllegalArgumentException("a session name refers to the unknown session " + id);
+      throw new IllegalArgumentException("a name or a link refers to the unknown session " + id);
     }
     return found;
   }

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.session;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsEncoder;
 import io.hotpair.engine.internal.state.sbe.LastGenerationEncoder;
+import io.hotpair.engine.internal.state.sbe.LinkBindingEncoder;
 import io.hotpair.engine.internal.state.sbe.LostNameEncoder;
 import io.hotpair.engine.internal.state.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.internal.state.sbe.NameStateEncoder;
@@ -41,6 +42,7 @@ final class StateSnapshotWriter {
   private final OutputStreamsEncoder outputStreams = new OutputStreamsEncoder();
   private final NameStateEncoder nameState = new NameStateEncoder();
   private final LostNameEncoder lostName = new LostNameEncoder();
+  private final LinkBindingEncoder linkBinding = new LinkBindingEncoder();
   private final LastGenerationEncoder lastGeneration = new LastGenerationEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
 
@@ -98,6 +100,13 @@ final class StateSnapshotWriter {
                 : session.responseChannel());
     output.frame(frame, 0, sessionState.limit());
     replies(replies, kept);
+    if (session.linkCluster() != 0) {
+      linkBinding
+          .wrapAndApplyHeader(frame, 0, header)
+          .sessionId(session.id())
+          .clusterId(session.linkCluster());
+      output.frame(frame, 0, linkBinding.limit());
+    }
   }
 
   private void name(SessionNames.Entry entry, boolean isOpen) {

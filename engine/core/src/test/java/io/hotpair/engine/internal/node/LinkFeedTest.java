@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecords;
+import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -46,6 +47,7 @@ class LinkFeedTest {
     private final long first;
     private long last;
     private long next;
+    private long clusterId = Lineage.clusterId(5, 1);
     private OutputMerge.Taker taker;
 
     Stream(long first, long last) {
@@ -58,6 +60,11 @@ class LinkFeedTest {
       followed.add(number + " of epoch " + epoch);
       next = number + 1;
       taker = by;
+    }
+
+    @Override
+    public long clusterId() {
+      return clusterId;
     }
 
     @Override
@@ -125,5 +132,24 @@ class LinkFeedTest {
       turn(node);
     }
     assertEquals(List.of(1L, 2L, 3L, 4L, 5L), service.taken);
+  }
+
+  @Test
+  void shouldContinueWithARestoredSourceButNotWithARecreatedOne() {
+    assertEquals(List.of(), takenFrom(Lineage.clusterId(4, 1), 0));
+    assertEquals(List.of(1L), takenFrom(Lineage.clusterId(5, 1), 1), "nothing was applied before");
+    assertEquals(List.of(1L), takenFrom(Lineage.clusterId(6, 1), 3));
+    assertEquals(List.of(1L, 2L), takenFrom(Lineage.clusterId(5, 2), 2));
+  }
+
+  private List<Long> takenFrom(long clusterId, long last) {
+    Numbers numbers = new Numbers();
+    Stream stream = new Stream(1, last);
+    stream.clusterId = clusterId;
+    try (LonePrimary node = new LonePrimary(directory, numbers)) {
+      node.node.linkTo("risk.orders", stream);
+      turn(node);
+    }
+    return numbers.taken;
   }
 }

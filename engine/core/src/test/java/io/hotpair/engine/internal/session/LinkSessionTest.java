@@ -79,11 +79,13 @@ class LinkSessionTest {
     state.onSessionOpen(LINK, 0, SOURCE, 0);
     state.onOperation(operation(LINK, 40, "sold", 3));
     state.onOperation(operation(LINK, 41, "sold", 5));
+    state.session(LINK).bindLink(-9);
     ReplicatedState restored = new ReplicatedState(new Listener(), AnswerOutput.NONE, 16);
     Frames.copy(state, restored);
     Session link = restored.session(LINK);
     assertEquals(41, link.lastClientSequence());
     assertEquals(5, link.linkEpoch());
+    assertEquals(-9, link.linkCluster());
     assertEquals(SOURCE, restored.link(LINK));
   }
 
