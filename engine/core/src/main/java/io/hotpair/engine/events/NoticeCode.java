@@ -194,7 +194,8 @@ public enum NoticeCode {
           + " skip SEQUENCE --why TEXT` on each node's host, and start them again."),
   HISTORY_DISCARDED(
       "This node had records that the primary does not have, after a forced promotion"
-          + " or a power failure of all hosts. It has re-initialized itself from the primary.",
+          + " or a power failure of all hosts, or it had other skips than the primary."
+          + " It has re-initialized itself from the primary.",
       "The operations in those records are LOST to the cluster, even if they were"
           + " acknowledged. The old files are in `given-up` in `hotpair.dir`.",
       "List the lost operations with `hotpair journal diff`, giving the old journal"

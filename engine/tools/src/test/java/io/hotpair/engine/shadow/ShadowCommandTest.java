@@ -16,11 +16,14 @@ import io.hotpair.engine.process.ServiceJar;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.SkipTable.Skip;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -137,6 +140,19 @@ class ShadowCommandTest {
     assertEquals(1, run.exitCode(), run.toString());
     assertTrue(run.out().contains("first difference: record 6, operation "), run.out());
     assertTrue(run.out().contains("2,998 differences"), run.out());
+  }
+
+  @Test
+  void shouldPassASkippedOperationToNeitherBuild() throws IOException {
+    try (JournalMaker maker = JournalMaker.open(recordTally(), 0)) {
+      maker.journal().storeSkips(new SkipTable(List.of(new Skip(1, 6))));
+    }
+    String present = "--against=" + ServiceJar.tally(directory);
+    String jar = "--jar=" + changed("tally += ", "tally += operation.sequence() == 6 ? 1 : ");
+
+    CommandRun run = shadow("--service=" + ServiceJar.TALLY, present, jar);
+
+    assertEquals(0, run.exitCode(), run.toString());
   }
 
   /** Orders at the same price must match oldest first. The new build matches the newest first. */

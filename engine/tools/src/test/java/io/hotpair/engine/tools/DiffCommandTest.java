@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.replay.JournalMaker;
+import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.SkipTable.Skip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,6 +48,20 @@ class DiffCommandTest {
     assertTrue(run.lines().get(1).endsWith("\"quantity\":10}"), run.out());
     assertTrue(run.lines().get(2).startsWith("> " + b + ": 33 e1 "), run.out());
     assertTrue(run.lines().get(2).endsWith("\"quantity\":11}"), run.out());
+  }
+
+  @Test
+  void shouldNameARecordThatOnlyOneJournalSkips() {
+    Path a = journal("a", 20, 0, 0);
+    Path b = journal("b", 20, 0, 0);
+    try (JournalMaker maker = JournalMaker.open(b, 0)) {
+      maker.journal().storeSkips(new SkipTable(List.of(new Skip(1, 7))));
+    }
+
+    ToolRun run = ToolRun.of("diff", a, b);
+
+    assertEquals(1, run.exitCode());
+    assertTrue(run.out().startsWith("record 7 is skipped only in " + b), run.out());
   }
 
   @Test
