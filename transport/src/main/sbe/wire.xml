@@ -37,6 +37,7 @@
       <type name="length" primitiveType="uint32" maxValue="65536"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <type name="timelineIds" primitiveType="int64" length="8" description="A timeline's id, and then the ids of its nearest ancestors. Unused entries are 0, and so is the root timeline."/>
     <enum name="WireRole" encodingType="uint8">
       <validValue name="RECOVERING">1</validValue>
       <validValue name="CATCHING_UP">2</validValue>
@@ -87,6 +88,7 @@
     <field name="hotpairRules" id="20" type="int32" description="The highest version of Hotpair's rules that the node can apply."/>
     <field name="serviceRules" id="21" type="int32" description="The highest service version that the node can apply."/>
     <field name="hostTimeNs" id="22" type="int64" description="The sender's wall clock, since 1970-01-01T00:00Z."/>
+    <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the node's stored view."/>
     <group name="peers" id="30" dimensionType="groupSizeEncoding">
       <field name="peerId" id="31" type="int32"/>
       <field name="silentNs" id="32" type="int64" description="The time since the sender last received a message from this peer."/>
@@ -115,6 +117,8 @@
     <field name="edition" id="10" type="int32" description="A non-negative number that changes whenever the register's other metadata changes. The minimum int32 means that the watchdog is shutting down. The minimum plus 1 marks a view that a member has forwarded."/>
     <field name="forcedNodeId" id="11" type="int32" description="The node of the last forced promotion that named no view version, or -1 for none."/>
     <field name="wireVersion" id="12" type="uint16" description="The wire version that the cluster uses."/>
+    <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the view."/>
+    <field name="lossEpoch" id="41" type="int64" sinceVersion="6" description="The last epoch that may have begun without some committed records, or 0 for none."/>
     <group name="members" id="20" dimensionType="groupSizeEncoding">
       <field name="memberId" id="21" type="int32"/>
       <field name="incarnation" id="22" type="int64"/>
@@ -224,6 +228,7 @@
     <field name="flags" id="15" type="uint8" description="Flag 1 means that the volume can be mounted on only one host at a time. Flag 2 means that the process is an observer."/>
     <field name="oldestWire" id="16" type="uint16" description="This field and the next give the range of wire versions that the process supports."/>
     <field name="newestWire" id="17" type="uint16"/>
+    <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the node's stored view."/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
     <data name="machineId" id="21" type="utf8Bytes"/>
     <data name="bootId" id="22" type="utf8Bytes"/>
@@ -240,6 +245,7 @@
     <field name="operationMaxLength" id="6" type="int32" description="This field and the next two hold the agreed cluster configuration."/>
     <field name="sessionWindow" id="7" type="int32"/>
     <field name="digestInterval" id="8" type="int64"/>
+    <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the register."/>
     <data name="reason" id="20" type="utf8Bytes" description="The reason why the process is not registered."/>
   </sbe:message>
 
@@ -279,6 +285,7 @@
     <field name="speakerId" id="3" type="int32" description="This field and the next two identify the watchdog and its wire versions. Nodes forward them in Speaks."/>
     <field name="oldestWire" id="4" type="uint16"/>
     <field name="newestWire" id="5" type="uint16"/>
+    <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The newest timeline that the watchdog knows."/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
   </sbe:message>
 

@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.session.NameReply;
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.watchdog.WatchdogTargets;
@@ -96,7 +97,9 @@ public final class MessageTargets {
               new ProcessRegistration(new Member(0, 7), HOME),
               new ProcessRegistration(new Member(3, 9), HOME)),
           -1,
-          4);
+          4,
+          Timeline.ROOT,
+          0);
 
   private static final int ROOM = 1_024;
   private static final String CHANNEL = "aeron:udp?endpoint=127.0.0.1:20000";
@@ -244,9 +247,23 @@ public final class MessageTargets {
     ClusterConfiguration configuration = new ClusterConfiguration(512, 8, 100);
     RegistrationRequest request =
         new RegistrationRequest(
-            0, 1, 2, 7, 4, 5, 6, 4, Position.START, configuration, SpeaksFrame.OWN, HOME, false);
+            0,
+            1,
+            2,
+            7,
+            4,
+            5,
+            6,
+            4,
+            Position.START,
+            configuration,
+            SpeaksFrame.OWN,
+            HOME,
+            false,
+            Timeline.ROOT);
     Promise promise = new Promise(request, 5, 1, KEPT, new Member(3, 9));
-    RegistrationResponse welcome = new RegistrationResponse(7, 4, 5, configuration, "reason");
+    RegistrationResponse welcome =
+        new RegistrationResponse(7, 4, 5, configuration, "reason", Timeline.ROOT);
     Member from = new Member(1, 8);
     List<byte[]> seeds = new ArrayList<>();
     seeds.add(

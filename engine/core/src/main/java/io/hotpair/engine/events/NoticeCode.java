@@ -157,6 +157,19 @@ public enum NoticeCode {
           + " keep serving.",
       "Start the nodes and the other watchdog. As a last resort, run `hotpair promote` on "
           + "the watchdog's host: committed operations that the promoted node lacks are LOST."),
+  TIMELINE_CONFLICT(
+      "Two nodes are in different timelines, and neither timeline is known to have replaced the"
+          + " other. Usually each node was promoted without knowledge of the other promotion.",
+      "Neither side changes the other. If both serve, clients see two different histories.",
+      "Choose the node whose history you keep. Run `hotpair promote --node N` on the host of"
+          + " that node's watchdog, or of any watchdog if it has none."
+          + " Operations that only the other side has are LOST. Its nodes keep them in `given-up`."),
+  TIMELINE_ABANDONED(
+      "`hotpair promote` or `hotpair accept` has replaced this node's history, and the node has"
+          + " not joined the new timeline yet.",
+      "This node commits nothing.",
+      "Start the primary of the new timeline, and a watchdog. If that primary is permanently"
+          + " lost, restart this node, and follow the watchdog's notices."),
   REGISTER_BEHIND(
       "A node has seen a later view or epoch than the register's, and the register cannot "
           + "be rebuilt from the nodes.",

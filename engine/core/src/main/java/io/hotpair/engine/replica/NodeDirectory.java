@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.host.StorageIdentityReader;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Membership;
@@ -60,7 +61,8 @@ final class NodeDirectory implements MembershipKeeper.Store {
         settings.pipeline.configuration(),
         SpeaksFrame.OWN,
         journal.hasLostWrites() ? storage.withLostWrites() : storage,
-        settings.isObserver);
+        settings.isObserver,
+        Timeline.ROOT);
   }
 
   /** Fsyncs the journal once a second. Call this on a background thread. */

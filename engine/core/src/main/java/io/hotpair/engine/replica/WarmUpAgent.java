@@ -22,7 +22,6 @@ import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -139,7 +138,7 @@ final class WarmUpAgent implements Agent {
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up
     }
-    StoredView kept = new StoredView(0, view, List.of(), List.of(), -1, 0);
+    StoredView kept = StoredView.NONE.with(view);
     ViewEncoder encoder =
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
     ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());

@@ -58,7 +58,10 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
       nodes |= 1L << nodeId;
     }
     try {
-      DecisionRequests.Plan plan = requests.plan(nodes, seconds);
+      DecisionRequests.Plan plan =
+          confirmedVersion == null
+              ? requests.plan(nodes, seconds)
+              : requests.repeatPlan(nodes, confirmedVersion, seconds);
       printLine(names.in(plan.text()));
       long version = confirmedVersion != null ? confirmedVersion : prompt(plan, names);
       return names.in(requests.confirm(plan.nodes(), version, seconds));

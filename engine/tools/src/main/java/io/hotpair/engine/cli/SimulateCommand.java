@@ -75,7 +75,8 @@ final class SimulateCommand extends Subcommand {
           "Kinds of run (default: all). transient: faults come and go. permanent: most "
               + "faults are never repaired. One node, one watchdog and one client still work, and"
               + " must keep committing. long-life: hundreds of restarts, takeovers and sessions, "
-              + "with size limits checked.")
+              + "with size limits checked. recovery: an operator runs promote and accept, and "
+              + "only the announced loss is allowed.")
   private List<RunKind> kinds = List.of(RunKind.values());
 
   @Option(
@@ -243,7 +244,9 @@ final class SimulateCommand extends Subcommand {
   private void show(SimRunResult failed, SimulationOptions options) {
     out().println();
     SimRunResult result = Simulator.trace(failed.seed(), options, events);
-    if (result.isFailed() && options.kind() != RunKind.LONG_LIFE) {
+    if (result.isFailed()
+        && options.kind() != RunKind.LONG_LIFE
+        && options.kind() != RunKind.RECOVERY) {
       MinimizedRun least = MinimizedRun.of(result, options, events);
       result = least.result();
       out().println(oneLine(result, options));

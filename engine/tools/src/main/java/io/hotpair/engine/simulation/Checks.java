@@ -15,7 +15,11 @@ import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +40,15 @@ final class Checks {
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
   private final Long2ObjectHashMap<View> views = new Long2ObjectHashMap<>();
+
+  /**
+   * The processes with a history that an operator has given up. What they commit does not count.
+   */
+  private final Set<SimNode> abandoned = new HashSet<>();
+
+  /** The last committed record in each directory. */
+  private final Map<SimDisk, Long> committedOn = new HashMap<>();
+
   private long installedVersion;
   private long highestBallot;
   private long highestBallotNs;
@@ -49,6 +62,7 @@ final class Checks {
   }
 
   void onStart(SimNode node) {
+    committedOn.computeIfPresent(node.disk(), (disk, last) -> Math.min(last, disk.last()));
     checkedCommitted[node.endpoint()] = 0;
     checkedApplied[node.endpoint()] = 0;
   }
@@ -82,7 +96,9 @@ final class Checks {
     for (Member member : next.members()) {
       SimNode node = sim.processOf(member);
       long held = node.past().maxAppended(member.incarnation(), node.disk().last());
-      if (!last.members().contains(member) && held < sim.history().committed()) {
+      if (!last.members().contains(member)
+          && !isAbandoned(node)
+          && held < sim.history().committed()) {
         throw new Violation(
             "members-hold-what-is-committed",
             member + " is added with " + held + " of " + sim.history().committed() + " records");
@@ -98,6 +114,41 @@ final class Checks {
     views.clear();
     sequencerOf.clear();
     installedVersion = 0;
+  }
+
+  /**
+   * Gives up the history of all processes. Each counts again once it has a record of a new epoch.
+   */
+  void abandonAll() {
+    sequencerOf.clear();
+    abandoned.addAll(sim.processes());
+  }
+
+  void abandon(SimNode node) {
+    abandoned.add(node);
+  }
+
+  /**
+   * Checks that a node that has truncated its journal had committed none of the removed records
+   * (R3).
+   */
+  void onTruncated(SimNode node, long last) {
+    long committed = committedOn.getOrDefault(node.disk(), 0L);
+    if (isAbandoned(node) && last < committed) {
+      throw new Violation(
+          "acknowledged-is-set-aside",
+          node.name() + " has destroyed its committed records " + (last + 1) + " to " + committed);
+    }
+  }
+
+  void choose(SimNode node) {
+    abandoned.remove(node);
+    onStart(node);
+  }
+
+  /** Returns whether the process has yet to join the history that an operator has chosen. */
+  boolean isAbandoned(SimNode node) {
+    return abandoned.contains(node);
   }
 
   /** Records that a standby watchdog has asked the nodes for their promises. */
@@ -133,13 +184,29 @@ final class Checks {
    * version.
    */
   void onViewInstalled(SimNode node, View view) {
+    SimNode primary =
+        sim.processOf(new Member(view.primaryId(), view.incarnationOf(view.primaryId())));
+    if (isAbandoned(primary) && !isAbandoned(node) && isInChosenHistory(node)) {
+      throw new Violation(
+          "only-the-stated-loss", node.name() + " follows the abandoned primary of " + view);
+    }
     View granted = views.get(view.version());
     if (granted != null && granted.epoch() != view.epoch()) {
       throw new Violation("one-view-per-version", node.name() + " adopted " + view);
     }
   }
 
+  private boolean isInChosenHistory(SimNode node) {
+    return sequencerOf.containsKey(node.journal().epochs().lastEpoch());
+  }
+
   void afterStep(SimNode node) {
+    if (isAbandoned(node)) {
+      if (!isInChosenHistory(node)) {
+        return;
+      }
+      choose(node);
+    }
     int id = node.endpoint();
     ReplicaProtocol protocol = node.protocol();
     if (protocol.view().names(node.id(), node.incarnation())) {
@@ -164,6 +231,7 @@ final class Checks {
       sim.event(node.name(), "has committed #", committed);
     }
     checkedCommitted[id] = committed;
+    committedOn.merge(node.disk(), committed, Math::max);
     long applied = node.pipeline().applied();
     if (applied > committed || applied < checkedApplied[id]) {
       throw new Violation(

@@ -112,6 +112,11 @@ final class Focuses {
               .watchdogs(2)
               .durability(Durability.FORCED)
               .scenario(Scenarios::loseViewAndWatchdog);
+      case ORDER_HISTORIES_BY_BALLOT -> detectedBy("only-the-stated-loss").kind(RunKind.RECOVERY);
+      case ACCEPT_THE_NEW_HOSTS_BOOT ->
+          detectedBy("one-operation-per-sequence")
+              .kind(RunKind.RECOVERY)
+              .durability(Durability.MAPPED);
       case COUNT_ON_AN_OBSERVER -> detectedBy("observers-do-not-count", Fault.CRASH);
       case GIVE_AN_OUTPUTS_NUMBER_TWICE, TAKE_AN_OUTPUT_OF_EACH_NODE ->
           detectedBy("outputs-exactly-once");

@@ -2,6 +2,7 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.service.Operation;
+import java.util.function.LongPredicate;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
@@ -43,6 +44,14 @@ final class History {
       return place < numbers.size() ? numbers.getLong((int) place) : NONE;
     }
 
+    void forget(LongPredicate atIndex) {
+      for (int i = 0; i < numbers.size(); i++) {
+        if (atIndex.test(i)) {
+          numbers.setLong(i, NONE);
+        }
+      }
+    }
+
     /** Stores the value unless the index already has one, and returns the stored value. */
     long keep(long place, long number) {
       while (numbers.size() <= place) {
@@ -71,6 +80,30 @@ final class History {
     } else {
       throw new IllegalStateException("a hole in the history before " + sequence);
     }
+  }
+
+  /** Returns the last committed record, up to {@code limit}, that a directory has. */
+  long sharedWith(SimDisk disk, long limit) {
+    long shared = Math.min(limit, Math.min(disk.last(), committed()));
+    while (shared >= disk.first() && disk.digest(shared) != committed.getLong((int) shared - 1)) {
+      shared--;
+    }
+    return shared;
+  }
+
+  /** Forgets the records after {@code last}, whose loss an operator has confirmed (R1). */
+  void truncate(long last) {
+    while (committed.size() > last) {
+      committed.removeAt(committed.size() - 1);
+    }
+    states.forget(sequence -> sequence > last);
+    userStates.forget(sequence -> sequence > last);
+    outputs.values().forEach(stream -> stream.forget(number -> stream.at(number) > last));
+    for (SessionHistory session : sessions.values()) {
+      session.answers.forget(number -> session.sequences.at(number) > last);
+      session.sequences.forget(number -> session.sequences.at(number) > last);
+    }
+    lastAnswered = Math.min(lastAnswered, last);
   }
 
   /** Checks that a node's time is close enough to the true time. */

@@ -127,6 +127,10 @@ public enum InjectedBug {
   FORGET_WHO_IS_BEING_ADMITTED("W3", IsolatedPrimary.ForgettingTheNewcomer::new),
   /** A node serves alone under a view that it has not fsynced (W4). */
   FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS("W4"),
+  /** A forced promotion starts no timeline, so a returning node's higher ballot undoes it (R2). */
+  ORDER_HISTORIES_BY_BALLOT("R2"),
+  /** An accepted directory counts as one whose host has never lost power (R1). */
+  ACCEPT_THE_NEW_HOSTS_BOOT("R1"),
   /** An observer sends acks as if it were a joining replica (P12). */
   COUNT_ON_AN_OBSERVER("P12", NodeBugs.ObserverSaysWhatItHolds::new),
   /** A snapshot is completed before the outputs that it covers are fsynced (O4). */

@@ -54,13 +54,14 @@ final class NodeTrace implements NodeEvents {
 
   @Override
   public void onJournalTruncated(long lastSequence, long formerLastSequence) {
+    sim.checks().onTruncated(node, lastSequence);
     node.past().onJournalTruncated(lastSequence, formerLastSequence);
     event("truncates to # from #", lastSequence, formerLastSequence);
   }
 
   @Override
   public void onSnapshotInstalled(long sequence) {
-    if (sequence > sim.history().committed()) {
+    if (sequence > sim.history().committed() && !sim.checks().isAbandoned(node)) {
       throw new Violation(
           "snapshots-are-history",
           node.name() + " got a snapshot of uncommitted records: " + sequence);

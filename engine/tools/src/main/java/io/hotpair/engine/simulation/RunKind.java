@@ -17,7 +17,13 @@ public enum RunKind {
    * The cluster goes through hundreds of restarts, failovers, takeovers and sessions. The run
    * checks that no table or file outgrows its limit (L3).
    */
-  LONG_LIFE;
+  LONG_LIFE,
+
+  /**
+   * Hosts are lost, and an operator runs {@code promote} or {@code accept}. The abandoned processes
+   * then return. The run may lose only what the operator's plan has announced (R1).
+   */
+  RECOVERY;
 
   /** The name that {@code hotpair simulate} accepts and prints. */
   @Override

@@ -33,10 +33,10 @@ final class RunParameters {
   private static final long HEARTBEAT_NS = 2 * MS;
 
   /**
-   * The faults that occur at random in a {@link RunKind#LONG_LIFE} run. Restarts are not among
-   * them, because {@link LongLife} causes the restarts itself.
+   * The faults that occur at random in a long-life or recovery run. Restarts are not among them,
+   * because {@link LongLife} causes the restarts itself.
    */
-  private static final Set<Fault> LONG_LIFE_FAULTS =
+  private static final Set<Fault> SCRIPTED_RUN_FAULTS =
       Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
 
   private final int nodes;
@@ -86,12 +86,14 @@ final class RunParameters {
       SimRandom random) {
     nodes = options.nodes();
     boolean isLong = options.kind() == RunKind.LONG_LIFE;
+    // These kinds wait for joining replicas under load.
+    boolean isScripted = isLong || options.kind() == RunKind.RECOVERY;
     Set<Fault> allowed = new HashSet<>(options.faults());
-    if (isLong) {
-      allowed.retainAll(LONG_LIFE_FAULTS);
+    if (isScripted) {
+      allowed.retainAll(SCRIPTED_RUN_FAULTS);
     }
     clients = 1 + random.below(3);
-    boolean isFocused = focus != null && !isLong;
+    boolean isFocused = focus != null && !isScripted;
     Durability drawn = random.oneOf(Durability.values());
     durability = focus == null || focus.durability() == null ? drawn : focus.durability();
     double share = isFocused ? 1 : random.between(0.1, 0.7);
@@ -100,7 +102,7 @@ final class RunParameters {
       draw(fault, allowed, isLong && fault == Fault.SNAPSHOT ? 1 : share, frequencyNs, random);
     }
     safetyNs = random.between(300 * MS, 1_000 * MS);
-    stepNs = random.scaled(isLong ? MS / 2 : MS / 5, MS);
+    stepNs = random.scaled(isScripted ? MS / 2 : MS / 5, MS);
     links =
         new Links(
             random.scaled(MS / 20, MS / 2),
@@ -113,8 +115,8 @@ final class RunParameters {
     thinkNs =
         isFocused
             ? random.scaled(2 * MS, 4 * MS)
-            : random.scaled(isLong ? 5 * MS : MS / 2, 20 * MS);
-    meanDownNs = random.scaled(2 * MS, isLong || isFocused ? 20 * MS : 150 * MS);
+            : random.scaled(isScripted ? 5 * MS : MS / 2, 20 * MS);
+    meanDownNs = random.scaled(2 * MS, isScripted || isFocused ? 20 * MS : 150 * MS);
     meanFaultNs = random.scaled(5 * MS, 150 * MS);
     boolean isExpiring =
         (isLong || random.happens(0.2)) && !injector.injects(InjectedBug.NEVER_EXPIRE_SESSIONS);

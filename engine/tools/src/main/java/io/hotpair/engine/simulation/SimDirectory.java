@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.EpochTable;
 
@@ -44,7 +45,8 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
         sim.parameters().configuration(),
         sim.builds().start(node.endpoint()),
         storage(),
-        node.isObserver());
+        node.isObserver(),
+        Timeline.ROOT);
   }
 
   private StorageIdentity storage() {

@@ -144,6 +144,7 @@ final class SimNode {
       sim.event(name, "discards its diverged history");
       crash(false, random.about(sim.parameters().stepNs()));
       disk.setAside();
+      sim.count("journals set aside");
       return;
     } catch (RepairNeededException e) {
       stopForRepair(false);
@@ -279,14 +280,20 @@ final class SimNode {
                   && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
                 throw new IllegalStateException("the answer is too long");
               }
-              sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
+              if (!sim.checks().isAbandoned(this)) {
+                sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
+              }
             },
             sim.parameters().snapshots().padding());
     return sim.userService().isPresent()
         ? new CombinedService(
             own,
             sim.userService(),
-            (sequence, hash) -> sim.history().onUserService(name, sequence, hash))
+            (sequence, hash) -> {
+              if (!sim.checks().isAbandoned(this)) {
+                sim.history().onUserService(name, sequence, hash);
+              }
+            })
         : own;
   }
 

@@ -175,7 +175,7 @@ final class SimRegister implements Register {
     entry = new Entry(view, former);
     lastEntry = entry;
     forgotten = entry;
-    metadata = nextMetadata;
+    metadata = WatchdogBugs.stored(injector, nextMetadata);
     id = nextId;
     clusterId = nextClusterId;
     isMoved = false;
@@ -217,7 +217,7 @@ final class SimRegister implements Register {
   public void keep(ClusterMetadata next) {
     points.pass();
     onMetadata.on(metadata, next, null);
-    metadata = next;
+    metadata = WatchdogBugs.stored(injector, next);
     points.pass();
   }
 

@@ -106,11 +106,13 @@ final class SimRun {
       processes.add(new SimNode(this, id, id, disk, ofNode));
     }
     watchdogs.add(new SimWatchdog(this, 0, nodeCount, random.split()));
-    source = seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
+    // Links, queries and names expect one history, which a recovery run does not have.
+    boolean isLossless = kind != RunKind.RECOVERY;
+    source = isLossless && seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
     clients = new SimClient[parameters.clients()];
-    boolean isAsking = seed % ONE_WITH_QUERIES == 1;
+    boolean isAsking = isLossless && seed % ONE_WITH_QUERIES == 1;
     for (int i = 0; i < clients.length; i++) {
-      boolean isNamed = i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
+      boolean isNamed = isLossless && i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
       clients[i] = new SimClient(this, i + 1, nodeCount + 1 + i, isAsking, isNamed, random.split());
     }
     faults = new FaultPlan(this, random.split());
@@ -204,6 +206,8 @@ final class SimRun {
   void run() {
     if (kind == RunKind.LONG_LIFE) {
       new LongLife(this, others.split()).run();
+    } else if (kind == RunKind.RECOVERY) {
+      new Recoveries(this, others.split()).run();
     } else if (scenario != null) {
       scenario.accept(new Scenarios(this, others.split()));
     } else {
@@ -324,6 +328,17 @@ final class SimRun {
     return new RunLimits(Math.min(nowNs, faultPhaseNs), offered, limits.leftOut());
   }
 
+  /** Takes back the history after a sequence. The clients and subscribers start again. */
+  void loseHistoryAfter(long sequence) {
+    history.truncate(sequence);
+
+    lastReceivedAnswer = 0;
+    for (SimClient client : clients) {
+      client.crash(0);
+      client.subscriber().rewind();
+    }
+  }
+
   void onAnswerReceived(long sequence) {
     lastReceivedAnswer = Math.max(lastReceivedAnswer, sequence);
   }
@@ -430,7 +445,7 @@ final class SimRun {
   SimWatchdog watchdog() {
     SimWatchdog deciding = watchdogs.get(0);
     for (SimWatchdog watchdog : watchdogs) {
-      deciding = watchdog.view().version() > deciding.view().version() ? watchdog : deciding;
+      deciding = watchdog.isAfter(deciding) ? watchdog : deciding;
     }
     return deciding;
   }

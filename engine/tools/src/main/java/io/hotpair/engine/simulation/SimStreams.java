@@ -160,6 +160,9 @@ final class SimStreams implements NodeStreams {
         int offset,
         int length) {
       node.points().pass();
+      if (sim.checks().isAbandoned(node)) {
+        return SendResult.NOT_CONNECTED;
+      }
       boolean isAnswer = status == AnswerStatus.OK || status == AnswerStatus.REPEAT;
       if (isAnswer || (status == AnswerStatus.NO_ANSWER && sequence > 0)) {
         byte[] bytes = new byte[length];

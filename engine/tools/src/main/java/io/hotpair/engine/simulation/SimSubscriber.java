@@ -53,6 +53,13 @@ final class SimSubscriber implements OutputMerge.Taker {
     asked = 0;
   }
 
+  /** Makes the next subscription begin with the first output. */
+  void rewind() {
+    number = 0;
+    epoch = 0;
+    madeBy = 0;
+  }
+
   /** Sends the subscriber's position to the nodes if a report is due. */
   void onTime(IngressPublisher ingress, String channel) {
     long nowNs = sim.nowNs();

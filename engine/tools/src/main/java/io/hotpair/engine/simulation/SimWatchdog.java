@@ -463,8 +463,18 @@ final class SimWatchdog {
    * the lost register until its replacement has reached the same view version.
    */
   SimRegister register() {
-    newest = register.read().version() >= newest.read().version() ? register : newest;
+    newest = isAfter(newest, register) ? newest : register;
     return newest;
+  }
+
+  /** Returns whether this watchdog has granted a newer view than the other. */
+  boolean isAfter(SimWatchdog other) {
+    return isAfter(register(), other.register());
+  }
+
+  private static boolean isAfter(SimRegister one, SimRegister other) {
+    return one.read().version() > 0
+        && (other.read().version() == 0 || one.kept(one.read()).isAfter(other.kept(other.read())));
   }
 
   int endpoint() {

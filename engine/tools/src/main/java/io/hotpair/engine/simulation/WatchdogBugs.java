@@ -1,10 +1,13 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.wire.ViewFrame;
@@ -57,7 +60,9 @@ final class WatchdogBugs {
               kept.former(),
               kept.registrations(),
               kept.forcedNodeId(),
-              SimBuilds.FIRST);
+              SimBuilds.FIRST,
+              kept.timeline(),
+              kept.lossEpoch());
         });
   }
 
@@ -79,6 +84,25 @@ final class WatchdogBugs {
               .kept()
               .with(new View(view.version(), view.epoch(), nodeId, List.of(own), view.isForced()));
         });
+  }
+
+  /** Returns the cluster metadata that a register stores in place of the given metadata. */
+  static ClusterMetadata stored(BugInjector injector, ClusterMetadata metadata) {
+    if (injector.injects(InjectedBug.ORDER_HISTORIES_BY_BALLOT)) {
+      return metadata.in(Timeline.ROOT, metadata.lossEpoch());
+    }
+    return injector.injects(InjectedBug.ACCEPT_THE_NEW_HOSTS_BOOT)
+        ? metadata.with(metadata.registrations().stream().map(WatchdogBugs::inFirstBoot).toList())
+        : metadata;
+  }
+
+  private static ProcessRegistration inFirstBoot(ProcessRegistration registration) {
+    StorageIdentity storage = registration.storage();
+    // A simulated file system has the number of its host.
+    return storage.isAccepted()
+        ? new ProcessRegistration(
+            registration.member(), storage.withBootId("boot-" + storage.fileSystem() + "-1"))
+        : registration;
   }
 
   private static boolean promote(SimWatchdog watchdog, NodeReport report) {

@@ -4,6 +4,7 @@ import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
@@ -82,9 +83,9 @@ final class WatchdogWire implements ViewSender {
   }
 
   @Override
-  public void ask(long registerId) {
+  public void ask(long registerId, Timeline timeline) {
     sim.checks().onBallot(registerId);
-    writer.ask(registerId);
+    writer.ask(registerId, timeline);
   }
 
   @Override

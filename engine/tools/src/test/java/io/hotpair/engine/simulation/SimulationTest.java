@@ -78,6 +78,14 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
+  void shouldLoseOnlyWhatAnOperatorHasConfirmed() {
+    SimulationReport report = run(of(RunKind.RECOVERY, 20, 2));
+    assertTrue(report.count("forced promotions") >= 10, report::summary);
+    assertTrue(report.count("journals set aside") >= 10, report::summary);
+  }
+
+  @Test
   void shouldReportTheOutputsThatACorruptLogHasLost() {
     Focus focus =
         Focus.detectedBy("outputs-are-kept", Fault.SNAPSHOT)
@@ -98,6 +106,7 @@ class SimulationTest {
   void shouldPassFurtherRunsWithPermanentFaultsAndLongLives(int watchdogs) {
     run(of(RunKind.PERMANENT, 100, watchdogs));
     run(of(RunKind.LONG_LIFE, 2, watchdogs));
+    run(of(RunKind.RECOVERY, 50, watchdogs));
   }
 
   private static SimulationOptions of(RunKind kind, int seeds, int watchdogs) {

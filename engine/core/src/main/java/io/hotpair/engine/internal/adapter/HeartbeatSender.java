@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.PeerTable;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.transport.ControlPublisher;
@@ -93,6 +94,7 @@ public final class HeartbeatSender {
             .forced(forced)
             .ownVersion(keeper.stored().version())
             .hostTimeNs(clocks.hostTimeNs());
+    TimelineField.encode(node.timeline().stored(), heartbeat, HeartbeatEncoder::timeline);
     PeerTable heard = protocol.peers();
     HeartbeatEncoder.PeersEncoder peers = heartbeat.peersCount(peerIds.length);
     for (int peerId : peerIds) {

@@ -7,9 +7,11 @@ import io.hotpair.engine.internal.node.PeerTable;
 import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.snapshot.SnapshotChunk;
 import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.transport.CatchUpHandler;
 import io.hotpair.transport.ControlHandler;
@@ -38,6 +40,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   private final DivergenceHandler onDivergence;
   private final HostClocks hostClocks;
   private final NanoClock clock;
+  private final TimelineField timelines = new TimelineField();
   private RelayedIngress relayed;
 
   /** A callback that stops this node when its state differs from the primary's. */
@@ -73,7 +76,10 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onView(ViewDecoder view) {
-    if (!register.onRegisterId(view.registerId())) {
+    Timeline timeline = timelines.decode(view, ViewDecoder::timeline);
+    if (!node.timeline().mayFollow(timeline)
+        || !register.onRegisterId(view.registerId())
+        || !node.timeline().onView(timeline, view.primaryId())) {
       return;
     }
     int targetId = view.targetId();
@@ -111,9 +117,12 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   public void onPrepare(PrepareDecoder prepare) {
     StoredRegister kept = node.keptRegister();
     if (kept != null) {
+      // A watchdog that gets no promise still gets a response, from which it learns the timeline.
+      boolean mayPromise =
+          node.timeline().mayFollow(timelines.decode(prepare, PrepareDecoder::timeline));
       kept.onPrepareRequest(
           new StoredRegister.PrepareRequest(
-              prepare.registerId(),
+              mayPromise ? prepare.registerId() : 0,
               prepare.clusterId(),
               prepare.clusterName(),
               prepare.speakerId(),
@@ -128,6 +137,11 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onHeartbeat(HeartbeatDecoder heartbeat) {
+    Timeline timeline = timelines.decode(heartbeat, HeartbeatDecoder::timeline);
+    if (heartbeat.role() != WireRole.OBSERVER
+        && !node.timeline().onPeer(timeline, heartbeat.forcedEpoch())) {
+      return;
+    }
     int fromId = heartbeat.nodeId();
     long fromIncarnation = heartbeat.incarnation();
     long epoch = heartbeat.epoch();
@@ -145,6 +159,9 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());
     if (heard.incarnation(fromId) == fromIncarnation && heartbeat.role() != WireRole.OBSERVER) {
       hostClocks.onHeard(fromId, heartbeat.hostTimeNs());
+    }
+    if (!node.protocol().sharesHistoryWith(heartbeat.lastEpoch())) {
+      return; // After a loss, the two nodes may have applied different records (R3).
     }
     long differsAt = node.onDigest(fromId, heartbeat.digestSequence(), heartbeat.digest());
     if (differsAt != 0) {

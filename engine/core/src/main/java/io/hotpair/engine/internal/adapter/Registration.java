@@ -9,10 +9,12 @@ import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
 import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -44,6 +46,8 @@ public final class Registration {
   private final RegistrationTimings timings;
   private final StoredRegister kept;
   private final Map<Long, RegistrationResponse> open = new TreeMap<>();
+  private final TimelineField timelines = new TimelineField();
+  private final TimelineNotices timelineNotices;
   private long openSinceNs;
   private long nextNs;
   private long versionsSentAtNs;
@@ -60,10 +64,13 @@ public final class Registration {
     node = parts.node();
     kept = node.keptRegister();
     log = parts.log();
+    timelineNotices = new TimelineNotices(node.timeline(), log.notices(), own.startedNs());
     timings = settings.registration();
     request = new RegistrationRequestFrame(settings.clusterName(), own);
     if (membership.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(membership.clusterId());
+    } else {
+      kept.clear();
     }
     versionsSentAtNs = own.startedNs();
   }
@@ -84,6 +91,7 @@ public final class Registration {
 
   public int onDuty(ControlPublisher publisher, long nowNs) {
     answer(publisher, nowNs);
+    timelineNotices.onDuty(nowNs);
     if (nowNs - versionsSentAtNs >= timings.versionsNs() && isRegistered()) {
       versionsSentAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
@@ -133,7 +141,9 @@ public final class Registration {
   }
 
   private RegistrationRequest now(long incarnation) {
-    return own().as(incarnation).following(membership.clusterId(), register.id());
+    return own()
+        .as(incarnation)
+        .following(membership.clusterId(), register.id(), node.timeline().stored());
   }
 
   /**
@@ -154,7 +164,11 @@ public final class Registration {
    */
   void onWelcome(WelcomeDecoder frame) {
     boolean isOwn = frame.targetId() == own().nodeId() && frame.processId() == own().processId();
-    if (!isOwn || frame.registerId() < register.id()) {
+    Timeline timeline = timelines.decode(frame, WelcomeDecoder::timeline);
+    boolean isFollowed = frame.registerId() >= register.id() && node.timeline().mayFollow(timeline);
+    boolean isExplanation =
+        !isRegistered() && frame.incarnation() == 0 && !node.timeline().stored().is(timeline);
+    if (!isOwn || !(isFollowed || isExplanation)) {
       return;
     }
     if (isRegistered() && !mustRegisterAgain()) {
@@ -210,9 +224,7 @@ public final class Registration {
       return;
     }
     RegistrationResponse answer = open.values().iterator().next();
-    if (membership.clusterId() == ClusterId.UNKNOWN) {
-      kept.clear();
-    }
+
     // The directory's cluster id must be on disk before the node takes part.
     keeper.join(answer.clusterId(), answer.registerId());
     cluster.set(answer.clusterId());

@@ -62,15 +62,11 @@ final class CommitStage {
    * <p>Every slot that this thread has published must be journaled before the call.
    *
    * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
-   * @throws DivergentHistoryException if this node is outside the view and would lose a committed
-   *     record. Application state is never rolled back, so the node must re-initialize.
-   * @throws IllegalStateException if this node is a member and would lose a committed record.
+   * @throws IllegalStateException if this node would lose a committed record.
    */
   long cut(long lastSequence) {
     if (lastSequence < protocol.committed()) {
-      if (protocol.isOutside()) {
-        throw new DivergentHistoryException(lastSequence, protocol.committed());
-      }
+
       throw new IllegalStateException(
           "invariant: truncating after "
               + lastSequence

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * Thrown when a node outside the view has applied records that the primary's history does not
- * contain. The cause is a forced promotion, or a power failure of all hosts. It is also thrown if
- * only one of the two nodes has skipped an operation.
+ * Thrown when a node outside the view may have acknowledged records that the primary's history does
+ * not contain. The cause is a forced promotion, or a power failure of all hosts. It is also thrown
+ * if only one of the two nodes has skipped an operation.
  *
  * <p>Application state is never rolled back. Close the replica and launch it again with a new
  * service instance. The replica then re-initializes from the primary, and keeps its old files on
@@ -21,7 +21,7 @@ public final class DivergentHistoryException extends RuntimeException {
         sharedTo,
         appliedTo,
         false,
-        "this node applied records up to "
+        "this node has records up to "
             + appliedTo
             + ", but the primary's history differs after "
             + sharedTo

@@ -22,9 +22,11 @@ final class JournalAligner {
   private final AckSender acks;
   private final CatchUp catchUp;
   private final SkipExchange skips;
+  private final FollowedTimeline timeline;
   private final int maxRecordsPerRequest;
 
-  JournalAligner(NodeParts parts, SkipExchange skips) {
+  JournalAligner(NodeParts parts, SkipExchange skips, FollowedTimeline timeline) {
+    this.timeline = timeline;
     this.skips = skips;
     journal = parts.journal;
     protocol = parts.protocol;
@@ -94,6 +96,8 @@ final class JournalAligner {
   /**
    * Handles the primary's reply to an alignment request. Truncates this standby's journal after the
    * last record that both journals share.
+   *
+   * @throws DivergentHistoryException if the later records must be set aside instead (R3).
    */
   void onReply(PeerMessage.AlignReply reply) {
     journalStage.pollAll();
@@ -103,6 +107,10 @@ final class JournalAligner {
     long lastShared = protocol.onAlignReply(reply);
     if (lastShared < journal.epochs().lastSequence()) {
       long formerLast = journal.lastSequence();
+      if (protocol.isOutside()
+          && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared))) {
+        throw new DivergentHistoryException(lastShared, formerLast);
+      }
       replay.onJournalTruncated(lastShared, commitStage.cut(lastShared));
       acks.onJournalTruncated();
       events.onJournalTruncated(lastShared, formerLast);

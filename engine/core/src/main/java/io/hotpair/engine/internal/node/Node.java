@@ -60,6 +60,7 @@ public final class Node implements AutoCloseable {
   private final Admitter admitter;
   private final SkipExchange skips;
   private final JournalAligner aligner;
+  private final FollowedTimeline timeline;
   private final SnapshotInstaller snapshots;
   private final RelayInbox relayInbox;
   private OutputSender outputs;
@@ -99,7 +100,8 @@ public final class Node implements AutoCloseable {
     views = new ViewChange(parts, role);
     admitter = new Admitter(parts);
     skips = new SkipExchange(parts);
-    aligner = new JournalAligner(parts, skips);
+    timeline = new FollowedTimeline(protocol, journal.epochs());
+    aligner = new JournalAligner(parts, skips, timeline);
     snapshots = new SnapshotInstaller(parts);
     relayInbox = new RelayInbox(parts);
   }
@@ -157,9 +159,14 @@ public final class Node implements AutoCloseable {
   public void keep(StoredRegister kept) {
     register = kept;
     views.syncWith(kept);
+    timeline.readFrom(kept);
     viewRelay = new ViewRelay(kept, output::passOn);
     protocol.newcomers().noteIn(kept);
     protocol.peers().registrationTest(kept::isStorageKnown);
+  }
+
+  public FollowedTimeline timeline() {
+    return timeline;
   }
 
   /** Returns the node's copy of the register, or null if this node exists only for the warm-up. */

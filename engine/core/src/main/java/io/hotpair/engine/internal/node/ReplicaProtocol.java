@@ -33,6 +33,7 @@ public final class ReplicaProtocol implements AdoptedView {
   private long committed;
   private boolean isEpochStartDue;
   private boolean isColdStart;
+  private boolean areCommitsSuspended;
   private boolean isWatchdogPresent;
   private long watchdogSeenAtNs;
 
@@ -87,6 +88,11 @@ public final class ReplicaProtocol implements AdoptedView {
     isWatchdogPresent = false;
   }
 
+  /** Commits nothing until the next view, because the timeline of this view is abandoned (R2). */
+  void suspendCommits() {
+    areCommitsSuspended = true;
+  }
+
   /** Installs a newer view. All accepted records must be in the journal. */
   public void installView(View next) {
     if (next.version() <= view.version()) {
@@ -95,6 +101,7 @@ public final class ReplicaProtocol implements AdoptedView {
     boolean needsAlignment = next.epoch() != view.epoch() || role == NodeRole.RECOVERING;
     boolean wasMember = isMember();
     view = next;
+    areCommitsSuspended = false;
     role = roleIn(next);
     isColdStart = role == NodeRole.PRIMARY && !wasMember;
     peers.onView(next);
@@ -279,6 +286,9 @@ public final class ReplicaProtocol implements AdoptedView {
    * commit.
    */
   private void updateCommitted() {
+    if (areCommitsSuspended) {
+      return;
+    }
     long held = epochs.lastSequence();
     long known = committed;
     if (isAligned() ? isMember() : isColdStart) {
@@ -352,6 +362,13 @@ public final class ReplicaProtocol implements AdoptedView {
    */
   public boolean isAligned() {
     return role != NodeRole.OBSERVER && view.epoch() > 0 && epochs.lastEpoch() == view.epoch();
+  }
+
+  /**
+   * Returns whether this journal and a peer's both end in the view's epoch, and so cannot differ.
+   */
+  public boolean sharesHistoryWith(long peerLastEpoch) {
+    return peerLastEpoch == view.epoch() && epochs.lastEpoch() == view.epoch();
   }
 
   /** Returns whether this node's journal is known to be a prefix of the primary's. */

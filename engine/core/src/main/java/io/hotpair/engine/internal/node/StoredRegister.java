@@ -83,8 +83,12 @@ public final class StoredRegister implements AutoCloseable {
       newcomer = isNewer ? null : newcomer;
       StoredView next = withNewcomer(received);
       if (!next.equals(kept)) {
+        boolean isNewTimeline = !next.timeline().is(kept.timeline());
         kept = next;
         store.write(kept, newcomer);
+        if (isNewTimeline) {
+          store.force(); // A power failure must not return the node to an abandoned timeline (R2).
+        }
       }
     }
   }

@@ -12,8 +12,12 @@ import java.util.concurrent.Future;
 public final class DecisionRequests extends OperatorRequests {
   private static final int PLAN = 0;
   private static final int CONFIRM = 1;
+  private static final int REPEAT = 2;
 
   private final String done;
+
+  /** In the watchdog: the last unconfirmed plan for which the watchdog chose the nodes, or null. */
+  private Plan shown;
 
   /**
    * The action that the watchdog would take.
@@ -60,7 +64,21 @@ public final class DecisionRequests extends OperatorRequests {
    * @throws NotDoneException if there is nothing to decide, or the watchdog does not answer.
    */
   public Plan plan(long nodes, int seconds) {
-    String answer = ask(done, PLAN + " " + nodes, seconds);
+    return parse(ask(done, PLAN + " " + nodes, seconds));
+  }
+
+  /**
+   * Asks for a plan that the operator has already confirmed. If the operator named no nodes, the
+   * plan has the nodes that were last shown for that view version, even if the watchdog would now
+   * choose others.
+   *
+   * @throws NotDoneException if that plan does not hold, or the watchdog does not answer.
+   */
+  public Plan repeatPlan(long nodes, long version, int seconds) {
+    return parse(ask(done, REPEAT + " " + nodes + " " + version, seconds));
+  }
+
+  private Plan parse(String answer) {
     if (!answer.matches("(?s)[0-9]{1,18} [0-9]{1,18} .*")) {
       throw new NotDoneException(
           "not " + done + ": another operator is running this command. Check 'hotpair status'");
@@ -84,9 +102,15 @@ public final class DecisionRequests extends OperatorRequests {
         done,
         request -> {
           if (request[0] == CONFIRM) {
-            return watchdog.confirm(request[1], request[2]).get();
+            String result = watchdog.confirm(request[1], request[2]).get();
+            shown = null;
+            return result;
           }
-          Plan plan = watchdog.plan(request[1]).get();
+          boolean isUnnamed = request[1] == 0;
+          boolean isShown =
+              isUnnamed && request[0] == REPEAT && shown != null && shown.version() == request[2];
+          Plan plan = watchdog.plan(isShown ? shown.nodes() : request[1]).get();
+          shown = isUnnamed ? plan : shown;
           return plan.nodes() + " " + plan.version() + " " + plan.text();
         },
         log);

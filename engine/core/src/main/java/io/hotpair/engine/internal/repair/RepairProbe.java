@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.repair;
 
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ControlHandler;
@@ -36,6 +37,7 @@ public final class RepairProbe implements ControlHandler {
   private long registerId;
   private long version;
   private View view = View.NONE;
+  private Timeline timeline;
   private boolean isServed;
 
   /**
@@ -48,6 +50,7 @@ public final class RepairProbe implements ControlHandler {
    */
   public RepairProbe(int nodeId, long registerId, long version, StoredView stored) {
     this.nodeId = nodeId;
+    timeline = stored.timeline();
     // The node may have promised a ballot whose takeover failed. It has no records from that
     // ballot, and the serving watchdog cannot learn of the promise until the node is repaired.
     boolean isStoredCurrent = stored.view().version() >= Math.max(1, version);
@@ -57,10 +60,15 @@ public final class RepairProbe implements ControlHandler {
 
   @Override
   public void onView(ViewDecoder frame) {
-    if (frame.edition() != ViewFrame.RELAYED
-        && frame.registerId() >= registerId
-        && frame.version() >= version
-        && frame.version() > view.version()) {
+    Timeline ofFrame = Timeline.read(frame::timeline);
+    boolean isNewer =
+        ofFrame.is(timeline)
+            ? frame.registerId() >= registerId
+                && frame.version() >= version
+                && frame.version() > view.version()
+            : ofFrame.descendsFrom(timeline);
+    if (frame.edition() != ViewFrame.RELAYED && isNewer) {
+      timeline = ofFrame;
       registerId = frame.registerId();
       version = frame.version();
       view = ViewFrame.decode(frame);

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 
 /** Decodes heartbeat frames into a {@link NodeReport}, without allocating. */
@@ -9,6 +10,7 @@ final class HeartbeatReader {
   private static final NodeRole[] ROLES = NodeRole.values();
 
   private final NodeReport report = new NodeReport();
+  private final TimelineField timeline = new TimelineField();
 
   /** Decodes a heartbeat. The returned report is valid only until the next call. */
   NodeReport read(HeartbeatDecoder heartbeat) {
@@ -19,6 +21,7 @@ final class HeartbeatReader {
         .journal(heartbeat.lastEpoch(), heartbeat.held())
         .progress(heartbeat.committed(), heartbeat.applied())
         .follows(heartbeat.registerId(), heartbeat.ownVersion())
+        .timeline(timeline.decode(heartbeat, HeartbeatDecoder::timeline))
         .watchdogSilent(heartbeat.watchdogSilentNs())
         .forced(heartbeat.committedEpoch(), heartbeat.forcedEpoch(), heartbeat.forced());
     HeartbeatDecoder.PeersDecoder peers = heartbeat.peers();

@@ -94,7 +94,9 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     }
     byte[] bootId = new byte[length];
     note.get(bootId);
-    return new LastSeen(new String(bootId, StandardCharsets.UTF_8), committed, forced, ownVersion);
+    long timelineId = note.getLong(); // An entry without this field is followed by zeros.
+    return new LastSeen(
+        new String(bootId, StandardCharsets.UTF_8), committed, forced, ownVersion, timelineId);
   }
 
   private ByteBuffer toNote(int nodeId, LastSeen seen) {
@@ -105,7 +107,8 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     note.putLong(seen.ownVersion());
     // No real boot id is this long. A truncated id matches no boot.
     int length = Math.min(bootId.length, MAX_BOOT_ID_LENGTH);
-    return RegisterLayout.seal(note.putInt(length).put(bootId, 0, length));
+    return RegisterLayout.seal(
+        note.putInt(length).put(bootId, 0, length).putLong(seen.timelineId()));
   }
 
   /**

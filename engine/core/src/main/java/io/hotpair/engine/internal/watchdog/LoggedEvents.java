@@ -49,6 +49,7 @@ final class LoggedEvents implements WatchdogEvents {
   private static final String SILENCE = "silence";
   private static final String WIRE = "wire";
   private static final String BUILD = "build";
+  private static final String TIMELINE = "timeline";
   private static final String LET_IN = "letIn.";
 
   private final EventLog log;
@@ -238,7 +239,9 @@ final class LoggedEvents implements WatchdogEvents {
         "decidedAtNs",
         atNs,
         "forceNs",
-        register.lastForceNs());
+        register.lastForceNs(),
+        "timeline",
+        register.metadata().timeline().id());
     // Report a failed node soon, but give a joining node time to catch up.
     boolean isFailure = why == GrantReason.MEMBER_DROPPED || why == GrantReason.PRIMARY_REPLACED;
     noteMissingNodes(view, isFailure ? RETURN_NS : Notices.SETTLING_NS);
@@ -293,6 +296,16 @@ final class LoggedEvents implements WatchdogEvents {
         DECISION,
         BlockerTexts.explain(blocker),
         isWaiting || isBlank ? Notices.SETTLING_NS : 0);
+  }
+
+  @Override
+  public void conflict(Blocker conflict, long atNs) {
+    notices.raise(NoticeCode.TIMELINE_CONFLICT, TIMELINE, BlockerTexts.explain(conflict));
+  }
+
+  @Override
+  public void conflictResolved(long atNs) {
+    notices.clear(TIMELINE);
   }
 
   @Override

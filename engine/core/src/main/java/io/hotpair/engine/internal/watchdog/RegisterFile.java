@@ -174,7 +174,7 @@ final class RegisterFile implements AutoCloseable {
             .mapToLong(Member::incarnation)
             .max()
             .orElse(0);
-    ClusterMetadata metadata = new ClusterMetadata(lastIncarnation, null, List.of(), 0, -1, 0);
+    ClusterMetadata metadata = ClusterMetadata.NEW.with(lastIncarnation, null);
     Header next =
         RegisterLayout.header(header.cluster(), header.nodeIds(), RegisterLayout.newClusterId());
     RegisterSlot content =

@@ -35,7 +35,7 @@ public final class RestoredRegister {
    * first record, no node was restored, and the watchdog refuses the cold start (I2).
    */
   private static final LastSeen FIRST_RECORD =
-      new LastSeen("", Position.START, new Position(1, 1), 0);
+      new LastSeen("", Position.START, new Position(1, 1), 0, 0);
 
   private RestoredRegister() {}
 

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
@@ -78,7 +79,10 @@ final class SlotMetadataCodec {
       bytes.putInt(registration.member().nodeId()).putLong(registration.member().incarnation());
       put(registration.storage());
     }
-    bytes.putInt(metadata.wireVersion());
+    bytes.putInt(metadata.wireVersion()).putLong(metadata.lossEpoch());
+    for (int i = 0; i <= Timeline.MAX_ANCESTORS; i++) {
+      bytes.putLong(metadata.timeline().idAt(i));
+    }
   }
 
   private void put(ClusterConfiguration configuration) {
@@ -127,8 +131,11 @@ final class SlotMetadataCodec {
       registrations.add(
           new ProcessRegistration(new Member(bytes.getInt(), bytes.getLong()), storage(bytes)));
     }
-    // Earlier releases did not write this field.
+    // Earlier releases did not write these fields.
     int wireVersion = bytes.hasRemaining() ? WireVersions.ofStored(bytes.getInt()) : 0;
+    long lossEpoch = bytes.hasRemaining() ? bytes.getLong() : 0;
+    Timeline timeline =
+        bytes.hasRemaining() ? Timeline.read(index -> bytes.getLong()) : Timeline.ROOT;
     return new SlotMetadata(
         registerId,
         storage,
@@ -138,7 +145,9 @@ final class SlotMetadataCodec {
             List.copyOf(registrations),
             followedId,
             forcedNodeId,
-            wireVersion));
+            wireVersion,
+            timeline,
+            lossEpoch));
   }
 
   private static StorageIdentity storage(ByteBuffer bytes) {

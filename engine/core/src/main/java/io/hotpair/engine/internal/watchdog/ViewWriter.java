@@ -5,15 +5,18 @@ import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
+import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
+import io.hotpair.transport.sbe.PrepareEncoder;
 import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
@@ -97,9 +100,10 @@ public final class ViewWriter implements ViewSender {
   }
 
   @Override
-  public void ask(long registerId) {
-    control
-        .beginPrepare()
+  public void ask(long registerId, Timeline timeline) {
+    PrepareEncoder prepare = control.beginPrepare();
+    TimelineField.encode(timeline, prepare, PrepareEncoder::timeline);
+    prepare
         .registerId(registerId)
         .clusterId(cluster.get())
         .speakerId(roster.speakerId())

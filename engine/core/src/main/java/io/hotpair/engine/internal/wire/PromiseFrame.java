@@ -119,7 +119,8 @@ public final class PromiseFrame {
                 decoder.operationMaxLength(), decoder.sessionWindow(), decoder.digestInterval()),
             WireVersions.UNKNOWN,
             null,
-            false);
+            false,
+            kept.timeline());
     Member own = ownRegistration(request);
     StorageIdentity storage = kept.storage(own);
     if (storage == null) {

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
@@ -52,6 +53,7 @@ public record RegistrationRequestFrame(String clusterName, RegistrationRequest r
             (short)
                 ((storage.isVolumeSingle() ? VOLUME_SINGLE : 0)
                     + (request.isObserver() ? OBSERVER : 0)));
+    TimelineField.encode(request.timeline(), encoder, JoinEncoder::timeline);
     String name = Texts.cut(clusterName, NAME_MAX_LENGTH);
     int room = maxBodyLength - JoinEncoder.BLOCK_LENGTH - TEXTS * JoinEncoder.labelHeaderLength();
     for (String text :
@@ -100,7 +102,8 @@ public record RegistrationRequestFrame(String clusterName, RegistrationRequest r
             configuration,
             new WireVersions(decoder.oldestWire(), decoder.newestWire()),
             storage,
-            (decoder.flags() & OBSERVER) != 0);
+            (decoder.flags() & OBSERVER) != 0,
+            Timeline.read(decoder::timeline));
     return new RegistrationRequestFrame(clusterName, request);
   }
 }

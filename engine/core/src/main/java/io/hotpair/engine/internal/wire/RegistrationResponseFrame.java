@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.wire;
 import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 
@@ -21,6 +22,7 @@ public final class RegistrationResponseFrame {
     ClusterConfiguration configuration =
         answer.configuration() == null ? NONE : answer.configuration();
     int room = maxBodyLength - WelcomeEncoder.BLOCK_LENGTH - WelcomeEncoder.reasonHeaderLength();
+    TimelineField.encode(answer.timeline(), encoder, WelcomeEncoder::timeline);
     encoder
         .targetId(request.nodeId())
         .processId(request.processId())
@@ -46,6 +48,7 @@ public final class RegistrationResponseFrame {
         decoder.clusterId(),
         decoder.registerId(),
         configuration.equals(NONE) ? null : configuration,
-        decoder.reason());
+        decoder.reason(),
+        Timeline.read(decoder::timeline));
   }
 }

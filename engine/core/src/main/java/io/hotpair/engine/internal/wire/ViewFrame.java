@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Digest;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -63,7 +64,9 @@ public final class ViewFrame {
         .hostTimeNs(hostTimeNs)
         .edition(edition)
         .forcedNodeId(kept.forcedNodeId())
-        .wireVersion(kept.wireVersion());
+        .wireVersion(kept.wireVersion())
+        .lossEpoch(kept.lossEpoch());
+    TimelineField.encode(kept.timeline(), encoder, ViewEncoder::timeline);
     List<Member> members = view.members();
     List<Member> former = kept.former();
     List<ProcessRegistration> registrations = kept.registrations();
@@ -163,7 +166,10 @@ public final class ViewFrame {
         List.copyOf(former),
         List.copyOf(registrations),
         decoder.forcedNodeId(),
-        WireVersions.ofStored(decoder.wireVersion()));
+        WireVersions.ofStored(decoder.wireVersion()),
+        Timeline.read(decoder::timeline),
+        // A watchdog of wire version 5 reveals only a forced promotion in the current epoch.
+        Math.max(decoder.lossEpoch(), view.isForced() ? view.epoch() : 0));
   }
 
   private static StorageIdentity storage(ViewDecoder.MembersDecoder entry) {
@@ -175,6 +181,23 @@ public final class ViewFrame {
         entry.inode(),
         entry.volumeId(),
         (entry.place() & VOLUME_SINGLE) != 0,
-        "a directory that the nodes know (volume " + Long.toHexString(entry.volumeId()) + ")");
+        label(entry));
+  }
+
+  /**
+   * Describes a directory by all that tells it from its copies. The frame has no room for names.
+   */
+  private static String label(ViewDecoder.MembersDecoder entry) {
+    int host = Long.hashCode(31 * entry.machine() + entry.address());
+    return new StringBuilder("a process on host #")
+        .append(Integer.toHexString(host))
+        .append(" (volume ")
+        .append(Long.toHexString(entry.volumeId()))
+        .append(", device ")
+        .append(entry.fileSystem())
+        .append(", inode ")
+        .append(entry.inode())
+        .append(')')
+        .toString();
   }
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.Member;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,7 +116,8 @@ class ReplicaAdmissionTest {
   private StoredRegister registerOnAHungDisk(Member replica) {
     StorageIdentity storage = new StorageIdentity("host", "boot", "address", 1, 2, 3, false, "dir");
     List<ProcessRegistration> registrations = List.of(new ProcessRegistration(replica, storage));
-    StoredView stored = new StoredView(1, rig.protocol.view(), List.of(), registrations, -1, 4);
+    StoredView stored =
+        new StoredView(1, rig.protocol.view(), List.of(), registrations, -1, 4, Timeline.ROOT, 0);
     StoredRegister.Store neverForced = Silent.of(StoredRegister.Store.class);
     return new StoredRegister(new FollowedRegister(1), neverForced, stored, null);
   }

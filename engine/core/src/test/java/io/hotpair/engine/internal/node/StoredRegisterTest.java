@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
@@ -27,7 +28,9 @@ class StoredRegisterTest implements StoredRegister.Store {
         List.of(),
         List.of(registrations),
         -1,
-        4);
+        4,
+        Timeline.ROOT,
+        0);
   }
 
   @Test

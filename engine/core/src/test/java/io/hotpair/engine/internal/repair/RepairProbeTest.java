@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.repair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.repair.RepairProbe.Finding;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
@@ -44,7 +45,7 @@ class RepairProbeTest {
 
   private static StoredView stored(long ballot, long version, Member... members) {
     View view = new View(version, 1, members[0].nodeId(), List.of(members));
-    return new StoredView(ballot, view, List.of(), List.of(), -1, 4);
+    return new StoredView(ballot, view, List.of(), List.of(), -1, 4, Timeline.ROOT, 0);
   }
 
   private static Finding probe(long installedVersion, StoredView stored) {

@@ -31,7 +31,8 @@ class LastSeenFileTest {
         "5f171eba-161a-4337-b559-f54495dd0567",
         new Position(number, 100 * number),
         new Position(number, 90 * number),
-        7 * number);
+        7 * number,
+        number);
   }
 
   private Path file() {

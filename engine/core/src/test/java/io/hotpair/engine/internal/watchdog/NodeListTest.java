@@ -50,7 +50,7 @@ class NodeListTest {
 
   @Test
   void shouldKeepAllElseWhenNodesComeAndGo() {
-    LastSeen seen = new LastSeen("boot", new Position(3, 500), new Position(3, 400), 7);
+    LastSeen seen = new LastSeen("boot", new Position(3, 500), new Position(3, 400), 7, 0);
     long clusterId;
     long id;
     try (FileRegister register = open(file, 1, 2, 3)) {

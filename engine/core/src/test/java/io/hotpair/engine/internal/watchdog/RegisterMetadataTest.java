@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -63,7 +64,14 @@ class RegisterMetadataTest {
       }
     }
     return new ClusterMetadata(
-        Long.MAX_VALUE, new ClusterConfiguration(4096, 1024, 64), registrations, 1L << 40, 1, 5);
+        Long.MAX_VALUE,
+        new ClusterConfiguration(4096, 1024, 64),
+        registrations,
+        1L << 40,
+        1,
+        5,
+        new Timeline(9, List.of(7L, 5L)),
+        11);
   }
 
   /** Copies the open register, to capture what is on disk now. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -73,7 +74,7 @@ class RegisterMigrationTest {
       assertEquals(VIEW, register.read());
       assertEquals(List.of(), register.former());
       assertEquals(
-          new ClusterMetadata(NODE_0.incarnation(), null, List.of(), 0, -1, 0),
+          new ClusterMetadata(NODE_0.incarnation(), null, List.of(), 0, -1, 0, Timeline.ROOT, 0),
           register.metadata());
       assertFalse(register.isMoved());
       clusterId = register.clusterId();

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
@@ -51,8 +52,9 @@ class RegistrationRequestFrameTest {
   @Test
   void shouldCarryAWelcomeAndARefusal() {
     RegistrationResponse response =
-        new RegistrationResponse(3, 4, 5, new ClusterConfiguration(7, 8, 9), "");
-    RegistrationResponse refusal = new RegistrationResponse(0, 4, 5, null, LETTER.repeat(100));
+        new RegistrationResponse(3, 4, 5, new ClusterConfiguration(7, 8, 9), "", Timeline.ROOT);
+    RegistrationResponse refusal =
+        new RegistrationResponse(0, 4, 5, null, LETTER.repeat(100), Timeline.ROOT);
 
     assertEquals(response, carry(response));
     RegistrationResponse heard = carry(refusal);
@@ -80,7 +82,8 @@ class RegistrationRequestFrameTest {
             new ClusterConfiguration(9, 10, 11),
             new WireVersions(12, 13),
             storage,
-            true));
+            true,
+            Timeline.ROOT));
   }
 
   private RegistrationRequestFrame carry(RegistrationRequestFrame frame, int maxBodyLength) {

@@ -1,12 +1,14 @@
 package io.hotpair.engine.internal.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
@@ -36,7 +38,8 @@ class ViewFrameTest {
 
     StoredView fitted =
         ViewFrame.fit(
-            new StoredView(1, view, List.of(former), registrations, -1, 4), MAX_BODY_LENGTH);
+            new StoredView(1, view, List.of(former), registrations, -1, 4, Timeline.ROOT, 0),
+            MAX_BODY_LENGTH);
 
     assertTrue(
         PromiseFrame.encode(new ExpandableArrayBuffer(), fitted, primary) <= MAX_BODY_LENGTH);
@@ -44,5 +47,33 @@ class ViewFrameTest {
     for (Member process : List.of(primary, former, joining, new Member(1, 60))) {
       assertNotNull(fitted.storage(process), process.toString());
     }
+  }
+
+  @Test
+  void shouldStoreTheTimelineAndDescribeACopyDifferentlyFromItsOriginal() {
+    Member original = new Member(0, 1);
+    Member copy = new Member(0, 2);
+    Timeline timeline = new Timeline(9, List.of(7L, 5L));
+    List<ProcessRegistration> registrations =
+        List.of(
+            new ProcessRegistration(original, new StorageIdentity("a", "", "", 1, 2, 3, false, "")),
+            new ProcessRegistration(copy, new StorageIdentity("b", "", "", 1, 2, 3, false, "")));
+    StoredView stored =
+        new StoredView(
+            1,
+            new View(12, 12, 0, List.of(original)),
+            List.of(),
+            registrations,
+            -1,
+            4,
+            timeline,
+            11);
+    ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    PromiseFrame.encode(bytes, stored, original);
+    StoredView read = PromiseFrame.decode(bytes.byteArray());
+    assertEquals(timeline, read.timeline());
+    assertEquals(11, read.lossEpoch());
+    assertEquals(5, read.wireVersion(), "a cluster at version 4 continues at version 5");
+    assertNotEquals(read.storage(original).label(), read.storage(copy).label());
   }
 }

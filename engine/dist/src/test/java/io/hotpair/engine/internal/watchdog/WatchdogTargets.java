@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.fuzz.MessageTargets;
 import io.hotpair.fuzz.Target;
@@ -59,7 +60,14 @@ public final class WatchdogTargets {
     StoredView kept = MessageTargets.KEPT;
     ClusterMetadata metadata =
         new ClusterMetadata(
-            9, new ClusterConfiguration(512, 8, 100), kept.registrations(), 0, -1, 4);
+            9,
+            new ClusterConfiguration(512, 8, 100),
+            kept.registrations(),
+            0,
+            -1,
+            4,
+            Timeline.ROOT,
+            0);
     RegisterSlot slot =
         new RegisterSlot(
             1, kept.view(), kept.former(), new SlotMetadata(5, MessageTargets.HOME, metadata));
@@ -78,7 +86,7 @@ public final class WatchdogTargets {
   private static byte[] lastSeen() throws IOException {
     Path file = Path.of("seen").toAbsolutePath();
     try (LastSeenFile seen = LastSeenFile.open(file, CLUSTER_ID, NODES)) {
-      seen.set(0, new LastSeen("boot", new Position(2, 9), new Position(2, 8), 3));
+      seen.set(0, new LastSeen("boot", new Position(2, 9), new Position(2, 8), 3, 0));
     }
     byte[] content = Files.readAllBytes(file);
     return body(RegisterLayout.buffer(content.length).put(content));

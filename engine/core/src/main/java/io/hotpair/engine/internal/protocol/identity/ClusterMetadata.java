@@ -15,6 +15,8 @@ import java.util.List;
  * @param forcedNodeId the node that an operator last force-promoted without naming a view version,
  *     or -1
  * @param wireVersion the cluster's wire version, or 0 before the first node has registered
+ * @param timeline the timeline of the view
+ * @param lossEpoch the last epoch that may have begun without some committed records, or 0 (R3)
  */
 public record ClusterMetadata(
     long lastIncarnation,
@@ -22,7 +24,9 @@ public record ClusterMetadata(
     List<ProcessRegistration> registrations,
     long followedId,
     int forcedNodeId,
-    int wireVersion) {
+    int wireVersion,
+    Timeline timeline,
+    long lossEpoch) {
   /**
    * The maximum number of registrations. It allows two processes, a member and its replacement, for
    * each of the 16 nodes that a register can list.
@@ -30,19 +34,34 @@ public record ClusterMetadata(
   public static final int MAX_REGISTRATIONS = 32;
 
   /** The metadata of a new register. */
-  public static final ClusterMetadata NEW = new ClusterMetadata(0, null, List.of(), 0, -1, 0);
+  public static final ClusterMetadata NEW =
+      new ClusterMetadata(0, null, List.of(), 0, -1, 0, Timeline.ROOT, 0);
 
   /**
    * Returns a copy with the incarnation and cluster configuration of a newly registered process.
    */
   public ClusterMetadata with(long incarnation, ClusterConfiguration agreed) {
     return new ClusterMetadata(
-        incarnation, agreed, registrations, followedId, forcedNodeId, wireVersion);
+        incarnation,
+        agreed,
+        registrations,
+        followedId,
+        forcedNodeId,
+        wireVersion,
+        timeline,
+        lossEpoch);
   }
 
   public ClusterMetadata with(List<ProcessRegistration> others) {
     return new ClusterMetadata(
-        lastIncarnation, configuration, others, followedId, forcedNodeId, wireVersion);
+        lastIncarnation,
+        configuration,
+        others,
+        followedId,
+        forcedNodeId,
+        wireVersion,
+        timeline,
+        lossEpoch);
   }
 
   /**
@@ -69,12 +88,50 @@ public record ClusterMetadata(
    */
   public ClusterMetadata forced(int nodeId) {
     return new ClusterMetadata(
-        lastIncarnation, configuration, registrations, followedId, nodeId, wireVersion);
+        lastIncarnation,
+        configuration,
+        registrations,
+        followedId,
+        nodeId,
+        wireVersion,
+        timeline,
+        lossEpoch);
   }
 
   /** Returns a copy with the given wire version. */
   public ClusterMetadata withWire(int version) {
     return new ClusterMetadata(
-        lastIncarnation, configuration, registrations, followedId, forcedNodeId, version);
+        lastIncarnation,
+        configuration,
+        registrations,
+        followedId,
+        forcedNodeId,
+        version,
+        timeline,
+        lossEpoch);
+  }
+
+  /** Returns a copy in the given timeline, with the given {@link #lossEpoch}. */
+  public ClusterMetadata in(Timeline next, long nextLossEpoch) {
+    return new ClusterMetadata(
+        lastIncarnation,
+        configuration,
+        registrations,
+        followedId,
+        forcedNodeId,
+        wireVersion,
+        next,
+        nextLossEpoch);
+  }
+
+  /**
+   * Returns a copy for the first view of a new timeline, which settles all accepted directories.
+   */
+  public ClusterMetadata starting(Timeline next) {
+    return in(next, next.id())
+        .with(
+            registrations.stream()
+                .map(each -> new ProcessRegistration(each.member(), each.storage().settled()))
+                .toList());
   }
 }

@@ -19,6 +19,7 @@ package io.hotpair.engine.internal.protocol.identity;
  * @param configuration the process's cluster configuration
  * @param wire the wire versions that the process's build supports
  * @param isObserver whether the process is an observer
+ * @param timeline the timeline of the view that is stored in the directory
  */
 public record RegistrationRequest(
     int nodeId,
@@ -33,20 +34,21 @@ public record RegistrationRequest(
     ClusterConfiguration configuration,
     WireVersions wire,
     StorageIdentity storage,
-    boolean isObserver) {
+    boolean isObserver,
+    Timeline timeline) {
   /** Returns a copy with the incarnation that the process was assigned. */
   public RegistrationRequest as(long given) {
-    return with(given, clusterId, registerId, storage);
+    return with(given, clusterId, registerId, storage, timeline);
   }
 
-  /** Returns a copy with the given cluster id and register id. */
-  public RegistrationRequest following(long ofCluster, long register) {
-    return with(incarnation, ofCluster, register, storage);
+  /** Returns a copy with the given cluster id, register id and timeline. */
+  public RegistrationRequest following(long ofCluster, long register, Timeline stored) {
+    return with(incarnation, ofCluster, register, storage, stored);
   }
 
   /** Returns a copy with the given storage identity. */
   public RegistrationRequest at(StorageIdentity other) {
-    return with(incarnation, clusterId, registerId, other);
+    return with(incarnation, clusterId, registerId, other, timeline);
   }
 
   /** Returns a copy with the given end of the journal. */
@@ -64,11 +66,12 @@ public record RegistrationRequest(
         configuration,
         wire,
         storage,
-        isObserver);
+        isObserver,
+        timeline);
   }
 
   private RegistrationRequest with(
-      long given, long ofCluster, long register, StorageIdentity other) {
+      long given, long ofCluster, long register, StorageIdentity other, Timeline stored) {
     return new RegistrationRequest(
         nodeId,
         processId,
@@ -82,6 +85,7 @@ public record RegistrationRequest(
         configuration,
         wire,
         other,
-        isObserver);
+        isObserver,
+        stored);
   }
 }

@@ -9,17 +9,19 @@ package io.hotpair.engine.internal.protocol.identity;
  * @param reason an explanation for the operator. A refusal gives its cause and what happens next.
  *     An acceptance explains why no node is serving yet, and has an empty reason if a node is
  *     serving.
+ * @param timeline the timeline of the register
  */
 public record RegistrationResponse(
     long incarnation,
     long clusterId,
     long registerId,
     ClusterConfiguration configuration,
-    String reason) {
+    String reason,
+    Timeline timeline) {
   /** Returns a copy that explains why no node can serve yet. A refusal is returned unchanged. */
   public RegistrationResponse whileWaiting(String why) {
     return isAccepted()
-        ? new RegistrationResponse(incarnation, clusterId, registerId, configuration, why)
+        ? new RegistrationResponse(incarnation, clusterId, registerId, configuration, why, timeline)
         : this;
   }
 

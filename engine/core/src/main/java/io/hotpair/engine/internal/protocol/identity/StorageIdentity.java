@@ -24,6 +24,8 @@ public record StorageIdentity(
     long volumeId,
     boolean isVolumeSingle,
     String label) {
+  /** Stands in for the boot id of an accepted directory, and equals no real boot id. */
+  private static final String ACCEPTED = "accepted";
 
   /**
    * Returns whether {@code next} is provably the same directory as this directory. Returns false if
@@ -50,8 +52,32 @@ public record StorageIdentity(
    * been lost as in a power failure, even though the host has not rebooted.
    */
   public StorageIdentity withLostWrites() {
+    return withBootId("");
+  }
+
+  /**
+   * Returns this directory's identity after an operator has accepted {@code found} in its place.
+   * The operator confirms only the location. The previous host may have lost power, so the result
+   * has no real boot id (R1, I7).
+   */
+  public StorageIdentity movedTo(StorageIdentity found) {
+    return isSameDirectoryAs(found) && volumeId == found.volumeId
+        ? this
+        : found.withBootId(ACCEPTED);
+  }
+
+  /** Returns whether an operator has accepted this directory, and no timeline has started since. */
+  public boolean isAccepted() {
+    return Digest.isSame(bootId, ACCEPTED);
+  }
+
+  StorageIdentity settled() {
+    return isAccepted() ? withLostWrites() : this;
+  }
+
+  public StorageIdentity withBootId(String other) {
     return new StorageIdentity(
-        machineId, "", address, fileSystem, inode, volumeId, isVolumeSingle, label);
+        machineId, other, address, fileSystem, inode, volumeId, isVolumeSingle, label);
   }
 
   /**
@@ -59,6 +85,6 @@ public record StorageIdentity(
    * lost data written to memory-mapped files.
    */
   public boolean isSameBoot(StorageIdentity next) {
-    return !bootId.isEmpty() && Digest.isSame(bootId, next.bootId);
+    return !bootId.isEmpty() && !isAccepted() && Digest.isSame(bootId, next.bootId);
   }
 }

@@ -15,6 +15,8 @@ import java.util.List;
  * @param forcedNodeId the node that an operator last force-promoted without naming a view version,
  *     or -1
  * @param wireVersion the cluster's wire version, or 0 if unknown
+ * @param timeline the timeline of the view
+ * @param lossEpoch the last epoch that may have begun without some committed records, or 0 (R3)
  */
 public record StoredView(
     long registerId,
@@ -22,17 +24,29 @@ public record StoredView(
     List<Member> former,
     List<ProcessRegistration> registrations,
     int forcedNodeId,
-    int wireVersion) {
+    int wireVersion,
+    Timeline timeline,
+    long lossEpoch) {
   /** The value for a directory that has never received a view. */
-  public static final StoredView NONE = new StoredView(0, View.NONE, List.of(), List.of(), -1, 0);
+  public static final StoredView NONE =
+      new StoredView(0, View.NONE, List.of(), List.of(), -1, 0, Timeline.ROOT, 0);
 
   /** Returns a copy with the given view. */
   public StoredView with(View other) {
-    return new StoredView(registerId, other, former, registrations, forcedNodeId, wireVersion);
+    return new StoredView(
+        registerId, other, former, registrations, forcedNodeId, wireVersion, timeline, lossEpoch);
   }
 
   public StoredView with(List<ProcessRegistration> others) {
-    return new StoredView(registerId, view, former, List.copyOf(others), forcedNodeId, wireVersion);
+    return new StoredView(
+        registerId,
+        view,
+        former,
+        List.copyOf(others),
+        forcedNodeId,
+        wireVersion,
+        timeline,
+        lossEpoch);
   }
 
   /**
@@ -46,5 +60,12 @@ public record StoredView(
   /** Returns a process's storage identity, or null if it is unknown. */
   public StorageIdentity storage(Member member) {
     return ProcessRegistration.storageOf(member, registrations);
+  }
+
+  /** Returns whether this view is newer than the other: by timeline first, then by version (R2). */
+  public boolean isAfter(StoredView other) {
+    return timeline.is(other.timeline)
+        ? view.version() > other.view.version()
+        : timeline.descendsFrom(other.timeline);
   }
 }

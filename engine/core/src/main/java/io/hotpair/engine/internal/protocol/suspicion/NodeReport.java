@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.protocol.suspicion;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import java.util.Arrays;
 
 /**
@@ -26,6 +27,7 @@ public final class NodeReport {
   private long forced;
   private long ownVersion;
   private long watchdogSilentNs;
+  private Timeline timeline = Timeline.ROOT;
   private int peerCount;
   private int[] peerIds = new int[8];
   private long[] peerSilentNs = new long[8];
@@ -87,6 +89,16 @@ public final class NodeReport {
     return this;
   }
 
+  /** Sets the timeline of the node's stored view. */
+  public NodeReport timeline(Timeline stored) {
+    timeline = stored;
+    return this;
+  }
+
+  public Timeline timeline() {
+    return timeline;
+  }
+
   /** Sets how long the node had received nothing from the watchdog when it sent this heartbeat. */
   public NodeReport watchdogSilent(long silentNs) {
     watchdogSilentNs = silentNs;
@@ -131,6 +143,7 @@ public final class NodeReport {
         .journal(other.lastEpoch, other.held)
         .progress(other.committed, other.applied)
         .follows(other.registerId, other.ownVersion)
+        .timeline(other.timeline)
         .watchdogSilent(other.watchdogSilentNs)
         .forced(other.committedEpoch, other.forcedEpoch, other.forced);
     for (int i = 0; i < other.peerCount; i++) {

@@ -224,13 +224,16 @@ final class ActiveRole implements Role {
       onNodeAhead(ahead, nowNs);
       return;
     }
+    if (machine.is(WatchdogState.FORCING)) {
+      return; // The operator has chosen the next view.
+    }
     Verdict verdict =
         current.version() == 0
             ? firstStart.judge(register.id(), nowNs)
             : failover.judge(current, register.former(), grantedAtNs, nowNs);
     if (verdict instanceof Verdict.Grant next) {
       grant(next, nowNs);
-    } else if (!machine.is(WatchdogState.FORCING)) {
+    } else {
       keepView(verdict, nowNs);
     }
   }
@@ -279,13 +282,25 @@ final class ActiveRole implements Role {
    */
   private boolean grant(Verdict.Grant grant, long nowNs) {
     View current = view.get();
-    View next = grant.next();
+    boolean startsTimeline =
+        grant.reason() != GrantReason.ROLL_CALL
+            && AcceptanceRule.isDue(register.metadata(), grant.next().members(), parts.timelines());
+    boolean needsEpoch = startsTimeline && grant.next().epoch() == current.epoch();
+    View next = needsEpoch ? NextView.inNextEpoch(grant.next()) : grant.next();
     Invariants.check(next.version() > current.version(), "view versions only rise");
     Invariants.check(
         next.epoch() > current.epoch() || (next.epoch() == current.epoch() && isSamePrimary(next)),
         "a new primary has a higher epoch");
     List<Member> former = FormerMembers.after(current, register.former(), next);
-    if (!register.compareAndSet(current.version(), next, former)) {
+    if (startsTimeline || grant.mayLose()) {
+      ClusterMetadata metadata = register.metadata();
+      metadata =
+          startsTimeline
+              ? AcceptanceRule.start(metadata, next)
+              : metadata.in(metadata.timeline(), next.epoch());
+      register.takeOver(register.id(), register.clusterId(), next, former, metadata);
+      parts.timelines().enter(register.metadata().timeline());
+    } else if (!register.compareAndSet(current.version(), next, former)) {
       reloadRegister(nowNs);
       return false;
     }
@@ -407,7 +422,12 @@ final class ActiveRole implements Role {
 
   @Override
   public void acceptDirectory(int nodeId, long nowNs) {
-    registrar.acceptDirectory(nodeId, view.get(), nowNs);
+    registrar.acceptDirectory(
+        nodeId,
+        machine
+            .blocker()
+            .flatMap(blocker -> blocker.movedDirectory(nodeId))
+            .orElseGet(() -> registrar.otherDirectory(nodeId, view.get(), nowNs)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
@@ -22,6 +23,11 @@ final class Ballots {
   void observe(NodeReport report) {
     highestBallot = Math.max(highestBallot, report.registerId());
     observe(report.incarnation(), report.version(), Math.max(report.epoch(), report.lastEpoch()));
+  }
+
+  void observe(RegistrationRequest request) {
+    highestBallot = Math.max(highestBallot, request.registerId());
+    observe(request.incarnation(), request.ownVersion(), request.journal().epoch());
   }
 
   void observe(Promise promise) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,5 +40,14 @@ public record Blocker(Reason reason, List<Remedy> remedies) {
   /** Returns the remedy of the given type, or empty if this blocker offers no such remedy. */
   public <T extends Remedy> Optional<T> remedy(Class<T> type) {
     return remedies.stream().filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  /** Returns the directory that an operator is offered to accept for a node, if there is one. */
+  Optional<StorageIdentity> movedDirectory(int nodeId) {
+    return remedy(Remedy.AcceptDirectories.class).stream()
+        .flatMap(accept -> accept.nodes().stream())
+        .filter(node -> node.nodeId() == nodeId)
+        .map(AwaitedNode::found)
+        .findFirst();
   }
 }

@@ -111,6 +111,11 @@ public final class BlockerTexts {
     if (reason instanceof Reason.RegisterSuperseded) {
       return "A node has promised to follow another watchdog.";
     }
+    if (reason instanceof Reason.TimelineConflict conflict) {
+      return format(
+          "This watchdog follows %s, but node %d is in %s, and neither has replaced the other.",
+          conflict.own(), conflict.nodeId(), conflict.other());
+    }
     if (reason instanceof Reason.RegisterBehind behind) {
       return format(
           "The register is out of date: it has view %s and epoch %s, but node %d has seen view %s"
@@ -144,6 +149,9 @@ public final class BlockerTexts {
             || reason instanceof Reason.JournalTooShort;
     if (reason instanceof Reason.RegisterSuperseded) {
       return "That watchdog is not active, and no node has reported a view. " + NO_FAILOVER;
+    }
+    if (reason instanceof Reason.TimelineConflict) {
+      return "Neither side changes the other, and both may serve, with different histories.";
     }
     return isDown ? NOT_SERVING : NO_FAILOVER;
   }

@@ -94,7 +94,14 @@ final class ColdStart {
 
   private Verdict start(View view, NodeWatch node) {
     Member primary = new Member(node.nodeId(), node.report().incarnation());
-    return NextView.coldStart(view, epoch.after(view), primary);
+    return NextView.coldStart(view, epoch.after(view), primary, !hasAllCommitted(view, node));
+  }
+
+  /** Returns whether the chosen node provably has every committed record (R3). */
+  private boolean hasAllCommitted(View view, NodeWatch chosen) {
+    Member last = new Member(view.primaryId(), view.incarnationOf(view.primaryId()));
+    return restartCheck.hasLostNothing(last, nodeOf(last))
+        && Stream.of(nodes.all()).noneMatch(other -> FailoverRule.isAhead(other, chosen));
   }
 
   private NodeWatch nodeOf(Member member) {

@@ -41,11 +41,7 @@ final class DecisionRule {
         switch (decision.kind()) {
           case FORCE -> true;
           case ACCEPT_REGISTER -> blocker.remedy(Remedy.AcceptRegister.class).isPresent();
-          case ACCEPT ->
-              blocker
-                  .remedy(Remedy.AcceptDirectories.class)
-                  .filter(accept -> AwaitedNode.ids(accept.nodes()).contains(decision.nodeId()))
-                  .isPresent();
+          case ACCEPT -> blocker.movedDirectory(decision.nodeId()).isPresent();
         };
     if (!isOffered) {
       throw new SpentDecisionException(OperatorTexts.nothingToAccept(decision.nodeId(), blocker));

@@ -1,7 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
+import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import java.util.LinkedHashMap;
@@ -16,8 +17,8 @@ final class JournalEnds {
   private final NodeTable nodes;
   private final int limit;
 
-  /** The position in each process's last registration request, from the oldest request on. */
-  private final Map<Long, Position> byProcess = new LinkedHashMap<>();
+  /** Each process's last registration request, from the oldest request on. */
+  private final Map<Long, RegistrationRequest> byProcess = new LinkedHashMap<>();
 
   JournalEnds(NodeTable nodes) {
     this.nodes = nodes;
@@ -26,7 +27,7 @@ final class JournalEnds {
 
   void onClaim(RegistrationRequest request) {
     byProcess.remove(request.processId());
-    byProcess.put(request.processId(), request.journal());
+    byProcess.put(request.processId(), request);
     if (byProcess.size() > limit) {
       byProcess.remove(byProcess.keySet().iterator().next());
     }
@@ -37,10 +38,20 @@ final class JournalEnds {
     NodeReport report = nodes.get(polled.nodeId()).report();
     boolean hasHeartbeat =
         polled.incarnation() != 0 && polled.incarnation() == report.incarnation();
-    return polled.withJournal(
-        hasHeartbeat
-            ? report.journal()
-            : byProcess.getOrDefault(polled.processId(), Position.START));
+    RegistrationRequest claim = byProcess.getOrDefault(polled.processId(), polled);
+    return polled.withJournal(hasHeartbeat ? report.journal() : claim.journal());
+  }
+
+  /** Returns a poll response with the sender's host name and path, which the frame lacks. */
+  Promise labelled(Promise promise) {
+    RegistrationRequest polled = promise.request();
+    StorageIdentity storage = byProcess.getOrDefault(polled.processId(), polled).storage();
+    return new Promise(
+        polled.at(storage),
+        promise.registerId(),
+        promise.silentNs(),
+        promise.kept(),
+        promise.newcomer());
   }
 
   TableSize tableSize() {

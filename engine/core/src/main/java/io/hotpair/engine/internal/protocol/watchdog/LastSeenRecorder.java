@@ -44,12 +44,15 @@ final class LastSeenRecorder {
   private void store(Member member, NodeReport report) {
     StorageIdentity storage = register.metadata().storage(member);
     LastSeen before = register.lastSeen(member.nodeId());
+    long timelineId = report.timeline().id();
+    before = before.timelineId() == timelineId ? before : LastSeen.NOTHING;
     LastSeen now =
         new LastSeen(
             storage == null ? "" : storage.bootId(),
             report.committedTo(),
             later(report.forcedTo(), before.forced()),
-            Math.max(report.ownVersion(), before.ownVersion()));
+            Math.max(report.ownVersion(), before.ownVersion()),
+            timelineId);
     if (!now.equals(before)) {
       register.note(member.nodeId(), now);
     }

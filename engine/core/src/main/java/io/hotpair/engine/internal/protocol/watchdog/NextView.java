@@ -25,7 +25,8 @@ import java.util.List;
  * </pre>
  *
  * <p>The version rises by one, except that FIRST_START, TAKEN_OVER and FORCED count from their
- * {@link Ballot}. {@link RestartEpoch} chooses the epoch of a cold start.
+ * {@link Ballot}. {@link RestartEpoch} chooses the epoch of a cold start. A view also gets a new
+ * epoch if it starts a timeline, or if a takeover has to overtake an abandoned epoch (R2).
  */
 final class NextView {
   private NextView() {}
@@ -35,9 +36,9 @@ final class NextView {
     return new Verdict.Grant(next, GrantReason.FIRST_START, first.nodeId());
   }
 
-  static Verdict.Grant coldStart(View view, long epoch, Member primary) {
+  static Verdict.Grant coldStart(View view, long epoch, Member primary, boolean mayLose) {
     View next = new View(view.version() + 1, epoch, primary.nodeId(), List.of(primary));
-    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId());
+    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId(), mayLose);
   }
 
   static Verdict.Grant dropped(View view, List<Member> kept, int droppedId) {
@@ -87,6 +88,11 @@ final class NextView {
 
   static View forced(long base, Member primary) {
     return new View(base + 1, base + 1, primary.nodeId(), List.of(primary), true);
+  }
+
+  /** Returns the same view in a new epoch. */
+  static View inNextEpoch(View view) {
+    return new View(view.version(), nextEpoch(view), view.primaryId(), view.members());
   }
 
   private static View withNextEpoch(View view, int primaryId, List<Member> members) {

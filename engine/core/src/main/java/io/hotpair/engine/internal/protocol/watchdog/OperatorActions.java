@@ -1,15 +1,19 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Plans and executes operators' decisions, such as a forced promotion. Each decision is executed at
@@ -18,10 +22,12 @@ import java.util.List;
 final class OperatorActions {
   private final SharedParts parts;
   private final Roles roles;
+  private final Timelines timelines;
 
   OperatorActions(SharedParts parts, Roles roles) {
     this.parts = parts;
     this.roles = roles;
+    timelines = parts.timelines();
   }
 
   /** See {@link WatchdogProtocol#planPromotion}. */
@@ -31,7 +37,9 @@ final class OperatorActions {
     }
     requireBlocker();
     requireSupportedWire();
-    return plan(nodeId, nowNs);
+    PromotionPlan plan = plan(nodeId, nowNs);
+    requireTimelines(plan.chosen().nodeId());
+    return plan;
   }
 
   private PromotionPlan plan(int nodeId, long nowNs) {
@@ -42,31 +50,51 @@ final class OperatorActions {
     PromotionPlan.Journal chosen =
         journals.stream()
             .filter(each -> each.isRunning() && (nodeId < 0 || each.nodeId() == nodeId))
-            .max(Comparator.comparing(PromotionPlan.Journal::end))
+            .sorted(
+                Comparator.comparing(each -> each.timeline().conflictsWith(timelines.current())))
+            .reduce(PromotionPlan.Journal::newerOf)
             .orElseThrow(() -> new IllegalStateException(OperatorTexts.notRunning(nodeId)));
     journals.remove(chosen);
-    Reason reason = parts.machine().blocker().map(Blocker::reason).orElse(null);
-    return new PromotionPlan(reason, chosen, List.copyOf(journals), parts.view().get().version());
+    Reason reason = timelines.conflict().or(this::blocker).map(Blocker::reason).orElse(null);
+    return new PromotionPlan(
+        reason,
+        chosen,
+        List.copyOf(journals),
+        parts.view().get().version(),
+        timelines.current(),
+        timelines.oldBuilds());
   }
 
   private PromotionPlan.Journal journal(NodeWatch node, long nowNs) {
     int nodeId = node.nodeId();
-    Position committed = parts.register().lastSeen(nodeId).committed();
-    RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);
+    Position committed = parts.register().lastSeen(nodeId).in(timelines.current()).committed();
+    RegistrationRequest waiting = waitingRequest(nodeId, nowNs);
     if (isAlive(node, nowNs)) {
       long incarnation = node.report().incarnation();
       StorageIdentity storage =
           waiting != null && waiting.incarnation() == incarnation
               ? waiting.storage()
               : parts.register().metadata().storage(new Member(nodeId, incarnation));
-      return new PromotionPlan.Journal(nodeId, true, storage, node.report().journal(), committed);
+      return new PromotionPlan.Journal(
+          nodeId, true, storage, node.report().journal(), committed, node.report().timeline());
     }
     if (waiting != null) {
       return new PromotionPlan.Journal(
-          nodeId, true, waiting.storage(), waiting.journal(), committed);
+          nodeId, true, waiting.storage(), waiting.journal(), committed, waiting.timeline());
     }
     Position end = node.isHeard() ? node.report().journal() : null;
-    return new PromotionPlan.Journal(nodeId, false, null, end, committed);
+    return new PromotionPlan.Journal(nodeId, false, null, end, committed, node.report().timeline());
+  }
+
+  private RegistrationRequest waitingRequest(int nodeId, long nowNs) {
+    RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);
+    return waiting != null ? waiting : timelines.conflictingClaim(nodeId, nowNs);
+  }
+
+  /** See {@link WatchdogProtocol#blocker}. */
+  Optional<Blocker> blocker() {
+    Optional<Blocker> blocker = parts.machine().blocker();
+    return blocker.isPresent() ? blocker : timelines.conflict();
   }
 
   /**
@@ -74,9 +102,7 @@ final class OperatorActions {
    */
   Blocker requireBlocker() {
     WatchdogState state = parts.machine().state();
-    return parts
-        .machine()
-        .blocker()
+    return blocker()
         .orElseThrow(
             () ->
                 state.hasDeadline()
@@ -136,6 +162,7 @@ final class OperatorActions {
   boolean force(int nodeId, long nowNs) {
     NodeWatch node = parts.nodes().get(nodeId);
     requireSupportedWire();
+    requireTimelines(nodeId);
     if (!isAlive(node, nowNs)) {
       if (!roles.active().isForcing(nodeId)) {
         allowRegistration(nodeId, nowNs);
@@ -147,7 +174,8 @@ final class OperatorActions {
     View view =
         NextView.forced(Ballot.base(ballot), new Member(nodeId, node.report().incarnation()));
     RegisterContent content = roles.current().forcedContent(ballot, view, nowNs);
-    roles.activate(content, GrantReason.FORCED, nowNs);
+    ClusterMetadata metadata = content.metadata().starting(timelines.afterAll(view.epoch()));
+    roles.activate(content.with(view, metadata), GrantReason.FORCED, nowNs);
     parts.events().forced(view, OperatorTexts.loss(plan), nowNs);
     return true;
   }
@@ -157,18 +185,33 @@ final class OperatorActions {
    * first step in a forced promotion of such a process.
    */
   private void allowRegistration(int nodeId, long nowNs) {
-    RegistrationRequest waiting = roles.current().waitingRequest(nodeId, nowNs);
+    RegistrationRequest waiting = waitingRequest(nodeId, nowNs);
     if (waiting == null) {
       throw new IllegalStateException(OperatorTexts.notRunning(nodeId));
     }
-    if (roles.isActive()) {
+    boolean isCovered = timelines.current().covers(waiting.timeline());
+    if (roles.isActive() && isCovered) {
       roles.active().acceptDirectory(nodeId, nowNs);
       roles.active().beginForcing(waiting, nowNs);
     } else {
       RegisterContent content =
           roles.current().forcedContent(parts.ballots().draw(), View.NONE, nowNs);
+      // The process registers only with a watchdog whose timeline covers its own.
+      Timeline timeline = isCovered ? timelines.current() : waiting.timeline();
+      ClusterMetadata metadata = content.metadata().in(timeline, 0);
+      if (!isCovered && waiting.incarnation() != 0) {
+        // The other side's watchdog has registered the process, whose heartbeats must count here.
+        Member process = new Member(nodeId, waiting.incarnation());
+        metadata = metadata.with(List.of(new ProcessRegistration(process, waiting.storage())));
+      }
       roles.active().beginForcing(waiting, nowNs);
-      roles.activate(content, GrantReason.FORCED, nowNs);
+      roles.activate(content.with(View.NONE, metadata), GrantReason.FORCED, nowNs);
+    }
+  }
+
+  private void requireTimelines(int nodeId) {
+    if (timelines.oldBuilds().contains(nodeId)) {
+      throw new IllegalArgumentException(OperatorTexts.withoutTimelines(nodeId));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.ProcessIds;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
@@ -26,11 +28,17 @@ public final class OperatorTexts {
         .sorted(Comparator.comparingInt(PromotionPlan.Journal::nodeId))
         .forEach(journal -> lines.add("  " + describe(journal)));
     lines.add(loss(plan));
+    if (!plan.oldBuilds().isEmpty()) {
+      lines.add(
+          "These processes run an older build, and can take part again only after an upgrade: "
+              + String.join(", ", plan.oldBuilds().stream().map(ProcessIds::name).toList())
+              + ".");
+    }
     lines.add(
         BlockerTexts.format(
-            "This makes node %d the primary and the only member. Nodes that return later truncate"
-                + " their journals to match it. First make sure that the nodes and watchdogs that"
-                + " do not respond are stopped, or there will be two primaries.",
+            "This makes node %d the primary and the only member. Nodes that return later adopt its"
+                + " history, and keep their own in 'given-up'. First make sure that the nodes and"
+                + " watchdogs that do not respond are stopped, or there will be two primaries.",
             plan.chosen().nodeId()));
     return String.join("\n", lines);
   }
@@ -53,6 +61,14 @@ public final class OperatorTexts {
   static String loss(PromotionPlan plan) {
     Position end = plan.chosen().end();
     StringBuilder text = new StringBuilder("Any operation after " + at(end) + " is LOST.");
+    Timeline timeline = plan.chosen().timeline();
+    if (!timeline.covers(plan.timeline())) {
+      text.append(" So is every operation of ").append(plan.timeline()).append('.');
+    }
+    if (plan.reason() instanceof Reason.TimelineConflict conflict
+        && !timeline.covers(conflict.other())) {
+      text.append(" So is every operation of ").append(conflict.other()).append('.');
+    }
     if (plan.chosen().committed().compareTo(end) > 0) {
       text.append(hadCommitted(plan.chosen()));
     }
@@ -63,6 +79,10 @@ public final class OperatorTexts {
       text.append(" Node ").append(other.nodeId());
       if (other.end() == null) {
         text.append(" has not reported, and may have such operations.");
+      } else if (!other.timeline().is(timeline)) {
+        text.append(" was last in ")
+            .append(other.timeline())
+            .append(", and loses what only it has.");
       } else if (other.end().compareTo(end) > 0) {
         text.append(" has operations up to ").append(at(other.end())).append('.');
       } else if (other.isRunning()) {
@@ -139,6 +159,13 @@ public final class OperatorTexts {
     return nodeId < 0
         ? "no node is running. Start the nodes that you have first"
         : "node " + nodeId + " is not running. Start it first";
+  }
+
+  static String withoutTimelines(int nodeId) {
+    return "node "
+        + nodeId
+        + " runs an older build, in which a returning node could undo the promotion. Restart it"
+        + " with this watchdog's build first";
   }
 
   static String notElsewhere(int nodeId) {

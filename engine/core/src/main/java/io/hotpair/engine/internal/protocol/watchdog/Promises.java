@@ -82,7 +82,7 @@ final class Promises {
           other.view().version() == version
               && !other.equals(answer)
               && (newcomer == null || newcomer.equals(other.promise().newcomer()));
-      if (isEquivalent || other.view().version() > version) {
+      if (isEquivalent || other.promise().kept().isAfter(answer.promise().kept())) {
         return true;
       }
     }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import java.util.List;
 
 /**
@@ -11,8 +12,16 @@ import java.util.List;
  * @param chosen the journal of the node that would become the only member.
  * @param others the journals of all other nodes.
  * @param version the version of the view for which the plan is valid.
+ * @param timeline the newest timeline that the watchdog follows.
+ * @param oldBuilds the ids of the processes whose builds know no timelines.
  */
-public record PromotionPlan(Reason reason, Journal chosen, List<Journal> others, long version) {
+public record PromotionPlan(
+    Reason reason,
+    Journal chosen,
+    List<Journal> others,
+    long version,
+    Timeline timeline,
+    List<Integer> oldBuilds) {
   /**
    * What the watchdog knows about a node's journal.
    *
@@ -20,9 +29,24 @@ public record PromotionPlan(Reason reason, Journal chosen, List<Journal> others,
    * @param end the last position in the journal at the node's last report, or null if the node has
    *     not reported.
    * @param committed the last position that the register recorded as committed on that node.
+   * @param timeline the timeline that the node last reported.
    */
   public record Journal(
-      int nodeId, boolean isRunning, StorageIdentity storage, Position end, Position committed) {}
+      int nodeId,
+      boolean isRunning,
+      StorageIdentity storage,
+      Position end,
+      Position committed,
+      Timeline timeline) {
+    /** Returns the newer journal: by timeline first, then by position (R2). */
+    Journal newerOf(Journal other) {
+      boolean isOtherNewer =
+          timeline.is(other.timeline)
+              ? other.end.compareTo(end) > 0
+              : other.timeline.descendsFrom(timeline);
+      return isOtherNewer ? other : this;
+    }
+  }
 
   /** Returns the decision that executes this plan. */
   public OperatorDecision decision() {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
@@ -189,6 +190,19 @@ public sealed interface Reason {
     @Override
     public String code() {
       return "REGISTER_SUPERSEDED";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.ForcePromotion());
+    }
+  }
+
+  /** Neither this watchdog's timeline nor a node's is known to have replaced the other (R2). */
+  record TimelineConflict(Timeline own, int nodeId, Timeline other) implements Reason {
+    @Override
+    public String code() {
+      return "TIMELINE_CONFLICT";
     }
 
     @Override

@@ -66,8 +66,7 @@ public interface Register {
   boolean isMoved();
 
   /**
-   * Atomically and durably replaces the register's whole content. The new id must be a higher
-   * ballot than all earlier ids.
+   * Atomically and durably replaces the register's whole content. The id must not fall.
    *
    * @throws RegisterException if it is unknown whether the content was stored; see {@link
    *     #compareAndSet}.
@@ -107,7 +106,9 @@ public interface Register {
         former(),
         metadata.registrations(),
         metadata.forcedNodeId(),
-        metadata.wireVersion());
+        metadata.wireVersion(),
+        metadata.timeline(),
+        metadata.lossEpoch());
   }
 
   /** Returns the positions that were last recorded for a node with {@link #note}. */

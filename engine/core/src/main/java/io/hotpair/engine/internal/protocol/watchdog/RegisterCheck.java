@@ -18,6 +18,7 @@ final class RegisterCheck {
   private static final int MAX_REPORTED = 64;
 
   private final NodeTable nodes;
+  private final Timelines timelines;
   private final WatchdogEvents events;
   private final Set<Integer> reportedUnlisted = new HashSet<>();
 
@@ -27,7 +28,8 @@ final class RegisterCheck {
    */
   private final NodeReport unlisted = new NodeReport();
 
-  RegisterCheck(NodeTable nodes, WatchdogEvents events) {
+  RegisterCheck(NodeTable nodes, Timelines timelines, WatchdogEvents events) {
+    this.timelines = timelines;
     this.nodes = nodes;
     this.events = events;
   }
@@ -71,11 +73,11 @@ final class RegisterCheck {
 
   /**
    * Returns a node's heartbeat that reports a later version or epoch than the given view, or null
-   * if there is none.
+   * if there is none. The numbers of other timelines do not count (R2).
    */
   NodeReport findAhead(View view) {
     for (NodeWatch node : nodes.all()) {
-      if (isAhead(node.report(), view)) {
+      if (node.report().timeline().is(timelines.current()) && isAhead(node.report(), view)) {
         return node.report();
       }
     }

@@ -38,7 +38,7 @@ record RegisterContent(
       }
     }
     ClusterMetadata own = register.metadata();
-    boolean isBehind = stored.view().version() > register.read().version();
+    boolean isBehind = stored.isAfter(register.kept(register.read()));
     return new ClusterMetadata(
         Math.max(own.lastIncarnation(), Ballot.base(ballot)),
         isBehind || own.configuration() == null
@@ -47,6 +47,12 @@ record RegisterContent(
         ProcessRegistration.atMost(ClusterMetadata.MAX_REGISTRATIONS, all, stored::needs),
         ballot,
         isBehind ? stored.forcedNodeId() : own.forcedNodeId(),
-        wireVersion);
+        wireVersion,
+        stored.timeline(),
+        stored.lossEpoch());
+  }
+
+  RegisterContent with(View other, ClusterMetadata next) {
+    return new RegisterContent(ballot, clusterId, other, former, next);
   }
 }

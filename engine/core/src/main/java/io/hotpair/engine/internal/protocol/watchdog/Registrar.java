@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -169,7 +170,8 @@ final class Registrar {
         register.clusterId(),
         register.id(),
         register.metadata().configuration(),
-        reason);
+        reason,
+        register.metadata().timeline());
   }
 
   private long issueIncarnation(RegistrationRequest request, View view, long nowNs) {
@@ -244,6 +246,13 @@ final class Registrar {
   String mismatch(RegistrationRequest request, View view, long nowNs) {
     if (request.clusterId() != 0 && request.clusterId() != register.clusterId()) {
       return RejectionTexts.otherCluster(request, register.clusterId());
+    }
+    Timeline timeline = register.metadata().timeline();
+    if (!timeline.covers(request.timeline())) {
+      return RejectionTexts.otherTimeline(request, timeline);
+    }
+    if (!timeline.isRoot() && request.wire().newest() < Timeline.FIRST_WIRE_VERSION) {
+      return RejectionTexts.withoutTimelines(request, timeline);
     }
     if (request.registerId() > register.id()) {
       return RejectionTexts.newerRegister(request);
@@ -372,22 +381,28 @@ final class Registrar {
     return waiting == null ? null : waiting.storage();
   }
 
-  /**
-   * Implements {@link Role#acceptDirectory}. A process that was rejected because of its directory
-   * is registered at its next request.
-   */
-  void acceptDirectory(int nodeId, View view, long nowNs) {
+  /** Returns the other directory in which a node is running, and throws if there is none. */
+  StorageIdentity otherDirectory(int nodeId, View view, long nowNs) {
     Member needed = FormerMembers.neededAs(nodeId, view, register.former());
     StorageIdentity found =
         successorStorage(needed != null ? needed : new Member(nodeId, 0), nowNs);
     if (found == null) {
       throw new IllegalStateException(OperatorTexts.notElsewhere(nodeId));
     }
+    return found;
+  }
+
+  /**
+   * Implements {@link Role#acceptDirectory}. A process that was rejected because of its directory
+   * is registered at its next request.
+   */
+  void acceptDirectory(int nodeId, StorageIdentity found) {
     List<ProcessRegistration> registrations = new ArrayList<>(register.metadata().registrations());
     registrations.replaceAll(
         registration ->
             registration.member().nodeId() == nodeId
-                ? new ProcessRegistration(registration.member(), found)
+                ? new ProcessRegistration(
+                    registration.member(), registration.storage().movedTo(found))
                 : registration);
     register.keep(register.metadata().with(registrations));
   }

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.ProcessIds;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,19 @@ final class RejectionTexts {
         "The directory of %s belongs to cluster %016x, but the watchdog's register belongs to"
             + " cluster %016x. Correct hotpair.dir of the node or of the watchdog.",
         request.storage().label(), request.clusterId(), clusterId);
+  }
+
+  static String otherTimeline(RegistrationRequest request, Timeline timeline) {
+    return BlockerTexts.format(
+        "The directory of %s is in %s, which the cluster's history (%s) does not include. Move its"
+            + " content away, and start the process again.",
+        request.storage().label(), request.timeline(), timeline);
+  }
+
+  static String withoutTimelines(RegistrationRequest request, Timeline timeline) {
+    return BlockerTexts.format(
+        "The cluster is in %s, which the build of %s cannot store. Upgrade that process.",
+        timeline, request.storage().label());
   }
 
   static String newerRegister(RegistrationRequest request) {

@@ -54,7 +54,7 @@ final class RestartCheck {
     if (isRecreated(chosen)) {
       return new Reason.DirectoryRecreated(nodeId, storage);
     }
-    long expectedVersion = register.lastSeen(nodeId).ownVersion();
+    long expectedVersion = lastSeen(chosen).ownVersion();
     if (chosen.report().ownVersion() < expectedVersion) {
       return new Reason.DirectoryRolledBack(
           nodeId, storage, chosen.report().ownVersion(), expectedVersion);
@@ -86,10 +86,9 @@ final class RestartCheck {
    * that was fsynced.
    */
   private Position mustHaveSurvived(NodeWatch node) {
-    LastSeen seen = register.lastSeen(node.nodeId());
+    LastSeen seen = lastSeen(node);
     StorageIdentity present = presentStorage(node);
-    boolean isSameBoot =
-        present != null && !present.bootId().isEmpty() && present.bootId().equals(seen.bootId());
+    boolean isSameBoot = present != null && seen.isSameBoot(present);
     return isSameBoot && seen.committed().compareTo(seen.forced()) > 0
         ? seen.committed()
         : seen.forced();
@@ -97,5 +96,9 @@ final class RestartCheck {
 
   private StorageIdentity presentStorage(NodeWatch node) {
     return register.metadata().storage(new Member(node.nodeId(), node.report().incarnation()));
+  }
+
+  private LastSeen lastSeen(NodeWatch node) {
+    return register.lastSeen(node.nodeId()).in(register.metadata().timeline());
   }
 }

@@ -39,11 +39,19 @@ final class Roles {
   }
 
   /**
-   * Handles a ballot that a node has reported. If that ballot is higher than the register's ballot,
-   * an active watchdog becomes a standby (W5).
+   * Handles a ballot that a process has reported, after {@link Timelines} has seen the report. An
+   * active watchdog becomes a standby if the ballot or the timeline is newer than its own (W5). It
+   * also does so if an abandoned journal has a higher epoch, because only a takeover may raise its
+   * numbers (R2).
    */
   void onBallot(long ballot, long nowNs) {
-    if (ballot > parts.register().id() && isActive()) {
+    Register register = parts.register();
+    Timelines timelines = parts.timelines();
+    boolean isOutnumbered =
+        timelines.abandonedEpoch() > register.read().epoch()
+            && !parts.machine().is(WatchdogState.FORCING);
+    boolean isAbandoned = !timelines.current().is(register.metadata().timeline());
+    if (isActive() && (ballot > register.id() || isAbandoned || isOutnumbered)) {
       stepDown(new Reason.RegisterSuperseded(), nowNs);
     }
   }
@@ -71,6 +79,7 @@ final class Roles {
         content.view(),
         content.former(),
         content.metadata());
+    parts.timelines().enter(register.metadata().timeline());
     current = active;
     active.onActivated(content.view(), reason, nowNs);
   }

@@ -20,6 +20,7 @@ record SharedParts(
     Progress progress,
     RegisterCheck registerCheck,
     Ballots ballots,
+    Timelines timelines,
     CurrentView view,
     StateMachine machine) {
 
@@ -31,6 +32,8 @@ record SharedParts(
       WatchdogTimings timings,
       long nowNs) {
     NodeTable nodes = new NodeTable(register.nodeIds(), timings, nowNs);
+    Timelines timelines =
+        new Timelines(register.metadata().timeline(), events, timings.takeoverPatienceNs());
     return new SharedParts(
         register,
         roster,
@@ -40,8 +43,9 @@ record SharedParts(
         nodes,
         new Suspicion(nodes, timings, events, nowNs),
         new Progress(nodes, timings, events),
-        new RegisterCheck(nodes, events),
+        new RegisterCheck(nodes, timelines, events),
         new Ballots(register),
+        timelines,
         new CurrentView(register.read()),
         new StateMachine(events));
   }

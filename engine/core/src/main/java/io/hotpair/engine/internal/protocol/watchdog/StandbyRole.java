@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
@@ -12,6 +13,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The behavior of a standby watchdog, including its takeover (W3, W6). The standby polls the nodes.
@@ -53,6 +55,9 @@ final class StandbyRole implements Role {
   private long polledAtNs;
   private boolean hasNews;
 
+  /** The newest view that the register has or that a node has reported. */
+  private StoredView learned;
+
   /** The earliest time for the next takeover, unless an operator vouches for it. */
   private long nextBidNs;
 
@@ -70,11 +75,12 @@ final class StandbyRole implements Role {
     machine = parts.machine();
     timeoutNs = parts.timings().takeoverPatienceNs();
     pollIntervalNs = timeoutNs / POLLS_PER_TIMEOUT;
+    learned = register.kept(register.read());
     sinceNs = nowNs;
     nextBidNs = nowNs;
     polledAtNs = nowNs - pollIntervalNs;
     promises = new Promises(FRESH_POLLS * pollIntervalNs);
-    quorum = new TakeoverQuorum(register, promises);
+    quorum = new TakeoverQuorum(register, promises, parts.timelines());
     newProcesses = new NewProcesses(timeoutNs);
     journalEnds = new JournalEnds(parts.nodes());
     failover = new OverdueFailover(parts.nodes(), OVERDUE_TIMEOUTS * timeoutNs, nowNs);
@@ -111,7 +117,7 @@ final class StandbyRole implements Role {
   @Override
   public void onPromise(Promise promise, long nowNs) {
     parts.ballots().observe(promise);
-    quorum.add(promise, nowNs);
+    quorum.add(journalEnds.labelled(promise), nowNs);
     hasNews = true;
     if (isPreparing() && isBallotTooLow(promise)) {
       if (promise.registerId() > ballot) {
@@ -149,7 +155,7 @@ final class StandbyRole implements Role {
 
   private void poll(long nowNs) {
     polledAtNs = nowNs;
-    parts.sender().ask(isPreparing() ? ballot : POLL_ONLY);
+    parts.sender().ask(isPreparing() ? ballot : POLL_ONLY, parts.timelines().current());
   }
 
   private void review(long nowNs) {
@@ -157,8 +163,10 @@ final class StandbyRole implements Role {
     NodeReport ahead = parts.registerCheck().findAhead(parts.view().get());
     List<Integer> unlisted =
         NodeListRule.missing(register.nodeIds(), stored.view(), stored.former());
-    learn(stored.view());
-    if (stored.view().version() == 0 && !isNewCluster()) {
+    learn(stored);
+    if (parts.timelines().isUndecided(register.metadata().timeline())) {
+      block(parts.timelines().conflict().orElseThrow(), nowNs);
+    } else if (stored.view().version() == 0 && !isNewCluster()) {
       blockAfterDeadline(withoutStoredView(nowNs), nowNs);
     } else if (!parts.roster().supports(wireVersion())) {
       block(Blocker.of(new Reason.WireUnsupported(parts.roster().wire(), wireVersion())), nowNs);
@@ -172,10 +180,11 @@ final class StandbyRole implements Role {
   }
 
   /** Follows the views that the nodes report, for status output and operators' decisions. */
-  private void learn(View stored) {
-    if (stored.version() > parts.view().get().version()
-        && NodeListRule.missing(register.nodeIds(), stored, List.of()).isEmpty()) {
-      parts.view().set(stored);
+  private void learn(StoredView stored) {
+    if (stored.isAfter(learned)
+        && NodeListRule.missing(register.nodeIds(), stored.view(), List.of()).isEmpty()) {
+      learned = stored;
+      parts.view().set(stored.view());
     }
   }
 
@@ -228,7 +237,7 @@ final class StandbyRole implements Role {
   private boolean isTakeoverFutile(StoredView stored, NodeReport ahead) {
     View own = register.read();
     return Ballot.base(register.id()) != 0
-        && stored.view().version() <= own.version()
+        && !stored.isAfter(register.kept(own))
         && RegisterCheck.hasLaterEpoch(ahead, own);
   }
 
@@ -236,12 +245,27 @@ final class StandbyRole implements Role {
     List<AwaitedNode> missing =
         quorum.missing(stored, answer -> answer.promise().registerId() == ballot, nowNs);
     if (missing.isEmpty()) {
-      View view = NextView.takenOver(Ballot.base(ballot), stored.view());
-      List<Member> former = view.version() == 0 ? List.of() : stored.former();
-      roles.activate(quorum.content(ballot, view, former, nowNs), GrantReason.TAKEN_OVER, nowNs);
+      roles.activate(takenOver(stored, nowNs), GrantReason.TAKEN_OVER, nowNs);
     } else if (machine.isOverdue(nowNs) || machine.is(WatchdogState.PREPARE_BLOCKED)) {
       machine.block(WatchdogState.PREPARE_BLOCKED, withoutPromises(stored, missing, nowNs), nowNs);
     }
+  }
+
+  private RegisterContent takenOver(StoredView stored, long nowNs) {
+    View view = NextView.takenOver(Ballot.base(ballot), stored.view());
+    if (view.version() == 0) {
+      return quorum.content(ballot, view, List.of(), nowNs);
+    }
+    RegisterContent content = quorum.content(ballot, view, stored.former(), nowNs);
+    ClusterMetadata metadata = content.metadata();
+    View renewed = NextView.inNextEpoch(view);
+    List<Member> needed = Stream.concat(view.members().stream(), stored.former().stream()).toList();
+    if (AcceptanceRule.isDue(metadata, needed, parts.timelines())) {
+      return content.with(renewed, AcceptanceRule.start(metadata, renewed));
+    }
+    return parts.timelines().abandonedEpoch() > view.epoch()
+        ? content.with(renewed, metadata)
+        : content;
   }
 
   private Blocker withoutPromises(StoredView stored, List<AwaitedNode> missing, long nowNs) {
@@ -321,7 +345,7 @@ final class StandbyRole implements Role {
   @Override
   public int forcedNodeId() {
     StoredView stored = quorum.highestView();
-    return stored.view().version() > register.read().version()
+    return stored.isAfter(register.kept(register.read()))
         ? stored.forcedNodeId()
         : register.metadata().forcedNodeId();
   }
@@ -335,7 +359,10 @@ final class StandbyRole implements Role {
     return promises
         .running(nodeId, nowNs)
         .map(journalEnds::complete)
-        .max(Comparator.comparing(RegistrationRequest::journal))
+        .max(
+            Comparator.comparing(
+                    (RegistrationRequest each) -> each.timeline().is(parts.timelines().current()))
+                .thenComparing(RegistrationRequest::journal))
         .orElse(isUnused ? newProcesses.running(nodeId, nowNs) : null);
   }
 
@@ -358,7 +385,9 @@ final class StandbyRole implements Role {
 
   @Override
   public void acceptDirectory(int nodeId, long nowNs) {
-    if (waitingRequest(nodeId, nowNs) == null) {
+    boolean isOffered =
+        machine.blocker().flatMap(blocker -> blocker.movedDirectory(nodeId)).isPresent();
+    if (!isOffered && waitingRequest(nodeId, nowNs) == null) {
       throw new IllegalStateException(OperatorTexts.notRunning(nodeId));
     }
     quorum.acceptDirectory(nodeId);

@@ -27,17 +27,19 @@ import java.util.stream.Stream;
 final class TakeoverQuorum {
   private final Register register;
   private final Promises promises;
+  private final Timelines timelines;
   private final Set<Integer> acceptedNodeIds = new HashSet<>();
   private boolean isOperatorVouching;
   private int storedWireVersion;
 
-  TakeoverQuorum(Register register, Promises promises) {
+  TakeoverQuorum(Register register, Promises promises, Timelines timelines) {
+    this.timelines = timelines;
     this.register = register;
     this.promises = promises;
   }
 
   void add(Promise promise, long nowNs) {
-    if (isOperatorVouching && promise.kept().view().version() > highestView().view().version()) {
+    if (isOperatorVouching && promise.kept().isAfter(highestView())) {
       // The operator decided for an older view, and a decision counts once (I5).
       isOperatorVouching = false;
       acceptedNodeIds.clear();
@@ -86,7 +88,7 @@ final class TakeoverQuorum {
   StoredView highestView() {
     StoredView highest = isOperatorVouching ? register.kept(register.read()) : StoredView.NONE;
     for (Answer answer : promises.all()) {
-      if (answer.view().version() > highest.view().version()) {
+      if (answer.promise().kept().isAfter(highest)) {
         highest = answer.promise().kept();
       }
     }
@@ -99,7 +101,13 @@ final class TakeoverQuorum {
    */
   List<AwaitedNode> missing(StoredView stored, Predicate<Answer> condition, long nowNs) {
     Map<Integer, AwaitedNode> missing = new TreeMap<>();
-    for (ProcessRegistration registration : needed(stored)) {
+    List<ProcessRegistration> needed = needed(stored);
+    if (!stored.timeline().is(timelines.current())) {
+      // The newer timeline is void only if none of its members has stored it (R2).
+      StoredView own = register.kept(register.read());
+      needed.addAll(needed(own.timeline().is(timelines.current()) ? own : StoredView.NONE));
+    }
+    for (ProcessRegistration registration : needed) {
       if (promises.all().stream()
           .noneMatch(each -> speaksFor(registration, each.request()) && condition.test(each))) {
         Member member = registration.member();
@@ -182,7 +190,7 @@ final class TakeoverQuorum {
   /** Returns the content to write to the register for a new ballot (W4). */
   RegisterContent content(long ballot, View view, List<Member> former, long nowNs) {
     StoredView stored = highestView();
-    boolean isBehind = stored.view().version() > register.read().version();
+    boolean isBehind = stored.isAfter(register.kept(register.read()));
     List<ProcessRegistration> registrations =
         withAcceptedStorages(isBehind ? stored.registrations() : ownRegistrationsFor(stored));
     List<Answer> relevant =
@@ -238,7 +246,11 @@ final class TakeoverQuorum {
                 each.request().nodeId() == nodeId
                     && hasDirectory(registration.storage(), each.request()))
         .max((one, other) -> Long.signum(one.atNs() - other.atNs()))
-        .map(latest -> new ProcessRegistration(registration.member(), latest.request().storage()))
+        .map(
+            latest ->
+                new ProcessRegistration(
+                    registration.member(),
+                    registration.storage().movedTo(latest.request().storage())))
         .orElse(registration);
   }
 }

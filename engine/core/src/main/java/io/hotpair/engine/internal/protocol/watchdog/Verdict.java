@@ -19,9 +19,13 @@ sealed interface Verdict {
 
   /**
    * The watchdog should issue the view {@code next}. {@code nodeId} identifies the node that the
-   * change concerns.
+   * change concerns. {@code mayLose} means that the new primary may lack committed records (R3).
    */
-  record Grant(View next, GrantReason reason, int nodeId) implements Verdict {}
+  record Grant(View next, GrantReason reason, int nodeId, boolean mayLose) implements Verdict {
+    Grant(View next, GrantReason reason, int nodeId) {
+      this(next, reason, nodeId, false);
+    }
+  }
 
   /** The watchdog cannot safely issue any view. */
   record Block(Blocker blocker) implements Verdict {}

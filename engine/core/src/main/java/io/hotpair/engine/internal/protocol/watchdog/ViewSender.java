@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.View;
 
 /**
@@ -21,9 +22,10 @@ public interface ViewSender {
 
   /**
    * Asks all nodes for their stored view. If {@code registerId} is not 0, also asks them to promise
-   * to reject views from any lower ballot (W2).
+   * to reject views from any lower ballot (W2). A node promises only if {@code timeline} covers its
+   * own (R2).
    */
-  default void ask(long registerId) {}
+  default void ask(long registerId, Timeline timeline) {}
 
   /** Answers a request to register. */
   default void answer(RegistrationRequest request, RegistrationResponse answer) {}

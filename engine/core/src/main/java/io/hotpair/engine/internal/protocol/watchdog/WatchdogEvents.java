@@ -17,6 +17,12 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** The watchdog is blocked, or its blocker has changed. */
   default void blocked(Blocker blocker, long atNs) {}
 
+  /** A node is in a conflicting timeline. This does not block the watchdog's own timeline. */
+  default void conflict(Blocker conflict, long atNs) {}
+
+  /** No running node is in a conflicting timeline any more. */
+  default void conflictResolved(long atNs) {}
+
   /** The blocker is resolved. */
   default void resumed(long atNs) {}
 

@@ -33,6 +33,7 @@ public final class WatchdogProtocol {
   private final NodeTable nodes;
   private final Suspicion suspicion;
   private final Roles roles;
+  private final Timelines timelines;
   private final OperatorActions operator;
   private final LastSeenRecorder lastSeen;
 
@@ -47,6 +48,7 @@ public final class WatchdogProtocol {
     timings.conclude();
     parts = SharedParts.create(register, roster, sender, events, timings, nowNs);
     nodes = parts.nodes();
+    timelines = parts.timelines();
     suspicion = parts.suspicion();
     parts.progress().restart(suspicion.audibleNs(nowNs), nowNs);
     lastSeen = new LastSeenRecorder(register, nodes, timings.noteIntervalNs(), nowNs);
@@ -64,9 +66,16 @@ public final class WatchdogProtocol {
     NodeWatch node = nodes.find(report.nodeId());
     if (node != null) {
       parts.ballots().observe(report);
-      roles.onBallot(report.registerId(), nowNs);
-      roles.current().onHeartbeat(node, report, nowNs);
+      if (timelines.onNode(report.nodeId(), report.timeline(), report.lastEpoch(), nowNs)) {
+        roles.onBallot(report.registerId(), nowNs);
+        roles.current().onHeartbeat(node, report, nowNs);
+      }
     } else if (report.role() == NodeRole.OBSERVER) {
+      if (timelines.current().descendsFrom(report.timeline())) {
+        parts.ballots().observe(report);
+        timelines.onProcess(report.timeline(), report.lastEpoch());
+        roles.onBallot(report.registerId(), nowNs);
+      }
       observers().onHeartbeat(report, nowNs);
     } else {
       parts.registerCheck().onUnlistedHeartbeat(report, parts.register().id(), nowNs);
@@ -77,9 +86,29 @@ public final class WatchdogProtocol {
   public void onClaim(RegistrationRequest request, long nowNs) {
     if (!request.isObserver() && nodes.find(request.nodeId()) != null) {
       suspicion.onClaim(nowNs);
+      parts.ballots().observe(request);
+      timelines.onBuild(request.nodeId(), request.wire().newest());
+      if (!timelines.onNode(
+          request.nodeId(), request.timeline(), request.journal().epoch(), nowNs)) {
+        refuseConflicting(request, nowNs);
+        return;
+      }
+      roles.onBallot(request.registerId(), nowNs);
+    } else if (request.isObserver() && timelines.current().descendsFrom(request.timeline())) {
+      // An observer of the abandoned side can follow this timeline only under a higher ballot.
+      parts.ballots().observe(request);
+      timelines.onProcess(request.timeline(), request.journal().epoch());
       roles.onBallot(request.registerId(), nowNs);
     }
     roles.current().onClaim(request, nowNs);
+  }
+
+  private void refuseConflicting(RegistrationRequest request, long nowNs) {
+    timelines.onConflictingClaim(request, nowNs);
+    if (request.incarnation() == 0) {
+      String why = BlockerTexts.describe(timelines.conflict().orElseThrow());
+      parts.sender().answer(request, roles.active().registrar().reject(why));
+    }
   }
 
   /**
@@ -87,6 +116,7 @@ public final class WatchdogProtocol {
    * arrive indirectly, through the nodes.
    */
   public void onSpeaks(int speakerId, long incarnation, int oldest, int newest, long nowNs) {
+    timelines.onBuild(speakerId, newest);
     roles.active().wire().onSpeaks(speakerId, incarnation, oldest, newest, nowNs);
   }
 
@@ -95,7 +125,10 @@ public final class WatchdogProtocol {
    * view and the ballot that the node follows.
    */
   public void onPromise(Promise promise, long nowNs) {
-    if (nodes.find(promise.request().nodeId()) != null) {
+    int nodeId = promise.request().nodeId();
+    if (!roles.isActive()
+        && nodes.find(nodeId) != null
+        && timelines.onNode(nodeId, promise.kept().timeline(), 0, nowNs)) {
       roles.current().onPromise(promise, nowNs);
     }
   }
@@ -127,6 +160,7 @@ public final class WatchdogProtocol {
   public void onTick(long nowNs) {
     boolean hasNewSuspect = suspicion.onTick(view(), nowNs);
     hasNewSuspect |= parts.progress().onTick(view(), suspicion.audibleNs(nowNs), nowNs);
+    timelines.onTick(nowNs);
     roles.current().onTick(hasNewSuspect, nowNs);
     lastSeen.onTick(view(), nowNs);
     Invariants.check(roles.isActive() == state().isActive(), "the role matches the state");
@@ -249,9 +283,12 @@ public final class WatchdogProtocol {
     return parts.machine().deadlineNs();
   }
 
-  /** Returns why the watchdog is blocked and the remedies, or empty if it is not blocked. */
+  /**
+   * Returns why the watchdog is blocked and the remedies, or empty if it is not blocked. A conflict
+   * between timelines counts, even while this timeline serves.
+   */
   public Optional<Blocker> blocker() {
-    return parts.machine().blocker();
+    return operator.blocker();
   }
 
   /** Whether this watchdog is in one of the standby states. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
@@ -34,6 +35,8 @@ class BlockerTextsTest {
               new Reason.NoStoredView(),
               new Reason.RegisterMoved(4),
               new Reason.RegisterSuperseded(),
+              new Reason.TimelineConflict(
+                  new Timeline(7, List.of()), 1, new Timeline(9, List.of())),
               new Reason.RegisterBehind(View.NONE, 1, 4, 2),
               new Reason.JournalWithoutRegister(1, new Position(1, 9)),
               new Reason.WireUnsupported(new WireVersions(5, 6), 4))

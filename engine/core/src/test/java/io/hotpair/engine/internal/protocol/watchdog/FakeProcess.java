@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
@@ -16,7 +17,7 @@ import java.util.List;
 /** A node process that registers, sends heartbeats and installs views. */
 final class FakeProcess {
   static final ClusterConfiguration TERMS = new ClusterConfiguration(512, 64, 64);
-  static final WireVersions FIRST_WIRE = new WireVersions(4, 4);
+  static final WireVersions FIRST_WIRE = new WireVersions(6, 6);
 
   final int nodeId;
   final long processId;
@@ -54,7 +55,8 @@ final class FakeProcess {
         configuration,
         wire,
         directory.storage(processId),
-        isObserver);
+        isObserver,
+        directory.kept.timeline());
   }
 
   void onWelcome(RegistrationResponse answer) {
@@ -70,6 +72,9 @@ final class FakeProcess {
   void onView(StoredView kept, long nowNs) {
     long registerId = kept.registerId();
     View told = kept.view();
+    if (!kept.timeline().covers(directory.kept.timeline())) {
+      return;
+    }
     if (registerId > directory.registerId) {
       directory.registerId = registerId;
     }
@@ -93,8 +98,8 @@ final class FakeProcess {
   }
 
   /** Handles a watchdog's request for the stored view and for a promise. */
-  Promise onQuestion(long registerId, long nowNs) {
-    if (!directory.isHung) {
+  Promise onQuestion(long registerId, Timeline timeline, long nowNs) {
+    if (!directory.isHung && timeline.covers(directory.kept.timeline())) {
       directory.registerId = Math.max(directory.registerId, registerId);
     }
     long silentNs = nowNs - heardAtNs;
@@ -131,6 +136,7 @@ final class FakeProcess {
         .adopted(view.version(), view.epoch())
         .journal(journal.epoch(), journal.sequence())
         .progress(committed, committed)
+        .timeline(directory.kept.timeline())
         .follows(directory.registerId, directory.ownVersion)
         .forced(journal.epoch(), journal.epoch(), Math.max(0, committed - directory.unsynced));
     peers.forEach(peer -> report.addPeer(peer, Long.MAX_VALUE, 0));

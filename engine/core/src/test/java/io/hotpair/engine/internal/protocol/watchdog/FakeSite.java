@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -23,6 +24,7 @@ final class FakeSite {
   final List<String> events = new ArrayList<>();
   private final List<Long> questions = new ArrayList<>();
   private final NodeReport report = new NodeReport();
+  private Timeline askedTimeline = Timeline.ROOT;
   Roster roster = Roster.alone(FakeProcess.FIRST_WIRE);
   MemoryRegister register;
   WatchdogProtocol watchdog;
@@ -74,7 +76,8 @@ final class FakeSite {
           }
 
           @Override
-          public void ask(long registerId) {
+          public void ask(long registerId, Timeline timeline) {
+            askedTimeline = timeline;
             questions.add(registerId);
           }
 
@@ -154,7 +157,10 @@ final class FakeSite {
       for (long registerId : List.copyOf(questions)) {
         processes.stream()
             .filter(process -> process.isRunning && !process.directory.ignoresPolls())
-            .forEach(process -> watchdog.onPromise(process.onQuestion(registerId, nowNs), nowNs));
+            .forEach(
+                process ->
+                    watchdog.onPromise(
+                        process.onQuestion(registerId, askedTimeline, nowNs), nowNs));
       }
       questions.clear();
       for (FakeProcess process : List.copyOf(processes)) {

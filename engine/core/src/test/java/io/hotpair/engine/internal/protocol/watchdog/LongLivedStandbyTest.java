@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
 import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class LongLivedStandbyTest {
   }
 
   private void answerStandby(FakeProcess process) {
-    standby.onPromise(process.onQuestion(0, site.nowNs), site.nowNs);
+    standby.onPromise(process.onQuestion(0, Timeline.ROOT, site.nowNs), site.nowNs);
   }
 
   private void loseActiveWatchdog() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -30,8 +31,13 @@ class TakeoverFromOlderViewTest {
     }
     assertNull(site.register.metadata().storage(stored));
 
-    TakeoverQuorum quorum = new TakeoverQuorum(site.register, new Promises(40 * MS));
-    quorum.add(site.start(0, site.directories[0]).onQuestion(0, site.nowNs), site.nowNs);
+    TakeoverQuorum quorum =
+        new TakeoverQuorum(
+            site.register,
+            new Promises(40 * MS),
+            new Timelines(Timeline.ROOT, WatchdogEvents.NONE, 40 * MS));
+    quorum.add(
+        site.start(0, site.directories[0]).onQuestion(0, Timeline.ROOT, site.nowNs), site.nowNs);
     View view = quorum.highestView().view();
     assertEquals(List.of(stored), view.members());
 

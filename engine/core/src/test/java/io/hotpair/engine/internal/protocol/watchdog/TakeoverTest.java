@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -123,7 +124,8 @@ class TakeoverTest {
 
   /** Makes a node promise to follow another watchdog, which then exits. */
   private static void promiseToAnother(FakeSite site, int nodeId) {
-    site.node(nodeId).onQuestion(Ballot.above(site.register.id(), 100, 0), site.nowNs);
+    site.node(nodeId)
+        .onQuestion(Ballot.above(site.register.id(), 100, 0), Timeline.ROOT, site.nowNs);
   }
 
   @Test

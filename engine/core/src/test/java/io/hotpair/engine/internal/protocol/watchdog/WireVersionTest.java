@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The pair's version of the wire, while its processes are replaced by other builds. */
 class WireVersionTest {
   private static final WireVersions FOUR = FakeProcess.FIRST_WIRE;
-  private static final WireVersions FIVE = new WireVersions(4, 5);
-  private static final WireVersions SIX = new WireVersions(5, 6);
+  private static final WireVersions SEVEN = new WireVersions(6, 7);
+  private static final WireVersions EIGHT = new WireVersions(7, 8);
 
   private final FakeSite site = FakeSite.whole(2);
 
@@ -36,8 +36,8 @@ class WireVersionTest {
   }
 
   private void upgradeAll(Roster roster) {
-    replace(1, FIVE);
-    replace(0, FIVE);
+    replace(1, SEVEN);
+    replace(0, SEVEN);
     replaceWatchdog(roster);
   }
 
@@ -53,77 +53,77 @@ class WireVersionTest {
   @Test
   void shouldBeginWithTheNewestVersionOfTheWatchdogAndTheFirstNode() {
     FakeSite fresh = new FakeSite(2);
-    fresh.roster = Roster.alone(SIX);
+    fresh.roster = Roster.alone(EIGHT);
     fresh.startWatchdog();
-    fresh.start(0).wire = FIVE;
+    fresh.start(0).wire = SEVEN;
     fresh.run(SECOND);
-    assertEquals(5, fresh.register.metadata().wireVersion());
+    assertEquals(7, fresh.register.metadata().wireVersion());
   }
 
   @Test
   void shouldAllowRollbackUntilAllProcessesSupportTheNextVersion() {
-    replace(1, FIVE);
-    assertEquals("wire 4 [node 0 (older build), watchdog 0 (older build)]", lastTold());
+    replace(1, SEVEN);
+    assertEquals("wire 6 [node 0 (older build), watchdog 0 (older build)]", lastTold());
     replace(1, FOUR);
-    assertEquals("wire 4 []", lastTold());
-    replace(1, FIVE);
-    replace(0, FIVE);
-    assertEquals("wire 4 [watchdog 0 (older build)]", lastTold());
-    assertEquals(4, version());
-    replaceWatchdog(Roster.alone(FIVE));
-    assertEquals("wire 5 []", lastTold());
-    assertEquals(5, version());
+    assertEquals("wire 6 []", lastTold());
+    replace(1, SEVEN);
+    replace(0, SEVEN);
+    assertEquals("wire 6 [watchdog 0 (older build)]", lastTold());
+    assertEquals(6, version());
+    replaceWatchdog(Roster.alone(SEVEN));
+    assertEquals("wire 7 []", lastTold());
+    assertEquals(7, version());
   }
 
   @Test
   void shouldWaitForObserversAndStandbyWatchdogs() {
-    upgradeAll(new Roster(Set.of(7), 2, 0, FIVE));
-    assertEquals("wire 4 [node 7 (away), watchdog 1 (away)]", lastTold());
-    site.watchdog.onSpeaks(7, 1, 4, 5, site.nowNs);
-    site.watchdog.onSpeaks(ProcessIds.watchdog(1), 0, 4, 4, site.nowNs);
+    upgradeAll(new Roster(Set.of(9), 2, 0, SEVEN));
+    assertEquals("wire 6 [node 9 (away), watchdog 1 (away)]", lastTold());
+    site.watchdog.onSpeaks(9, 1, 6, 7, site.nowNs);
+    site.watchdog.onSpeaks(ProcessIds.watchdog(1), 0, 6, 6, site.nowNs);
     site.run(10 * MS);
-    assertEquals("wire 4 [watchdog 1 (older build)]", lastTold());
-    site.watchdog.onSpeaks(ProcessIds.watchdog(1), 0, 4, 5, site.nowNs);
+    assertEquals("wire 6 [watchdog 1 (older build)]", lastTold());
+    site.watchdog.onSpeaks(ProcessIds.watchdog(1), 0, 6, 7, site.nowNs);
     site.run(10 * MS);
-    assertEquals(5, version());
+    assertEquals(7, version());
   }
 
   @Test
   void shouldIgnoreTheVersionsOfAnEarlierProcess() {
     long earlier = site.node(0).incarnation;
     replace(0, FOUR);
-    replace(1, FIVE);
-    replaceWatchdog(Roster.alone(FIVE));
+    replace(1, SEVEN);
+    replaceWatchdog(Roster.alone(SEVEN));
     for (int i = 0; i < 100; i++) {
-      site.watchdog.onSpeaks(0, earlier, 4, 5, site.nowNs);
+      site.watchdog.onSpeaks(0, earlier, 6, 7, site.nowNs);
       site.run(MS);
     }
-    assertEquals(4, version());
+    assertEquals(6, version());
   }
 
   @Test
   void shouldRiseWithoutAbsentProcessesOnceAnOperatorNamesThemAll() {
-    upgradeAll(new Roster(Set.of(7), 2, 0, FIVE));
-    long both = 1L << 7 | 1L << ProcessIds.watchdog(1);
-    String why = assertThrows(IllegalStateException.class, () -> raise(5, 1L << 7)).getMessage();
-    assertTrue(why.contains("'hotpair wire 5 --without 7,watchdog-1'"), why);
-    assertThrows(IllegalArgumentException.class, () -> raise(6, both));
-    assertEquals(4, version());
-    raise(5, both);
-    assertEquals(5, version());
+    upgradeAll(new Roster(Set.of(9), 2, 0, SEVEN));
+    long both = 1L << 9 | 1L << ProcessIds.watchdog(1);
+    String why = assertThrows(IllegalStateException.class, () -> raise(7, 1L << 9)).getMessage();
+    assertTrue(why.contains("'hotpair wire 7 --without 9,watchdog-1'"), why);
+    assertThrows(IllegalArgumentException.class, () -> raise(8, both));
+    assertEquals(6, version());
+    raise(7, both);
+    assertEquals(7, version());
 
-    replace(1, SIX);
-    replace(0, SIX);
-    replaceWatchdog(new Roster(Set.of(7), 2, 0, SIX));
-    assertThrows(SpentDecisionException.class, () -> raise(5, both));
-    assertEquals(5, version(), "said again by a script, it does nothing");
+    replace(1, EIGHT);
+    replace(0, EIGHT);
+    replaceWatchdog(new Roster(Set.of(9), 2, 0, EIGHT));
+    assertThrows(SpentDecisionException.class, () -> raise(7, both));
+    assertEquals(7, version(), "said again by a script, it does nothing");
   }
 
   @Test
   void shouldNotGiveUpAProcessThatIsThere() {
-    replace(1, FIVE);
-    assertThrows(IllegalStateException.class, () -> raise(5, -1));
-    assertEquals(4, version());
+    replace(1, SEVEN);
+    assertThrows(IllegalStateException.class, () -> raise(7, -1));
+    assertEquals(6, version());
   }
 
   private void raise(int next, long without) {
@@ -132,49 +132,49 @@ class WireVersionTest {
 
   @Test
   void shouldRegisterABuildOnlyOnceItSupportsTheClusterVersion() {
-    replaceWatchdog(Roster.alone(FIVE));
-    FakeProcess early = replace(1, SIX);
+    replaceWatchdog(Roster.alone(SEVEN));
+    FakeProcess early = replace(1, EIGHT);
     assertEquals(0, early.incarnation);
     assertTrue(early.refusal.startsWith("node 1 ("), early.refusal);
     assertTrue(
         early.refusal.contains(
-            "supports versions 5 to 6 of the wire protocol, but the cluster uses version 4. Run a"
-                + " build there that supports version 4"),
+            "supports versions 7 to 8 of the wire protocol, but the cluster uses version 6. Run a"
+                + " build there that supports version 6"),
         early.refusal);
-    replace(0, FIVE);
-    raise(5, 1L << 1);
+    replace(0, SEVEN);
+    raise(7, 1L << 1);
     site.run(SECOND);
     assertTrue(site.isWhole(), site.events::toString);
   }
 
   @Test
   void shouldRegisterThePreviousVersionUntilTheNextRelease() {
-    upgradeAll(Roster.alone(FIVE));
+    upgradeAll(Roster.alone(SEVEN));
     assertTrue(replace(1, FOUR).isMember());
-    assertEquals(5, version());
-    String why = replace(0, SIX).refusal;
-    assertTrue(why.contains("node 1 supports version 4, so they cannot communicate"), why);
-    replace(0, FIVE);
-    replace(1, FIVE);
-    assertTrue(replace(0, SIX).isMember());
+    assertEquals(7, version());
+    String why = replace(0, EIGHT).refusal;
+    assertTrue(why.contains("node 1 supports version 6, so they cannot communicate"), why);
+    replace(0, SEVEN);
+    replace(1, SEVEN);
+    assertTrue(replace(0, EIGHT).isMember());
     assertEquals(0, replace(1, FOUR).incarnation);
   }
 
   @Test
   void shouldTakeTheVersionOverFromTheNodes() {
-    upgradeAll(Roster.alone(FIVE));
+    upgradeAll(Roster.alone(SEVEN));
     site.register = site.register.lost();
-    replaceWatchdog(new Roster(Set.of(), 2, 1, SIX));
+    replaceWatchdog(new Roster(Set.of(), 2, 1, EIGHT));
     assertFalse(site.watchdog.isStandingBy());
-    assertEquals(5, version());
+    assertEquals(7, version());
   }
 
   @Test
   void shouldNotBeActiveWithABuildThatLacksTheClusterVersion() {
-    replace(1, FIVE);
-    replace(0, FIVE);
+    replace(1, SEVEN);
+    replace(0, SEVEN);
     long registerId = site.register.id();
-    replaceWatchdog(Roster.alone(SIX));
+    replaceWatchdog(Roster.alone(EIGHT));
     assertTrue(site.watchdog.isStandingBy());
     assertTrue(site.hasEvent("refused WIRE_UNSUPPORTED"), site.events::toString);
     assertThrows(IllegalArgumentException.class, () -> site.watchdog.force(0, site.nowNs));
