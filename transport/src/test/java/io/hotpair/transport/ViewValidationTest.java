@@ -41,7 +41,7 @@ class ViewValidationTest implements ControlHandler {
       long incarnation,
       short place,
       int rejected) {
-    UnsafeBuffer frame = new UnsafeBuffer(new byte[256]);
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[512]);
     ViewEncoder view = new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
     ViewEncoder.MembersEncoder entries =
         view.version(version).epoch(epoch).primaryId(primaryId).membersCount(2);

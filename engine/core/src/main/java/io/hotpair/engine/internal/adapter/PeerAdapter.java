@@ -77,15 +77,14 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   @Override
   public void onView(ViewDecoder view) {
     Timeline timeline = timelines.decode(view, ViewDecoder::timeline);
-    if (!node.timeline().mayFollow(timeline)
-        || !register.onRegisterId(view.registerId())
-        || !node.timeline().onView(timeline, view.primaryId())) {
+    if (!node.timeline().mayFollow(timeline) || !register.onRegisterId(view.registerId())) {
       return;
     }
+    boolean mayInstall = node.timeline().onView(timeline, view.primaryId());
     int targetId = view.targetId();
     long targetIncarnation = view.targetIncarnation();
     if (view.edition() == ViewFrame.RELAYED) {
-      if (isForThis(targetId, targetIncarnation)) {
+      if (mayInstall && isForThis(targetId, targetIncarnation)) {
         node.onRelayedView(ViewFrame.decodeKept(view));
       }
       return;
@@ -101,7 +100,8 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       return;
     }
     StoredRegister kept = node.keptRegister();
-    if (isNewer || (kept != null && kept.isOutdated(view.version(), view.edition()))) {
+    if (mayInstall
+        && (isNewer || (kept != null && kept.isOutdated(view.version(), view.edition())))) {
       int edition = view.edition();
       StoredView received = ViewFrame.decodeKept(view);
       if (kept != null && isForThis(targetId, targetIncarnation)) {

@@ -91,7 +91,7 @@ public final class FollowedTimeline {
 
   /** Returns the timeline that has replaced this node's and that it has yet to enter, or null. */
   public Timeline successor() {
-    return ofPeer.descendsFrom(stored()) ? ofPeer : null;
+    return ofPeer.descendsFrom(stored()) && epochs.lastSequence() > 0 ? ofPeer : null;
   }
 
   /** Returns a conflicting timeline that a peer has reported since the last call, or null. */

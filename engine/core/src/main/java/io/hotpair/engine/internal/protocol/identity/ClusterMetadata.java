@@ -125,10 +125,12 @@ public record ClusterMetadata(
   }
 
   /**
-   * Returns a copy for the first view of a new timeline, which settles all accepted directories.
+   * Returns a copy for the first view of a new timeline, which settles all accepted directories. It
+   * also ends a pending upgrade from builds without timelines, because they cannot return.
    */
   public ClusterMetadata starting(Timeline next) {
     return in(next, next.id())
+        .withWire(Math.max(wireVersion, Timeline.FIRST_WIRE_VERSION))
         .with(
             registrations.stream()
                 .map(each -> new ProcessRegistration(each.member(), each.storage().settled()))

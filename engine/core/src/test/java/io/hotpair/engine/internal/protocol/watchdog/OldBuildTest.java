@@ -38,6 +38,7 @@ class OldBuildTest {
     site.run(FakeSite.SECOND);
     assertTrue(site.processes.get(2).refusal.endsWith("cannot store. Upgrade that process."));
     assertEquals(1, site.view().members().size());
+    assertEquals(6, site.watchdog.wireVersion(), "status must not offer a rollback");
   }
 
   @Test
