@@ -103,11 +103,16 @@ final class Cluster implements AutoCloseable {
     return root.resolve(++paths + "-" + name);
   }
 
-  /** Adds a host with an empty directory. */
-  NodeHost addNode(int id) throws IOException {
+  NodeHost newNode(int id) throws IOException {
     NodeHost node = new NodeHost(id, newPath("node-" + id));
     node.configure(settings());
     everyHost.add(node::stop);
+    return node;
+  }
+
+  /** Adds a host with an empty directory. */
+  NodeHost addNode(int id) throws IOException {
+    NodeHost node = newNode(id);
     (id == observerId() ? observers : nodes).add(node);
     return node;
   }

@@ -1,19 +1,24 @@
 package io.hotpair.engine.recovery;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.node.DivergentHistoryException;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.ReplicaStatus;
 import io.hotpair.engine.replica.TestHosts;
 import io.hotpair.engine.replica.TestReplica;
 import io.hotpair.journal.DiskDamage;
+import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.NodeFiles;
+import io.hotpair.journal.SetAside;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +38,7 @@ final class NodeHost {
   private Settings settings;
   private ChainService service;
   private TestReplica process;
+  private boolean isRunning;
   private CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
   NodeHost(int id, Path root) throws IOException {
@@ -46,6 +52,13 @@ final class NodeHost {
   void moveVolumeToNewMachine() throws IOException {
     drawId("etc/machine-id");
     reboot();
+  }
+
+  void copyVolumeOf(NodeHost other) throws IOException, InterruptedException {
+    // Files.copy would fill the holes of the sparse segments.
+    ProcessBuilder copy =
+        new ProcessBuilder("cp", "-a", other.directory.toString(), directory.toString());
+    assertEquals(0, copy.start().waitFor(), "the exit code of cp");
   }
 
   private void reboot() throws IOException {
@@ -80,6 +93,7 @@ final class NodeHost {
             .eventLog(log.open())
             .failureHandler(failure::complete);
     process = TestHosts.launch(context, root);
+    isRunning = true;
   }
 
   /** Restarts the replica after the failures after which {@code hotpair node} does so. */
@@ -100,7 +114,7 @@ final class NodeHost {
   }
 
   boolean isRunning() {
-    return process != null;
+    return isRunning;
   }
 
   ReplicaStatus status() {
@@ -116,12 +130,29 @@ final class NodeHost {
     process.kill();
   }
 
-  /** Ends the process, and returns the last record in its journal. */
-  long stop() {
-    TestReplica ending = process;
-    process = null;
-    CloseHelper.closeAll(ending, log);
-    return ending == null ? 0 : ending.replica().held();
+  void stop() {
+    isRunning = false;
+    CloseHelper.closeAll(process, log);
+  }
+
+  Position lastApplied() {
+    long applied = status().applied();
+    return new Position(JournalReader.open(directory).epochs().epochOf(applied), applied);
+  }
+
+  /** Returns whether a record is in this node's history, or in one that it has set aside (R3). */
+  boolean keeps(Position record) throws IOException {
+    List<Path> journals = new ArrayList<>(List.of(directory));
+    Path givenUp = directory.resolve(SetAside.DIRECTORY_NAME);
+    if (Files.exists(givenUp)) {
+      journals.addAll(DurableFiles.list(givenUp));
+    }
+    return journals.stream()
+        .map(journal -> JournalReader.open(journal).epochs())
+        .anyMatch(
+            epochs ->
+                epochs.lastSequence() >= record.sequence()
+                    && epochs.epochOf(record.sequence()) == record.epoch());
   }
 
   /** Reboots the host without its unsynced records and outputs. Returns the last record left. */

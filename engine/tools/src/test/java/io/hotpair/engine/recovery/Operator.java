@@ -55,14 +55,18 @@ final class Operator {
     return cluster.watchdogs.stream()
         .max(Comparator.comparing(watchdog -> watchdog.state().isActive()))
         .filter(watchdog -> watchdog.state().isBlocked())
-        .flatMap(watchdog -> decide(command, watchdog.settings()));
+        .flatMap(watchdog -> decide(command, watchdog));
   }
 
-  private Optional<String> decide(String command, Settings watchdog) {
-    return find("repeat the command with (.*)", attempt(watchdog, command).err())
-        .map(options -> attempt(watchdog, (Object[]) (command + " " + options).split(" ", -1)))
+  Optional<String> decide(String command, WatchdogHost watchdog) {
+    return find("repeat the command with (.*)", attempt(watchdog.settings(), words(command)).err())
+        .map(options -> attempt(watchdog.settings(), words(command + " " + options)))
         .filter(run -> run.exitCode() == 0)
         .map(CommandRun::out);
+  }
+
+  private static Object[] words(String line) {
+    return line.split(" ", -1);
   }
 
   /** Returns the first group of a pattern that the text must contain. */

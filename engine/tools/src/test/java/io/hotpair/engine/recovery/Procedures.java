@@ -7,6 +7,7 @@ import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.SequenceRange;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
 import io.hotpair.journal.DiskDamage;
 import io.hotpair.journal.JournalReader;
@@ -38,6 +39,9 @@ final class Procedures {
   private NodeHost abandonedNode;
 
   private WatchdogHost abandonedWatchdog;
+
+  /** A node whose forced promotion the cluster does not know of, or null. */
+  private NodeHost rival;
 
   /** The hosts from before a restore or an observer's promotion, which can never rejoin. */
   private final Set<Object> strangers = new HashSet<>();
@@ -103,7 +107,8 @@ final class Procedures {
     cluster.nodes.forEach(NodeHost::crash);
     long surviving = roles.primary().losePower();
     if (roles.standby() != null) {
-      surviving = Math.max(surviving, roles.standby().stop());
+      roles.standby().stop();
+      surviving = Math.max(surviving, roles.standby().status().appended());
     }
     roles.primary().moveVolumeToNewMachine();
     startAndAccept();
@@ -119,6 +124,28 @@ final class Procedures {
     }
     cluster.addWatchdog().start(0);
     startAndAccept();
+  }
+
+  /** The site is lost, and new hosts start from volume snapshots of the nodes. */
+  void rollBack() throws IOException, InterruptedException {
+    long copied = traffic.run();
+    List<NodeHost> copies = new ArrayList<>();
+    cluster.nodes.forEach(NodeHost::crash);
+    for (NodeHost node : cluster.nodes) {
+      node.stop();
+      NodeHost copy = cluster.newNode(node.id);
+      copy.copyVolumeOf(node);
+      copies.add(copy);
+    }
+    cluster.startReplicas();
+    takeOver();
+    traffic.runDoomed();
+    abandonWatchdogs();
+    List.copyOf(cluster.nodes).forEach(this::abandon);
+    cluster.nodes.addAll(copies);
+    cluster.addWatchdog().start(0);
+    startAndAccept();
+    resumeAfter(copied);
   }
 
   private void startAndAccept() throws IOException {
@@ -153,9 +180,27 @@ final class Procedures {
     startAndPromote(shared);
   }
 
+  /** Each node is promoted while the other is down, so neither knows of the other's promotion. */
+  void promoteEach() throws IOException {
+    requirePair();
+    long shared = traffic.run();
+    abandonWatchdogs();
+    cluster.nodes.forEach(Procedures::kill);
+    NodeHost second = cluster.nodes.remove(random.nextInt(2));
+    cluster.addWatchdog().start(0);
+    startAndPromote(shared);
+    traffic.runDoomed();
+    abandonWatchdogs();
+    rival = cluster.nodes.get(0);
+    abandon(rival);
+    cluster.nodes.add(second);
+    cluster.addWatchdog().start(0);
+    startAndPromote(shared);
+  }
+
   /** Returns the last acknowledged record that the standby has. */
   private long killStandby() throws IOException {
-    completePair();
+    requirePair();
     long shared = traffic.run();
     kill(cluster.settle().standby());
     return shared;
@@ -285,12 +330,24 @@ final class Procedures {
       }
     }
     traffic.run();
+    Cluster.Roles serving = cluster.settle();
+    Position acknowledged = node.lastApplied();
     node.start(cluster.build());
     if (strangers.contains(node)) {
       traffic.check();
       node.stop();
     } else {
       cluster.nodes.add(node);
+      if (node == rival) {
+        rival = null;
+        // Neither side may change the other until the operator chooses.
+        traffic.run();
+        cluster.awaitValue(
+            "the conflict is resolved",
+            () -> operator.decide("promote --node " + serving.primary().id, serving.watchdog()));
+      }
+      cluster.settle();
+      assertTrue(node.keeps(acknowledged), "node " + node.id + " has destroyed " + acknowledged);
     }
   }
 
@@ -329,7 +386,8 @@ final class Procedures {
       traffic.check();
     }
     NodeHost observer = cluster.observers.remove(0);
-    long received = observer.stop();
+    observer.stop();
+    long received = observer.status().appended();
     String clusterId = observer.log().last("letIn", "pair");
     traffic.runDoomed();
     abandonSite();

@@ -21,7 +21,8 @@ final class RecoveryWalkTest {
       """
       failover, accept, skip, restore, repair, add_observer, prune, promote_without_register,
       return_node, return_watchdog, takeover, power_failure, backup, skip, upgrade, empty_node,
-      promote, skip, return_node, move_cluster, promote_observer, return_watchdog, restore_earlier
+      promote, skip, return_node, move_cluster, promote_observer, return_watchdog, restore_earlier,
+      promote_each, return_node, roll_back, return_node
       """;
 
   @TestFactory

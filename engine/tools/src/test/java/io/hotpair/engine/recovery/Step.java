@@ -9,8 +9,10 @@ enum Step {
   POWER_FAILURE,
   ACCEPT,
   MOVE_CLUSTER,
+  ROLL_BACK,
   PROMOTE,
   PROMOTE_WITHOUT_REGISTER,
+  PROMOTE_EACH,
   SKIP,
   REPAIR,
   EMPTY_NODE,
@@ -31,8 +33,10 @@ enum Step {
       case POWER_FAILURE -> procedures.losePower();
       case ACCEPT -> procedures.acceptVolume();
       case MOVE_CLUSTER -> procedures.moveCluster();
+      case ROLL_BACK -> procedures.rollBack();
       case PROMOTE -> procedures.promote();
       case PROMOTE_WITHOUT_REGISTER -> procedures.promoteWithoutRegister();
+      case PROMOTE_EACH -> procedures.promoteEach();
       case SKIP -> procedures.skip();
       case REPAIR -> procedures.repair();
       case EMPTY_NODE -> procedures.emptyNode();
