@@ -163,7 +163,9 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     if (!node.protocol().sharesHistoryWith(heartbeat.lastEpoch())) {
       return; // After a loss, the two nodes may have applied different records (R3).
     }
-    long differsAt = node.onDigest(fromId, heartbeat.digestSequence(), heartbeat.digest());
+    long differsAt =
+        node.onDigest(
+            fromId, heartbeat.lastEpoch(), heartbeat.digestSequence(), heartbeat.digest());
     if (differsAt != 0) {
       onDivergence.onDivergence(fromId, differsAt);
     }

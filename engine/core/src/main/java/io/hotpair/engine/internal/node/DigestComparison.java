@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.journal.EpochTable;
 
 /**
  * Compares this node's digests with those of its peers at the same sequence. Used on the sequencing
@@ -13,6 +14,7 @@ import io.hotpair.engine.internal.protocol.NodeRole;
  */
 final class DigestComparison {
   private final DigestLog digests;
+  private final EpochTable epochs;
   private final ReplicaProtocol protocol;
   private final NodeEvents events;
   private long agreedAt;
@@ -22,8 +24,10 @@ final class DigestComparison {
   private long aheadDigest;
   private long aheadViewVersion;
 
-  DigestComparison(DigestLog digests, ReplicaProtocol protocol, NodeEvents events) {
+  DigestComparison(
+      DigestLog digests, EpochTable epochs, ReplicaProtocol protocol, NodeEvents events) {
     this.digests = digests;
+    this.epochs = epochs;
     this.protocol = protocol;
     this.events = events;
   }
@@ -32,8 +36,15 @@ final class DigestComparison {
    * Compares the digest in a peer's heartbeat with this node's digest. Returns the sequence at
    * which this node's state differs from the primary's, or 0 if there is no known difference. If
    * the result is not 0, this node must leave the view.
+   *
+   * @param lastEpoch the epoch of the last record in the peer's journal
    */
-  long onDigest(int fromId, long sequence, long digest) {
+  long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
+    if (lastEpoch != epochs.lastEpoch()) {
+      // One side may have applied records that the cluster has lost. That is no fault of the
+      // service, and the alignment re-initializes that side (P6).
+      return 0;
+    }
     long differsAt = compareAhead();
     return differsAt != 0 ? differsAt : compare(fromId, sequence, digest);
   }

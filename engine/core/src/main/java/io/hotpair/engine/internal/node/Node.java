@@ -338,8 +338,8 @@ public final class Node implements AutoCloseable {
    * state differs from the primary's, or 0 if there is no known difference. If the result is not 0,
    * this node must stop serving.
    */
-  public long onDigest(int fromId, long sequence, long digest) {
-    return parts.comparison.onDigest(fromId, sequence, digest);
+  public long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
+    return parts.comparison.onDigest(fromId, lastEpoch, sequence, digest);
   }
 
   /** Handles an infrequent control message from a peer. */

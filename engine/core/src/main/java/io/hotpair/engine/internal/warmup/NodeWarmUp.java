@@ -249,7 +249,8 @@ public final class NodeWarmUp implements AutoCloseable {
     RuleVersions rules = node.applicable();
     peers.onRules(id, DirectNetwork.INCARNATION, rules.hotpair(), rules.service());
     long digestSequence = node.digests().lastSequence();
-    other.onDigest(id, digestSequence, node.digests().digest(digestSequence));
+    other.onDigest(
+        id, node.protocol().view().epoch(), digestSequence, node.digests().digest(digestSequence));
   }
 
   private long nowNs() {

@@ -35,7 +35,7 @@ class DigestComparisonTest {
             new ChronicleJournal.Context().directory(directory).clusterName("c").nodeId(1));
     protocol = new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT);
     protocol.onRegistered(1);
-    comparison = new DigestComparison(own, protocol, recording());
+    comparison = new DigestComparison(own, journal.epochs(), protocol, recording());
     installView(1, OTHER);
   }
 
@@ -44,12 +44,23 @@ class DigestComparisonTest {
     journal.close();
   }
 
+  private long onDigest(long sequence, long digest) {
+    return comparison.onDigest(0, journal.epochs().lastEpoch(), sequence, digest);
+  }
+
+  @Test
+  void shouldNotTakeAnotherHistoryForADivergence() {
+    own.put(4, 40);
+    assertEquals(0, comparison.onDigest(0, journal.epochs().lastEpoch() + 1, 4, 41));
+    assertEquals(List.of(), divergences);
+  }
+
   @Test
   void shouldReportTheDivergenceAndTheLastMatchingSequence() {
     own.put(4, 40);
     own.put(8, 80);
-    assertEquals(0, comparison.onDigest(0, 4, 40));
-    assertEquals(8, comparison.onDigest(0, 8, 81));
+    assertEquals(0, onDigest(4, 40));
+    assertEquals(8, onDigest(8, 81));
     assertEquals(List.of(List.of(4L, 8L, 80L, 0, 81L)), divergences);
   }
 
@@ -57,60 +68,59 @@ class DigestComparisonTest {
   void shouldReportADivergenceOnceAndStayIfItIsThePrimary() {
     installView(2, SELF);
     own.put(4, 40);
-    assertEquals(0, comparison.onDigest(0, 4, 41));
-    assertEquals(0, comparison.onDigest(0, 4, 41));
+    assertEquals(0, onDigest(4, 41));
+    assertEquals(0, onDigest(4, 41));
     assertEquals(List.of(List.of(0L, 4L, 40L, 0, 41L)), divergences);
   }
 
   @Test
   void shouldCompareADigestThatArrivedEarly() {
     own.put(4, 40);
-    assertEquals(0, comparison.onDigest(0, 8, 81));
-    assertEquals(0, comparison.onDigest(0, 12, 120));
+    assertEquals(0, onDigest(8, 81));
+    assertEquals(0, onDigest(12, 120));
     own.put(8, 80);
-    assertEquals(
-        8, comparison.onDigest(0, 16, 160), "16 is ahead again: 8 is what can be compared");
+    assertEquals(8, onDigest(16, 160), "16 is ahead again: 8 is what can be compared");
     assertEquals(List.of(List.of(0L, 8L, 80L, 0, 81L)), divergences);
   }
 
   @Test
   void shouldSaveTheNextEarlyDigestAfterAMatch() {
-    assertEquals(0, comparison.onDigest(0, 4, 40));
+    assertEquals(0, onDigest(4, 40));
     own.put(4, 40);
-    assertEquals(0, comparison.onDigest(0, 8, 81));
+    assertEquals(0, onDigest(8, 81));
     own.put(8, 80);
-    assertEquals(8, comparison.onDigest(0, 12, 120));
+    assertEquals(8, onDigest(12, 120));
     assertEquals(List.of(List.of(4L, 8L, 80L, 0, 81L)), divergences);
   }
 
   @Test
   void shouldDiscardADigestFromAnotherView() {
-    assertEquals(0, comparison.onDigest(0, 4, 41));
+    assertEquals(0, onDigest(4, 41));
     installView(2, OTHER);
     own.put(4, 40);
-    assertEquals(0, comparison.onDigest(0, 8, 80));
+    assertEquals(0, onDigest(8, 80));
     own.put(8, 80);
-    assertEquals(0, comparison.onDigest(0, 12, 120));
+    assertEquals(0, onDigest(12, 120));
     assertEquals(List.of(), divergences);
   }
 
   @Test
   void shouldNotWaitForADigestFromAnotherView() {
-    assertEquals(0, comparison.onDigest(0, 400, 41));
+    assertEquals(0, onDigest(400, 41));
     installView(2, OTHER);
     own.put(4, 40);
-    assertEquals(0, comparison.onDigest(0, 8, 81));
+    assertEquals(0, onDigest(8, 81));
     own.put(8, 80);
-    assertEquals(8, comparison.onDigest(0, 12, 120));
+    assertEquals(8, onDigest(12, 120));
   }
 
   @Test
   void shouldDiscardADigestThatASnapshotSkipped() {
-    assertEquals(0, comparison.onDigest(0, 4, 41));
+    assertEquals(0, onDigest(4, 41));
     own.put(400, 4);
-    assertEquals(0, comparison.onDigest(0, 404, 5));
+    assertEquals(0, onDigest(404, 5));
     own.put(404, 6);
-    assertEquals(404, comparison.onDigest(0, 404, 5));
+    assertEquals(404, onDigest(404, 5));
   }
 
   private void installView(long version, Member primary) {
