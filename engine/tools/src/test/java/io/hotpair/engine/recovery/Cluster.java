@@ -138,6 +138,16 @@ final class Cluster implements AutoCloseable {
     }
   }
 
+  /** Replaces each missing node with an empty one. */
+  Roles completePair() throws IOException {
+    for (int id : nodeIds()) {
+      if (nodes.stream().noneMatch(node -> node.id == id)) {
+        addNode(id).start(build);
+      }
+    }
+    return settle();
+  }
+
   /** The holders of the roles. The standby is null if the primary is alone. */
   record Roles(NodeHost primary, NodeHost standby, WatchdogHost watchdog) {}
 

@@ -130,6 +130,11 @@ final class NodeHost {
     process.kill();
   }
 
+  void kill() {
+    crash();
+    stop();
+  }
+
   void stop() {
     isRunning = false;
     CloseHelper.closeAll(process, log);

@@ -7,18 +7,14 @@ import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.SequenceRange;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
 import io.hotpair.journal.DiskDamage;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.agrona.IoUtil;
 
 /**
@@ -34,17 +30,7 @@ final class Procedures {
   private final Random random;
   private final Operator operator;
   private final Backups backups;
-
-  /** The hosts that were given up last, with their disks as they were left, or null. */
-  private NodeHost abandonedNode;
-
-  private WatchdogHost abandonedWatchdog;
-
-  /** A node whose forced promotion the cluster does not know of, or null. */
-  private NodeHost rival;
-
-  /** The hosts from before a restore or an observer's promotion, which can never rejoin. */
-  private final Set<Object> strangers = new HashSet<>();
+  private final AbandonedHosts abandoned;
 
   Procedures(Cluster cluster, Traffic traffic, Random random) {
     this.cluster = cluster;
@@ -52,11 +38,12 @@ final class Procedures {
     this.random = random;
     operator = new Operator(cluster);
     backups = new Backups(cluster);
+    abandoned = new AbandonedHosts(cluster, traffic, operator);
   }
 
   void createCluster() throws IOException {
     cluster.addWatchdog().create();
-    completePair();
+    cluster.completePair();
     traffic.restart();
     NodeHost source = any(cluster.nodes);
     takeSnapshot(source);
@@ -67,7 +54,7 @@ final class Procedures {
   void failOver() throws IOException {
     NodeHost primary = cluster.settle().primary();
     traffic.gateway.submitBurst(Traffic.BURST);
-    kill(primary);
+    primary.kill();
     if (cluster.nodes.size() > 1) {
       traffic.run();
     }
@@ -76,7 +63,7 @@ final class Procedures {
 
   /** The active watchdog is lost. The standby takes over, or else a new watchdog does. */
   void takeOver() throws IOException {
-    abandon(cluster.settle().watchdog());
+    abandoned.add(cluster.settle().watchdog());
     if (cluster.watchdogs.isEmpty()) {
       cluster.addWatchdog().start(0);
     }
@@ -117,7 +104,7 @@ final class Procedures {
 
   /** All processes stop, and the nodes' directories move to new hosts without the register. */
   void moveCluster() throws IOException {
-    abandonWatchdogs();
+    abandoned.addWatchdogs();
     for (NodeHost node : cluster.nodes) {
       node.stop();
       node.moveVolumeToNewMachine();
@@ -140,8 +127,7 @@ final class Procedures {
     cluster.startReplicas();
     takeOver();
     traffic.runDoomed();
-    abandonWatchdogs();
-    List.copyOf(cluster.nodes).forEach(this::abandon);
+    abandoned.addSite(AbandonedHosts.Kind.FORMER_MEMBER);
     cluster.nodes.addAll(copies);
     cluster.addWatchdog().start(0);
     startAndAccept();
@@ -160,7 +146,7 @@ final class Procedures {
   void promote() throws IOException {
     long shared = killStandby();
     traffic.runDoomed();
-    abandon(cluster.settle().primary());
+    abandoned.add(cluster.settle().primary());
     startAndPromote(shared);
   }
 
@@ -171,11 +157,11 @@ final class Procedures {
       takeOver();
     }
     NodeHost primary = cluster.settle().primary();
-    kill(primary);
+    primary.kill();
     primary.start(cluster.build());
     traffic.runDoomed();
-    abandonWatchdogs();
-    abandon(primary);
+    abandoned.addWatchdogs();
+    abandoned.add(primary);
     cluster.addWatchdog().start(0);
     startAndPromote(shared);
   }
@@ -184,25 +170,26 @@ final class Procedures {
   void promoteEach() throws IOException {
     requirePair();
     long shared = traffic.run();
-    abandonWatchdogs();
-    cluster.nodes.forEach(Procedures::kill);
+    abandoned.addWatchdogs();
+    cluster.nodes.forEach(NodeHost::kill);
     NodeHost second = cluster.nodes.remove(random.nextInt(2));
     cluster.addWatchdog().start(0);
     startAndPromote(shared);
     traffic.runDoomed();
-    abandonWatchdogs();
-    rival = cluster.nodes.get(0);
-    abandon(rival);
+    abandoned.addSite(AbandonedHosts.Kind.RIVAL);
     cluster.nodes.add(second);
     cluster.addWatchdog().start(0);
     startAndPromote(shared);
+    if (!cluster.observers.isEmpty()) {
+      addObserver(); // The watchdog refuses an observer of the rival's history, and advises this.
+    }
   }
 
   /** Returns the last acknowledged record that the standby has. */
   private long killStandby() throws IOException {
     requirePair();
     long shared = traffic.run();
-    kill(cluster.settle().standby());
+    cluster.settle().standby().kill();
     return shared;
   }
 
@@ -294,7 +281,7 @@ final class Procedures {
   }
 
   private void restoreTo(long sequence) throws IOException {
-    abandonSite();
+    abandoned.addSite(AbandonedHosts.Kind.STRANGER);
     cluster.observers.forEach(NodeHost::stop);
     cluster.observers.clear();
     List<Object> words =
@@ -314,62 +301,21 @@ final class Procedures {
     backups.runOnce(cluster.settle().primary());
   }
 
-  /** The abandoned node starts again, instead of any node that has replaced it. */
+  /** The node that was abandoned last returns. If there is none, one is replaced first. */
   void returnNode() throws IOException {
-    if (abandonedNode == null) {
+    if (!abandoned.hasNode()) {
       requirePair();
-      abandon(any(cluster.nodes));
-      completePair();
+      abandoned.add(any(cluster.nodes));
+      cluster.completePair();
     }
-    NodeHost node = abandonedNode;
-    abandonedNode = null;
-    for (NodeHost replacement : List.copyOf(cluster.nodes)) {
-      if (replacement.id == node.id) {
-        requirePair();
-        abandon(replacement);
-      }
-    }
-    traffic.run();
-    Cluster.Roles serving = cluster.settle();
-    Position acknowledged = node.lastApplied();
-    node.start(cluster.build());
-    if (strangers.contains(node)) {
-      traffic.check();
-      node.stop();
-    } else {
-      cluster.nodes.add(node);
-      if (node == rival) {
-        rival = null;
-        // Neither side may change the other until the operator chooses.
-        traffic.run();
-        cluster.awaitValue(
-            "the conflict is resolved",
-            () -> operator.decide("promote --node " + serving.primary().id, serving.watchdog()));
-      }
-      cluster.settle();
-      assertTrue(node.keeps(acknowledged), "node " + node.id + " has destroyed " + acknowledged);
-    }
+    abandoned.returnNode();
   }
 
-  /** The abandoned watchdog starts again with its register, beside the active watchdog. */
   void returnWatchdog() throws IOException {
-    if (abandonedWatchdog == null) {
+    if (!abandoned.hasWatchdog()) {
       takeOver();
     }
-    WatchdogHost watchdog = abandonedWatchdog;
-    abandonedWatchdog = null;
-    WatchdogHost active = cluster.settle().watchdog();
-    List.copyOf(cluster.watchdogs).stream().filter(each -> each != active).forEach(this::abandon);
-    watchdog.start(1 - active.id());
-    if (strangers.contains(watchdog)) {
-      traffic.check();
-      watchdog.stop();
-    } else {
-      cluster.watchdogs.add(watchdog);
-      cluster.await(
-          "one watchdog is a standby",
-          () -> cluster.watchdogs.stream().anyMatch(each -> each.state() == WatchdogState.STANDBY));
-    }
+    abandoned.returnWatchdog();
   }
 
   /** An observer starts with an empty directory, and stays for the following steps. */
@@ -390,7 +336,7 @@ final class Procedures {
     long received = observer.status().appended();
     String clusterId = observer.log().last("letIn", "pair");
     traffic.runDoomed();
-    abandonSite();
+    abandoned.addSite(AbandonedHosts.Kind.STRANGER);
     cluster.listObserverAsNode();
     observer.configure(cluster.settings());
     cluster.nodes.add(observer);
@@ -405,7 +351,7 @@ final class Procedures {
 
   /** A rolling upgrade to a build with a new service version, and without the last build's bug. */
   void upgrade() throws IOException {
-    Cluster.Roles roles = completePair();
+    Cluster.Roles roles = cluster.completePair();
     cluster.installNextBuild();
     cluster.observers.forEach(NodeHost::stop);
     restartUnderLoad(roles.standby());
@@ -432,19 +378,9 @@ final class Procedures {
     }
   }
 
-  /** Replaces each missing node with an empty one. */
-  private Cluster.Roles completePair() throws IOException {
-    for (int id : cluster.nodeIds()) {
-      if (cluster.nodes.stream().noneMatch(node -> node.id == id)) {
-        cluster.addNode(id).start(cluster.build());
-      }
-    }
-    return cluster.settle();
-  }
-
   /** Makes sure that either node can be lost: a new node must first copy the old outputs. */
   private void requirePair() throws IOException {
-    completePair();
+    cluster.completePair();
     traffic.checkReplicas();
   }
 
@@ -454,35 +390,6 @@ final class Procedures {
     if (traffic.loseAfter(sequence)) {
       traffic.gateway.restart();
     }
-  }
-
-  private void abandonSite() throws IOException {
-    abandonWatchdogs();
-    List.copyOf(cluster.nodes).forEach(this::abandon);
-    strangers.addAll(List.of(abandonedNode, abandonedWatchdog));
-  }
-
-  private void abandonWatchdogs() throws IOException {
-    WatchdogHost active = cluster.settle().watchdog();
-    List.copyOf(cluster.watchdogs).stream().filter(each -> each != active).forEach(this::abandon);
-    abandon(active);
-  }
-
-  private void abandon(WatchdogHost watchdog) {
-    watchdog.stop();
-    cluster.watchdogs.remove(watchdog);
-    abandonedWatchdog = watchdog;
-  }
-
-  private void abandon(NodeHost node) {
-    kill(node);
-    cluster.nodes.remove(node);
-    abandonedNode = node;
-  }
-
-  private static void kill(NodeHost node) {
-    node.crash();
-    node.stop();
   }
 
   private <T> T any(List<T> choices) {

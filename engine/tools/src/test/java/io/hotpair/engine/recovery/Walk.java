@@ -67,6 +67,7 @@ record Walk(long seed, List<Step> steps) {
           System.out.println(step + ": " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
         }
       } catch (Exception | AssertionError e) {
+        System.out.println("Failed: " + new Walk(seed, begun) + " in " + root + ": " + e);
         throw new AssertionError(
             "%s%nRepeat with %s%nThe files are in %s%n%s"
                 .formatted(e, new Walk(seed, begun), root, cluster),

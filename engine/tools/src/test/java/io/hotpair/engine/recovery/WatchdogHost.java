@@ -3,6 +3,7 @@ package io.hotpair.engine.recovery;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
@@ -77,6 +78,10 @@ final class WatchdogHost {
 
   boolean isActiveIn(View view) {
     return process.view().equals(view) && state() == WatchdogState.ACTIVE;
+  }
+
+  boolean reportsConflict() {
+    return log.notices().toString().contains(NoticeCode.TIMELINE_CONFLICT.name());
   }
 
   void supervise() {
