@@ -1,10 +1,18 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.identity.Timeline;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
+
 /** Switches a watchdog between the active role and the standby role. */
 final class Roles {
   private final SharedParts parts;
   private final ActiveRole active;
   private Role current;
+
+  /** The last timeline for which {@link #isPremature} has begun to wait. */
+  private Timeline awaited = Timeline.ROOT;
+
+  private long awaitedSinceNs;
 
   /** Starts in the active role if the register is usable, and otherwise in the standby role. */
   Roles(SharedParts parts, long nowNs) {
@@ -54,6 +62,29 @@ final class Roles {
     if (isActive() && (ballot > register.id() || isAbandoned || isOutnumbered)) {
       stepDown(new Reason.RegisterSuperseded(), nowNs);
     }
+  }
+
+  /**
+   * Returns whether to drop a message of the abandoned side, because its numbers would cause a
+   * takeover before the primary has stored the new timeline. That takeover would start from the
+   * abandoned view, and so void the operator's decision. The sender repeats its message.
+   */
+  boolean isPremature(Timeline timeline, long ballot, long lastEpoch, long nowNs) {
+    Register register = parts.register();
+    Timeline own = register.metadata().timeline();
+    if (!isActive()
+        || !own.descendsFrom(timeline)
+        || (ballot <= register.id() && lastEpoch <= register.read().epoch())) {
+      return false;
+    }
+    if (!own.is(awaited)) {
+      awaited = own;
+      awaitedSinceNs = nowNs;
+    }
+    NodeWatch primary = parts.nodes().find(register.read().primaryId());
+    return primary != null
+        && !primary.report().timeline().is(own)
+        && nowNs - awaitedSinceNs < parts.timings().startPatienceNs();
   }
 
   /**

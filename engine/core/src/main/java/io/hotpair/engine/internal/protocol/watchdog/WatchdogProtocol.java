@@ -63,6 +63,9 @@ public final class WatchdogProtocol {
 
   /** Handles a heartbeat from a node or an observer. */
   public void onHeartbeat(NodeReport report, long nowNs) {
+    if (roles.isPremature(report.timeline(), report.registerId(), report.lastEpoch(), nowNs)) {
+      return;
+    }
     NodeWatch node = nodes.find(report.nodeId());
     if (node != null) {
       parts.ballots().observe(report);
@@ -84,6 +87,10 @@ public final class WatchdogProtocol {
 
   /** Handles a process's request to register. The process repeats it until it succeeds. */
   public void onClaim(RegistrationRequest request, long nowNs) {
+    if (roles.isPremature(
+        request.timeline(), request.registerId(), request.journal().epoch(), nowNs)) {
+      return;
+    }
     if (!request.isObserver() && nodes.find(request.nodeId()) != null) {
       suspicion.onClaim(nowNs);
       parts.ballots().observe(request);
