@@ -39,8 +39,7 @@ final class NodeStorage {
   NodeStorage(ReplicaContext context, StorageHealth health, ReplicaResources resources) {
     settings = context.checked;
     this.health = health;
-    int blockBytes =
-        context.isScratch ? SCRATCH_BLOCK_BYTES : ChronicleJournal.Context.DEFAULT_BLOCK_BYTES;
+    int blockBytes = context.isScratch ? SCRATCH_BLOCK_BYTES : context.journalBlockBytes;
     journal =
         ChronicleJournal.open(
             settings

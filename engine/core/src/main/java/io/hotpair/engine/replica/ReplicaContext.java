@@ -14,6 +14,7 @@ import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,6 +61,9 @@ public final class ReplicaContext {
 
   /** Where the host's machine id and boot id are read. A test gives each node a host of its own. */
   Path systemRoot = StorageIdentityReader.SYSTEM;
+
+  /** The size by which a journal file grows. A test that restarts nodes often lowers it. */
+  int journalBlockBytes = ChronicleJournal.Context.DEFAULT_BLOCK_BYTES;
 
   /**
    * Whether the replica belongs to a {@link ScratchCluster}. It is then small, and hidden from

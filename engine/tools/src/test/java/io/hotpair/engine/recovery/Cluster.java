@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.protocol.NodeIds;
-import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.ReplicaStatus;
@@ -47,10 +46,11 @@ final class Cluster implements AutoCloseable {
 
   private int build = 1;
   private int paths;
+  private Runnable duty = () -> {};
 
-  Cluster(Path root) {
+  Cluster(Path root, int port) {
     this.root = root;
-    int port = FreePorts.findBase();
+
     common =
         Settings.defaults()
             .with(Setting.CLUSTER, root.getFileName())
@@ -58,7 +58,7 @@ final class Cluster implements AutoCloseable {
             .with(Setting.PORT_BASE, port)
             .with(Setting.WATCHDOGS, "127.0.0.1:%s,127.0.0.1:%s".formatted(port + 50, port + 51))
             .with(Setting.IDLE, "wait")
-            .with(Setting.HEARTBEAT_INTERVAL_US, 5_000)
+            .with(Setting.HEARTBEAT_INTERVAL_US, 10_000)
             .with(Setting.PATIENCE_FLOOR_US, 1_000_000)
             .with(Setting.PATIENCE_START_MS, 1_000)
             .with(Setting.SESSION_TIMEOUT_MS, 600_000)
@@ -175,6 +175,10 @@ final class Cluster implements AutoCloseable {
         .findFirst();
   }
 
+  void whileWaiting(Runnable task) {
+    duty = task;
+  }
+
   void await(String what, BooleanSupplier condition) throws IOException {
     awaitValue(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
@@ -191,6 +195,7 @@ final class Cluster implements AutoCloseable {
         replica.supervise();
       }
       watchdogs.forEach(WatchdogHost::supervise);
+      duty.run();
       assertTrue(
           System.nanoTime() - startNs < TIMEOUT.toNanos(), () -> "timed out waiting until " + what);
       LockSupport.parkNanos(POLL_INTERVAL_NS);

@@ -2,7 +2,6 @@ package io.hotpair.engine.recovery;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
-import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.Response;
 import io.hotpair.engine.client.SessionInfo;
 import java.io.IOException;
@@ -19,15 +18,14 @@ final class Gateway implements AutoCloseable {
 
   private final Cluster cluster;
   private final ReferenceModel model;
-  private final ClientDriver driver;
+
   private final List<Pending> pending = new ArrayList<>();
   private AsyncClient client;
   private long operations;
 
-  Gateway(Cluster cluster, ReferenceModel model, ClientDriver driver) {
+  Gateway(Cluster cluster, ReferenceModel model) {
     this.cluster = cluster;
     this.model = model;
-    this.driver = driver;
   }
 
   /** Starts a new process, which takes over the name. */
@@ -35,10 +33,8 @@ final class Gateway implements AutoCloseable {
     close();
     client =
         AsyncClient.connect(
-            new AsyncClientContext()
-                .settings(cluster.settings())
-                .driver(driver)
-                .sessionName("gateway"));
+            new AsyncClientContext().settings(cluster.settings()).sessionName("gateway"));
+
     CompletableFuture<SessionInfo> opened = client.opened();
     cluster.await("the name is open", opened::isDone);
     model.onOpened(opened.join());

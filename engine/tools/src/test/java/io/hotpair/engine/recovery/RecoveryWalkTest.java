@@ -2,6 +2,7 @@ package io.hotpair.engine.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.process.FreePorts;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs the recovery procedures in combination, and checks that they lose only what they state (R1).
@@ -25,16 +28,38 @@ final class RecoveryWalkTest {
       promote_each, return_node, roll_back, return_node
       """;
 
+  private static final String PAIRS = "pairs";
+  private static final String CHOICE = System.getProperty("walk", FIXED);
+  private static final long SEED = Long.getLong("hotpair.test.seed", 1);
+
   @TestFactory
   @Tag("slow")
   Stream<DynamicTest> proceduresLoseOnlyWhatTheyState() {
-    return walks(System.getProperty("walk", FIXED), Long.getLong("hotpair.test.seed", 1))
-        .map(walk -> DynamicTest.dynamicTest(walk.toString(), walk::run));
+    return walks(CHOICE, SEED)
+        .map(
+            walk -> DynamicTest.dynamicTest(walk.toString(), () -> walk.run(FreePorts.findBase())));
+  }
+
+  /** A walk mostly waits, so these run side by side. */
+  @TestFactory
+  @Tag("slow")
+  @Execution(ExecutionMode.CONCURRENT)
+  Stream<DynamicTest> proceduresLoseOnlyWhatTheyStateInAllPairs() {
+    if (!CHOICE.equals(PAIRS)) {
+      return Stream.empty();
+    }
+    List<Walk> walks = Walk.allPairs(SEED).toList();
+    int ports = FreePorts.findBase(walks.size());
+    return walks.stream()
+        .map(
+            walk ->
+                DynamicTest.dynamicTest(
+                    walk.toString(), () -> walk.run(ports + 100 * walks.indexOf(walk))));
   }
 
   private static Stream<Walk> walks(String choice, long seed) {
-    if (choice.equals("pairs")) {
-      return Walk.allPairs(seed);
+    if (choice.equals(PAIRS)) {
+      return Stream.empty();
     }
     if (choice.matches("\\d+[smh]")) {
       long endNs = System.nanoTime() + Duration.parse("PT" + choice).toNanos();

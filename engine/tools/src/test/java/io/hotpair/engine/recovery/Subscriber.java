@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
@@ -23,17 +22,21 @@ final class Subscriber implements OutputListener, AutoCloseable {
   private static final Pattern DIFFERS =
       Pattern.compile("history differs from output (\\d+) on(, or from an earlier one)?");
 
+  private static final int NO_LOSS = -1;
+
   private record Received(long state, long epoch) {}
 
   private final Cluster cluster;
-  private final ClientDriver driver;
+
   private final List<Received> received = new ArrayList<>();
   private StreamFollower follower;
   private String stopReason;
 
-  Subscriber(Cluster cluster, ClientDriver driver) {
+  /** The number of received outputs that are still history, if the later ones are lost. */
+  private int surviving = NO_LOSS;
+
+  Subscriber(Cluster cluster) {
     this.cluster = cluster;
-    this.driver = driver;
   }
 
   /** Starts a new process, which resumes at the stored position. */
@@ -45,7 +48,6 @@ final class Subscriber implements OutputListener, AutoCloseable {
         StreamFollower.follow(
             new FollowerContext()
                 .settings(cluster.settings())
-                .driver(driver)
                 .streamName(ChainService.STREAM)
                 .after(received.size(), epoch)
                 .listener(this));
@@ -54,8 +56,8 @@ final class Subscriber implements OutputListener, AutoCloseable {
   /**
    * Checks that exactly these outputs arrive, and that the subscriber is told of lost ones (O6).
    */
-  void check(List<Long> expected, int surviving) throws IOException {
-    if (received.size() > surviving) {
+  void check(List<Long> expected) throws IOException {
+    if (surviving != NO_LOSS) {
       pollUntil("the subscriber is told that history differs", () -> false);
       Matcher told = DIFFERS.matcher(stopReason);
       assertTrue(told.find(), stopReason);
@@ -64,6 +66,7 @@ final class Subscriber implements OutputListener, AutoCloseable {
           told.group(2) == null ? from == surviving + 1 : from > surviving,
           surviving + " outputs have survived, but the subscriber was told: " + stopReason);
       received.subList(surviving, received.size()).clear();
+      surviving = NO_LOSS;
       restart();
     }
     pollUntil("the subscriber has every output", () -> received.size() >= expected.size());
@@ -72,9 +75,18 @@ final class Subscriber implements OutputListener, AutoCloseable {
         expected, received.stream().map(Received::state).toList(), "the subscriber's outputs");
   }
 
+  void onLossAfter(int outputs) {
+    surviving = received.size() > outputs ? outputs : NO_LOSS;
+  }
+
+  void poll() {
+    while (follower != null && follower.poll() > 0) {
+      // The listener takes the outputs.
+    }
+  }
+
   private void pollUntil(String what, BooleanSupplier condition) throws IOException {
-    cluster.await(
-        what, () -> follower.poll() == 0 && (stopReason != null || condition.getAsBoolean()));
+    cluster.await(what, () -> stopReason != null || condition.getAsBoolean());
   }
 
   @Override

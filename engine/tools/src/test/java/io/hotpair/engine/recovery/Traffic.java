@@ -1,6 +1,5 @@
 package io.hotpair.engine.recovery;
 
-import io.hotpair.engine.client.ClientDriver;
 import java.io.IOException;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -12,14 +11,15 @@ final class Traffic implements AutoCloseable {
   final Gateway gateway;
   private final ReferenceModel model = new ReferenceModel();
   private final Cluster cluster;
-  private final ClientDriver driver;
+
   private final Subscriber subscriber;
 
   Traffic(Cluster cluster) {
     this.cluster = cluster;
-    driver = ClientDriver.launch(cluster.settings(), Throwable::printStackTrace);
-    gateway = new Gateway(cluster, model, driver);
-    subscriber = new Subscriber(cluster, driver);
+
+    gateway = new Gateway(cluster, model);
+    subscriber = new Subscriber(cluster);
+    cluster.whileWaiting(subscriber::poll);
   }
 
   /** Restarts the client and the subscriber, as a new cluster id or new settings require. */
@@ -30,10 +30,10 @@ final class Traffic implements AutoCloseable {
 
   /** Has some operations acknowledged and their outputs received. Returns the last sequence. */
   long run() throws IOException {
-    int surviving = model.outputs().size();
+
     gateway.submitBurst(BURST);
     gateway.awaitAnswers();
-    subscriber.check(model.outputs(), surviving);
+    subscriber.check(model.outputs());
     return model.lastSequence();
   }
 
@@ -46,7 +46,9 @@ final class Traffic implements AutoCloseable {
 
   /** Accepts a stated loss. Returns whether it includes acknowledged operations. */
   boolean loseAfter(long sequence) {
-    return model.loseAfter(sequence);
+    boolean isLoss = model.loseAfter(sequence);
+    subscriber.onLossAfter(model.outputs().size());
+    return isLoss;
   }
 
   /** Checks the session that has lived through a step, a new session, and every replica. */
@@ -83,6 +85,6 @@ final class Traffic implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.closeAll(gateway, subscriber, driver);
+    CloseHelper.closeAll(gateway, subscriber);
   }
 }

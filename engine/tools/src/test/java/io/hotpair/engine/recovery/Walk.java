@@ -49,10 +49,10 @@ record Walk(long seed, List<Step> steps) {
   }
 
   /** Runs the steps, and checks the cluster after each. A failed walk keeps its files. */
-  void run() throws IOException {
+  void run(int portBase) throws IOException {
     System.out.println("Walking " + this);
     Path root = Files.createTempDirectory("hotpair-walk-");
-    try (Cluster cluster = new Cluster(root);
+    try (Cluster cluster = new Cluster(root, portBase);
         Traffic traffic = new Traffic(cluster)) {
       Procedures procedures = new Procedures(cluster, traffic, new Random(seed));
       List<Step> begun = new ArrayList<>();

@@ -56,7 +56,7 @@ final class WatchdogHost {
   }
 
   private void launch(WatchdogSettings read) throws IOException {
-    read.timings().takeoverPatienceNs(TAKEOVER_TIMEOUT_NS);
+    read.timings().takeoverPatienceNs(TAKEOVER_TIMEOUT_NS).warmUpNs(0);
     EventLog events = log.open();
     process =
         RunningWatchdog.launch(read, events, new WatchdogErrors(events, error -> failure = error));

@@ -9,6 +9,7 @@ public final class TestHosts {
   /** Launches a node that reads its machine id and boot id from the files under a directory. */
   public static TestReplica launch(ReplicaContext context, Path systemRoot) {
     context.systemRoot = systemRoot;
+    context.journalBlockBytes = 1 << 20;
     return new TestReplica(context);
   }
 }

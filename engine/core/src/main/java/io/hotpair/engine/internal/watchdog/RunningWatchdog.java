@@ -33,7 +33,6 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 public final class RunningWatchdog implements AutoCloseable {
   private static final String REGISTER = "register";
   private static final long BACKGROUND_NS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long LONGEST_REHEARSAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final WatchdogAgent agent;
   private final MediaDriverLauncher driver;
@@ -179,7 +178,7 @@ public final class RunningWatchdog implements AutoCloseable {
     try {
       // The register is locked, so no other watchdog can be using the warm-up file.
       Path register = settings.directory().resolve(REGISTER).toAbsolutePath();
-      WatchdogWarmUp.run(register, settings.timings(), LONGEST_REHEARSAL_NS);
+      WatchdogWarmUp.run(register, settings.timings(), settings.timings().warmUpNs());
     } catch (RegisterException e) {
       // The register itself never grows, so the watchdog can still work on a full disk.
       log.event("notRehearsed", "why", e.getMessage());

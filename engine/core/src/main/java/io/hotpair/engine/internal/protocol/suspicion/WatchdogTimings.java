@@ -24,6 +24,7 @@ public final class WatchdogTimings {
   private long keepAliveIntervalNs = 10_000_000;
   private long noteIntervalNs = 1_000_000_000L;
   private long takeoverPatienceNs = 1_000_000_000L;
+  private long warmUpNs = 500_000_000;
 
   /**
    * Validates the settings and the relations between them.
@@ -302,5 +303,16 @@ public final class WatchdogTimings {
    */
   public long takeoverPatienceNs() {
     return takeoverPatienceNs;
+  }
+
+  /** Sets {@link #warmUpNs()}. */
+  public WatchdogTimings warmUpNs(long value) {
+    warmUpNs = value;
+    return this;
+  }
+
+  /** Returns the longest time that a starting watchdog warms up. The default is 500 ms. */
+  public long warmUpNs() {
+    return warmUpNs;
   }
 }
