@@ -140,6 +140,10 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     Timeline timeline = timelines.decode(heartbeat, HeartbeatDecoder::timeline);
     if (heartbeat.role() != WireRole.OBSERVER
         && !node.timeline().onPeer(timeline, heartbeat.forcedEpoch())) {
+      if (timeline.descendsFrom(node.timeline().stored())) {
+        // The sender is reachable, and may be the primary of the next view.
+        node.onHeard(heartbeat.nodeId(), heartbeat.incarnation(), clock.nanoTime());
+      }
       return;
     }
     int fromId = heartbeat.nodeId();

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.node.StoredRegister;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
 import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
@@ -15,6 +16,7 @@ import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
 import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.TimelineField;
+import io.hotpair.journal.Journal;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -42,6 +44,7 @@ public final class Registration {
   private final FollowedRegister register;
   private final ClusterId cluster;
   private final Node node;
+  private final Journal journal;
   private final AdapterLog log;
   private final RegistrationTimings timings;
   private final StoredRegister kept;
@@ -62,6 +65,7 @@ public final class Registration {
     register = keeper.register();
     cluster = parts.cluster();
     node = parts.node();
+    journal = parts.journal();
     kept = node.keptRegister();
     log = parts.log();
     timelineNotices = new TimelineNotices(node.timeline(), log.notices(), own.startedNs());
@@ -143,6 +147,7 @@ public final class Registration {
   private RegistrationRequest now(long incarnation) {
     return own()
         .as(incarnation)
+        .withJournal(new Position(journal.epochs().lastEpoch(), journal.lastSequence()))
         .following(membership.clusterId(), register.id(), node.timeline().stored());
   }
 

@@ -290,6 +290,10 @@ final class LoggedEvents implements WatchdogEvents {
     } else {
       log.event("refused", "why", why, "code", reason.code());
     }
+    if (reason instanceof Reason.TimelineConflict) {
+      notices.clear(DECISION); // A conflict has a notice of its own.
+      return;
+    }
     // Nodes that are starting, or the first view from another watchdog, may still resolve it.
     notices.raise(
         NoticeCode.valueOf(reason.code()),

@@ -151,7 +151,8 @@ public final class BlockerTexts {
       return "That watchdog is not active, and no node has reported a view. " + NO_FAILOVER;
     }
     if (reason instanceof Reason.TimelineConflict) {
-      return "Neither side changes the other, and both may serve, with different histories.";
+      return "Neither side changes the other. A side serves only if it has its own active watchdog."
+          + " Choose the history to keep, and pass its node as --node.";
     }
     return isDown ? NOT_SERVING : NO_FAILOVER;
   }
