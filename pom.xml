@@ -346,7 +346,9 @@
         <version>3.5.4</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
-          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
+          <!-- With assertions, that class tracks every queue that a living thread has opened, and
+               scans them all whenever another one is opened. -->
+          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level} -da:net.openhft.chronicle.core.threads.CleaningThreadLocal</argLine>
           <groups>${test.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
