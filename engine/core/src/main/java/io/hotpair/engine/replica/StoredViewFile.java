@@ -5,6 +5,9 @@ import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalException;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.ViewEncoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -15,6 +18,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Stores a node's copy of the register in the file VIEW in the node's directory. The file has two
@@ -28,6 +32,12 @@ final class StoredViewFile implements StoredRegister.Store {
   private static final int BODY = 8;
   private static final int HEADER_LENGTH = 28;
   private static final int NOBODY = -1;
+
+  /**
+   * Replaces the message id of a view outside the root timeline. A build without timelines then
+   * refuses the directory. It would otherwise erase the timeline, and undo the decision (R2).
+   */
+  private static final int WITH_TIMELINE = ViewEncoder.TEMPLATE_ID + 1;
 
   private final Path file;
   private final FileChannel channel;
@@ -94,6 +104,10 @@ final class StoredViewFile implements StoredRegister.Store {
    */
   private StoredView decode(byte[] view) throws IOException {
     try {
+      UnsafeBuffer bytes = new UnsafeBuffer(view);
+      if (new MessageHeaderDecoder().wrap(bytes, 0).templateId() == WITH_TIMELINE) {
+        new MessageHeaderEncoder().wrap(bytes, 0).templateId(ViewEncoder.TEMPLATE_ID);
+      }
       return PromiseFrame.decode(view);
     } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
       throw new IOException(
@@ -125,6 +139,9 @@ final class StoredViewFile implements StoredRegister.Store {
   @Override
   public void write(StoredView view, Member asked) {
     int length = PromiseFrame.encode(encoded, view, new Member(0, 0));
+    if (!view.timeline().isRoot()) {
+      new MessageHeaderEncoder().wrap(encoded, 0).templateId(WITH_TIMELINE);
+    }
     if (HEADER_LENGTH + length > SLOT_LENGTH) {
       throw new JournalException(file + " has no room for the registrations of all nodes");
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.internal.protocol.identity.Timeline;
+import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.JournalException;
@@ -13,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -51,5 +54,22 @@ class StoredViewFileTest {
         assertThrows(JournalException.class, () -> StoredViewFile.open(directory)).getMessage();
 
     assertTrue(message.startsWith(file.toString()) && message.contains("no valid view"), message);
+  }
+
+  @Test
+  void shouldStoreATimelineInAFormThatOlderBuildsRefuse(@TempDir Path node) throws IOException {
+    View view = new View(9, 9, 0, List.of(new Member(0, 1)));
+    StoredView stored =
+        new StoredView(1, view, List.of(), List.of(), -1, 6, new Timeline(9, List.of()), 9);
+    try (StoredViewFile file = StoredViewFile.open(node)) {
+      file.write(stored, null);
+    }
+    try (StoredViewFile file = StoredViewFile.open(node)) {
+      assertEquals(stored, file.found());
+    }
+    byte[] bytes = Files.readAllBytes(node.resolve(StoredViewFile.FILE_NAME));
+    // An older build passes the view in the second slot straight to the frame's decoder.
+    byte[] frame = Arrays.copyOfRange(bytes, 4_096 + 28, bytes.length);
+    assertThrows(IllegalStateException.class, () -> PromiseFrame.decode(frame));
   }
 }

@@ -164,9 +164,6 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     if (heard.incarnation(fromId) == fromIncarnation && heartbeat.role() != WireRole.OBSERVER) {
       hostClocks.onHeard(fromId, heartbeat.hostTimeNs());
     }
-    if (!node.protocol().sharesHistoryWith(heartbeat.lastEpoch())) {
-      return; // After a loss, the two nodes may have applied different records (R3).
-    }
     long differsAt =
         node.onDigest(
             fromId, heartbeat.lastEpoch(), heartbeat.digestSequence(), heartbeat.digest());

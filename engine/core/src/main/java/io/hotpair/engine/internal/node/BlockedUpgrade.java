@@ -29,7 +29,7 @@ public record BlockedUpgrade(RuleVersions next, RuleVersions inForce, long away,
         + String.join(", ", nodes)
         + ". Version "
         + inForce
-        + " stays in effect, so a rollback is still possible. Start this build there."
+        + " stays in effect, so it does not prevent a rollback. Start this build there."
         + (away == 0
             ? ""
             : " If a missing node is permanently lost, run '" + command() + "' on this host.");

@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.journal.EpochTable;
 
 /**
  * Compares this node's digests with those of its peers at the same sequence. Used on the sequencing
@@ -14,7 +13,7 @@ import io.hotpair.journal.EpochTable;
  */
 final class DigestComparison {
   private final DigestLog digests;
-  private final EpochTable epochs;
+
   private final ReplicaProtocol protocol;
   private final NodeEvents events;
   private long agreedAt;
@@ -24,10 +23,9 @@ final class DigestComparison {
   private long aheadDigest;
   private long aheadViewVersion;
 
-  DigestComparison(
-      DigestLog digests, EpochTable epochs, ReplicaProtocol protocol, NodeEvents events) {
+  DigestComparison(DigestLog digests, ReplicaProtocol protocol, NodeEvents events) {
     this.digests = digests;
-    this.epochs = epochs;
+
     this.protocol = protocol;
     this.events = events;
   }
@@ -40,7 +38,7 @@ final class DigestComparison {
    * @param lastEpoch the epoch of the last record in the peer's journal
    */
   long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
-    if (lastEpoch != epochs.lastEpoch()) {
+    if (!protocol.sharesHistoryWith(lastEpoch)) {
       // One side may have applied records that the cluster has lost. That is no fault of the
       // service, and the alignment re-initializes that side (P6).
       return 0;

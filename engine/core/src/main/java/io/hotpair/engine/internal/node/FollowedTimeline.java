@@ -98,6 +98,6 @@ public final class FollowedTimeline {
   public Timeline takeConflict() {
     Timeline taken = conflicting;
     conflicting = null;
-    return taken;
+    return taken != null && taken.conflictsWith(stored()) ? taken : null;
   }
 }

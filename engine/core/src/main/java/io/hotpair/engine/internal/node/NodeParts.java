@@ -105,7 +105,7 @@ final class NodeParts {
     state.skipping(journal::skips);
     egress.sessions(state.sessions());
     digests = new DigestLog(configuration.digestInterval());
-    comparison = new DigestComparison(digests, journal.epochs(), protocol, events);
+    comparison = new DigestComparison(digests, protocol, events);
     // The apply stage may run on another thread, so it has its own time limit.
     StageTools applyTools =
         new StageTools(ring, observer, new CycleBudget(nanoClock, waits.turnNs()));

@@ -367,7 +367,7 @@ public final class ReplicaProtocol implements AdoptedView {
   /**
    * Returns whether this journal and a peer's both end in the view's epoch, and so cannot differ.
    */
-  public boolean sharesHistoryWith(long peerLastEpoch) {
+  boolean sharesHistoryWith(long peerLastEpoch) {
     return peerLastEpoch == view.epoch() && epochs.lastEpoch() == view.epoch();
   }
 
