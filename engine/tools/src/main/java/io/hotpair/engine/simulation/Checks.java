@@ -414,6 +414,7 @@ final class Checks {
       text.append(" appended ").append(node.disk().last());
       text.append(" committed ").append(protocol.committed());
       text.append(" applied ").append(node.pipeline().applied());
+      text.append(" outputs ").append(node.disk().outputs().last());
       text.append(" uncommitted").append(tail(node));
       text.append(" timers ").append(node.pipeline().replicated().timers().size());
     }

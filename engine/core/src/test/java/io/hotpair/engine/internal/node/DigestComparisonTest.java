@@ -4,16 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.EpochTable;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Node 1 receives the digests of node 0, either as the hot standby or as the primary. */
 class DigestComparisonTest {
@@ -21,37 +18,29 @@ class DigestComparisonTest {
   private static final Member OTHER = new Member(0, 1);
   private static final Member SELF = new Member(1, 1);
 
-  @TempDir private Path directory;
   private final List<List<Object>> divergences = new ArrayList<>();
   private final DigestLog own = new DigestLog(INTERVAL);
-  private ChronicleJournal journal;
+  private final EpochTable epochs = new EpochTable();
   private ReplicaProtocol protocol;
   private DigestComparison comparison;
 
   @BeforeEach
   void open() {
-    journal =
-        ChronicleJournal.open(
-            new ChronicleJournal.Context().directory(directory).clusterName("c").nodeId(1));
-    protocol = new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT);
+
+    protocol = new ReplicaProtocol(1, epochs, ProtocolSettings.DEFAULT);
     protocol.onRegistered(1);
-    comparison = new DigestComparison(own, journal.epochs(), protocol, recording());
+    comparison = new DigestComparison(own, protocol, recording());
     installView(1, OTHER);
   }
 
-  @AfterEach
-  void close() {
-    journal.close();
-  }
-
   private long onDigest(long sequence, long digest) {
-    return comparison.onDigest(0, journal.epochs().lastEpoch(), sequence, digest);
+    return comparison.onDigest(0, epochs.lastEpoch(), sequence, digest);
   }
 
   @Test
   void shouldNotTakeAnotherHistoryForADivergence() {
     own.put(4, 40);
-    assertEquals(0, comparison.onDigest(0, journal.epochs().lastEpoch() + 1, 4, 41));
+    assertEquals(0, comparison.onDigest(0, epochs.lastEpoch() + 1, 4, 41));
     assertEquals(List.of(), divergences);
   }
 
@@ -125,6 +114,7 @@ class DigestComparisonTest {
 
   private void installView(long version, Member primary) {
     protocol.installView(new View(version, version, primary.nodeId(), List.of(OTHER, SELF)));
+    epochs.onRecord(protocol.view().epoch(), epochs.lastSequence() + 1);
   }
 
   private NodeEvents recording() {

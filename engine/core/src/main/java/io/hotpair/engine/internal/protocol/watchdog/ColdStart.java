@@ -97,11 +97,19 @@ final class ColdStart {
     return NextView.coldStart(view, epoch.after(view), primary, !hasAllCommitted(view, node));
   }
 
-  /** Returns whether the chosen node provably has every committed record (R3). */
+  /**
+   * Returns whether the chosen node provably has every committed record (R3). A longer journal in
+   * the last epoch reveals a rollback (P4), whereas one in an earlier epoch only has an uncommitted
+   * end.
+   */
   private boolean hasAllCommitted(View view, NodeWatch chosen) {
     Member last = new Member(view.primaryId(), view.incarnationOf(view.primaryId()));
     return restartCheck.hasLostNothing(last, nodeOf(last))
-        && Stream.of(nodes.all()).noneMatch(other -> FailoverRule.isAhead(other, chosen));
+        && Stream.of(nodes.all())
+            .noneMatch(
+                other ->
+                    other.report().lastEpoch() == view.epoch()
+                        && FailoverRule.isAhead(other, chosen));
   }
 
   private NodeWatch nodeOf(Member member) {

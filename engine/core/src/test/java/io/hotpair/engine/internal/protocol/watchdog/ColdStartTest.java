@@ -174,4 +174,20 @@ class ColdStartTest {
     cluster.run(100 * MS);
     assertEquals(new View(4, 2, 0, FakeCluster.members(cluster.node(0))), cluster.view());
   }
+
+  @Test
+  void shouldSuspectALossOnlyIfTheLastPrimaryCannotRuleItOut() {
+    FakeSite site = FakeSite.whole(2);
+    site.killAll();
+    site.startAll();
+    site.run(FakeSite.SECOND);
+    assertTrue(site.isWhole());
+    assertEquals(0, site.register.metadata().lossEpoch());
+
+    site.killAll();
+    site.hosts[site.view().primaryId()].boot();
+    site.startAll();
+    site.run(FakeSite.SECOND);
+    assertEquals(site.view().epoch(), site.register.metadata().lossEpoch());
+  }
 }
