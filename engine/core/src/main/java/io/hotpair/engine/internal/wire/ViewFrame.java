@@ -189,15 +189,14 @@ public final class ViewFrame {
    */
   private static String label(ViewDecoder.MembersDecoder entry) {
     int host = Long.hashCode(31 * entry.machine() + entry.address());
-    return new StringBuilder("a process on host #")
-        .append(Integer.toHexString(host))
-        .append(" (volume ")
-        .append(Long.toHexString(entry.volumeId()))
-        .append(", device ")
-        .append(entry.fileSystem())
-        .append(", inode ")
-        .append(entry.inode())
-        .append(')')
-        .toString();
+    return "a process on host #"
+        + Integer.toHexString(host)
+        + " (volume "
+        + Long.toHexString(entry.volumeId())
+        + ", device "
+        + entry.fileSystem()
+        + ", inode "
+        + entry.inode()
+        + ")";
   }
 }

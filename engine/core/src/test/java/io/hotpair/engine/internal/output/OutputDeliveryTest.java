@@ -47,7 +47,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   /** A channel to the subscriber that counts its messages with outputs. */
   private final class Channel implements AnswerChannel {
     private final int nodeId;
-    private int records;
+
     private int packs;
     private boolean isFull;
     private boolean isLosing;
@@ -63,7 +63,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
         return isFull ? Result.BACK_PRESSURED : Result.SENT;
       }
       if (status == Status.OUTPUT) {
-        records++;
+
         inbox.onRecord(nodeId, data, at, length, nowNs);
       } else if (status == Status.OUTPUT_PACK) {
         packs++;

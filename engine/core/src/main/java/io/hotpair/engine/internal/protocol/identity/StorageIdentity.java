@@ -56,9 +56,9 @@ public record StorageIdentity(
   }
 
   /**
-   * Returns this directory's identity after an operator has accepted {@code found} in its place.
-   * The operator confirms only the location. The previous host may have lost power, so the result
-   * has no real boot id (R1, I7).
+   * Returns this directory's identity after an operator has accepted {@code found} instead. The
+   * operator confirms only the location. The previous host may have lost power, so the result has
+   * no real boot id (R1, I7).
    */
   public StorageIdentity movedTo(StorageIdentity found) {
     return isSameDirectoryAs(found) && volumeId == found.volumeId
