@@ -161,7 +161,8 @@ public enum NoticeCode {
       "Two nodes are in different timelines, and neither timeline is known to have replaced the"
           + " other. Usually each node was promoted without knowledge of the other promotion.",
       "Neither side changes the other. If both serve, clients see two different histories.",
-      "Choose the node whose history you keep. Run `hotpair promote --node N` on the host of"
+      "If only a watchdog is left of one side, restart it with an empty `hotpair.dir`. Otherwise"
+          + " choose the node whose history you keep. Run `hotpair promote --node N` on the host of"
           + " that node's watchdog, or of any watchdog if it has none."
           + " Operations that only the other side has are LOST. Its nodes keep them in `given-up`."),
   TIMELINE_ABANDONED(

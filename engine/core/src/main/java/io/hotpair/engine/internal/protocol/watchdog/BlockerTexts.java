@@ -152,7 +152,8 @@ public final class BlockerTexts {
     }
     if (reason instanceof Reason.TimelineConflict) {
       return "Neither side changes the other. A side serves only if it has its own active watchdog."
-          + " Choose the history to keep, and pass its node as --node.";
+          + " If only this watchdog is left of its side, restart it with an empty hotpair.dir."
+          + " Otherwise choose the history to keep, and pass its node as --node.";
     }
     return isDown ? NOT_SERVING : NO_FAILOVER;
   }
