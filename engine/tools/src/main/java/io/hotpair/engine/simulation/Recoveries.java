@@ -22,6 +22,7 @@ final class Recoveries {
   private static final long MEAN_PAUSE_NS = 20_000_000;
   private static final long FAILOVER_NS = 1_000_000_000;
   private static final int MAX_ATTEMPTS = 5;
+  private static final long FSYNC_INTERVAL_NS = 250_000_000;
 
   private final SimRun sim;
   private final SimRandom random;
@@ -37,6 +38,7 @@ final class Recoveries {
   }
 
   void run() {
+    fsyncRegularly();
     for (int incidents = 1 + random.below(3); incidents > 0; incidents--) {
       pause();
       sim.require(this::isSettled);
@@ -56,6 +58,12 @@ final class Recoveries {
     }
     // The operator of the final phase would repair what the returning processes have broken.
     sim.require(this::isSettled);
+  }
+
+  /** A real node fsyncs in the background too, and an abandoned node's return waits for that. */
+  private void fsyncRegularly() {
+    nodes.stream().filter(SimNode::isUp).forEach(node -> node.disk().force());
+    sim.faults().later(FSYNC_INTERVAL_NS, this::fsyncRegularly);
   }
 
   /** One node misses a part of the history, and is promoted when all others are lost. */
@@ -83,14 +91,14 @@ final class Recoveries {
     promote(second, watchdog);
     first.revive();
     first.repair();
+    // A late heartbeat may have shown the first timeline to the second promotion.
     sim.require(
         () ->
-            blocker(watchdog)
-                .filter(it -> it.reason() instanceof Reason.TimelineConflict)
-                .isPresent());
-    confirm(
-        watchdog,
-        () -> watchdog.protocol().planPromotion(second.id(), watchdog.monotonicNs()).decision());
+            isBlockedBy(watchdog, Reason.TimelineConflict.class)
+                || !sim.checks().isAbandoned(first));
+    if (sim.checks().isAbandoned(first)) {
+      promoteWithoutFurtherLoss(second.id(), watchdog);
+    }
     sim.require(() -> !sim.checks().isAbandoned(first));
     sim.processes().forEach(process -> returns.add(process::revive));
   }
@@ -102,6 +110,7 @@ final class Recoveries {
     nodes.forEach(SimNode::end);
     moved.restartOn(moved.disk().copy(sim.newHost()));
     accept(restartOneWatchdog(random.happens(0.5)));
+    sim.require(this::isServing);
   }
 
   /** The cluster resumes from old copies of its directories, and one original returns later. */
@@ -123,7 +132,11 @@ final class Recoveries {
       }
     }
     sim.loseHistoryAfter(sim.history().sharedWith(newest, newest.last()));
-    accept(restartOneWatchdog(true));
+    SimWatchdog watchdog = restartOneWatchdog(true);
+    accept(watchdog);
+    if (isRollbackDetected(watchdog)) { // by a late heartbeat of an original (I2)
+      promoteWithoutFurtherLoss(copies.indexOf(newest), watchdog);
+    }
     takeOut(returning);
     pause();
     returning.restartOn(original);
@@ -198,6 +211,12 @@ final class Recoveries {
     pause();
   }
 
+  private void promoteWithoutFurtherLoss(int nodeId, SimWatchdog watchdog) {
+    confirm(
+        watchdog,
+        () -> watchdog.protocol().planPromotion(nodeId, watchdog.monotonicNs()).decision());
+  }
+
   private void accept(SimWatchdog watchdog) {
     nodes.forEach(SimNode::revive);
     sim.require(
@@ -205,9 +224,8 @@ final class Recoveries {
           blocker(watchdog)
               .flatMap(it -> it.remedy(Remedy.AcceptDirectories.class))
               .ifPresent(remedy -> accept(watchdog, remedy.nodes().get(0).nodeId()));
-          return isServing();
+          return isServing() || isRollbackDetected(watchdog);
         });
-    pause();
   }
 
   private void accept(SimWatchdog watchdog, int nodeId) {
@@ -279,6 +297,16 @@ final class Recoveries {
     return sim.checks().isRedundant()
         && isServing()
         && sim.processes().stream().noneMatch(sim.checks()::isAbandoned);
+  }
+
+  private static boolean isRollbackDetected(SimWatchdog watchdog) {
+    return isBlockedBy(watchdog, Reason.JournalTooShort.class)
+        || isBlockedBy(watchdog, Reason.DirectoryRolledBack.class)
+        || isBlockedBy(watchdog, Reason.RegisterBehind.class);
+  }
+
+  private static boolean isBlockedBy(SimWatchdog watchdog, Class<? extends Reason> reason) {
+    return blocker(watchdog).map(Blocker::reason).filter(reason::isInstance).isPresent();
   }
 
   private static Optional<Blocker> blocker(SimWatchdog watchdog) {

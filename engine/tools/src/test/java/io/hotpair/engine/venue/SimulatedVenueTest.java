@@ -3,7 +3,13 @@ package io.hotpair.engine.venue;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.simulation.Fault;
+import io.hotpair.engine.simulation.RunKind;
+import io.hotpair.engine.simulation.SimRunResult;
 import io.hotpair.engine.simulation.Simulation;
+import io.hotpair.engine.simulation.SimulationOptions;
+import io.hotpair.engine.simulation.Simulator;
+import io.hotpair.engine.simulation.UserService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -39,13 +45,24 @@ class SimulatedVenueTest {
    */
   static Stream<Supplier<ReplicatedService>> sick() {
     return Stream.of(
-        FaultyVenues.WallClock::new,
-        FaultyVenues.HashOrder::new,
-        FaultyVenues.ForgottenField::new,
-        FaultyVenues.StaticCounter::new);
+        FaultyVenues.WallClock::new, FaultyVenues.HashOrder::new, FaultyVenues.StaticCounter::new);
   }
 
-  /** Starts at a seed whose run restores a snapshot, so that an incomplete snapshot is detected. */
+  /** Few short runs restore a snapshot between two trades, but every long life does. */
+  @Test
+  void shouldFindAnIncompleteSnapshot() {
+    UserService venue = new UserService(FaultyVenues.ForgottenField::new, VenueOrders.list(500));
+    SimulationOptions options =
+        new SimulationOptions(1, 1, 2, Fault.all(), 1, false, venue, 1, RunKind.LONG_LIFE);
+    List<String> found = new ArrayList<>();
+    for (long seed = 1; seed <= 5; seed++) {
+      SimRunResult result = Simulator.trace(seed, options, 0);
+      assertTrue(result.isFailed(), "seed " + seed);
+      found.add(result.violation().getMessage());
+    }
+    assertTrue(found.toString().contains("one-state-of-the-service"), found::toString);
+  }
+
   @ParameterizedTest
   @MethodSource("sick")
   void shouldFindWhatIsWrong(Supplier<ReplicatedService> services) {
