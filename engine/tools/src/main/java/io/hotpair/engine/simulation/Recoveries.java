@@ -116,7 +116,8 @@ final class Recoveries {
   /** The cluster resumes from old copies of its directories, and one original returns later. */
   private void acceptOldCopies() {
     List<SimDisk> copies = nodes.stream().map(node -> node.disk().copy(sim.newHost())).toList();
-    SimDisk newest = copies.get(primary().id());
+    int newestId = primary().id();
+    long committedBeforeCopy = sim.history().committed();
     serve();
     SimNode returning = someNode();
     SimDisk original = returning.disk();
@@ -131,11 +132,11 @@ final class Recoveries {
         sim.checks().choose(process);
       }
     }
-    sim.loseHistoryAfter(sim.history().sharedWith(newest, newest.last()));
+    sim.loseHistoryAfter(committedBeforeCopy);
     SimWatchdog watchdog = restartOneWatchdog(true);
     accept(watchdog);
     if (isRollbackDetected(watchdog)) { // by a late heartbeat of an original (I2)
-      promoteWithoutFurtherLoss(copies.indexOf(newest), watchdog);
+      promoteWithoutFurtherLoss(newestId, watchdog);
     }
     takeOut(returning);
     pause();
