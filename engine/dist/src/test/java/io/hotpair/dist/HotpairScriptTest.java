@@ -46,7 +46,8 @@ class HotpairScriptTest {
       #!/bin/sh
       for option; do
         case "$option" in
-          -Xmx*) echo "$option" ;;
+          -Xmx* | -XX:TieredStopAtLevel=*) echo "$option" ;;
+          -version) exec "$REAL_JAVA" "$@" ;;
           *'/*') echo "build" $(cat "${option%/*}"/hotpair-engine-1.jar) in "${option%/*}" ;;
         esac
       done
@@ -55,6 +56,7 @@ class HotpairScriptTest {
 
   @TempDir private Path directory;
   private Path home;
+  private String javaOptions = "";
 
   @BeforeEach
   void checkOut() throws IOException {
@@ -96,6 +98,8 @@ class HotpairScriptTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
+    builder.environment().put("REAL_JAVA", System.getProperty("java.home") + "/bin/java");
+    builder.environment().put("HOTPAIR_JAVA_OPTIONS", javaOptions);
     // The script must not appear to have been started by Maven.
     builder.environment().remove("MAVEN_CMD_LINE_ARGS");
     return builder.start();
@@ -206,5 +210,13 @@ class HotpairScriptTest {
             .replace("/sys/fs/cgroup", system.toString())
             .replace("/proc/self/cgroup", own.toString()));
     assertTrue(run("node").contains("-Xmx" + heap + "\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, true", "8, false"})
+  void shouldCountProcessorsAsTheJvmDoes(int processors, boolean isQuickCompilerOnly)
+      throws IOException, InterruptedException {
+    javaOptions = "-XX:ActiveProcessorCount=" + processors;
+    assertEquals(isQuickCompilerOnly, run("drill").contains("-XX:TieredStopAtLevel=1"));
   }
 }

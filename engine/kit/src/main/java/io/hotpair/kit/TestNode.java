@@ -74,9 +74,14 @@ final class TestNode implements AutoCloseable {
   /** Closes the node in the background, because stopping its threads is slow. */
   void end() {
     if (running != null) {
-      ending = CompletableFuture.runAsync(running::close);
+      ending = runOnNewThread(running::close);
       running = null;
     }
+  }
+
+  /** Avoids the common pool, whose size depends on the machine, and which a test may fill. */
+  static CompletableFuture<Void> runOnNewThread(Runnable task) {
+    return CompletableFuture.runAsync(task, work -> new Thread(work, "hotpair-test-kit").start());
   }
 
   private void awaitEnd() {

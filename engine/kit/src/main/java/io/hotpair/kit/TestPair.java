@@ -10,6 +10,7 @@ import io.hotpair.engine.client.SubscriberContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
@@ -130,6 +131,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     Path directory = directory();
     settings =
         withDetectionCeiling(requested)
+            // As for a client, "auto" must not take cores from the tests that run in parallel.
+            .with(Setting.IDLE, IdleMode.ofClient(requested))
             .with(Setting.CLUSTER, "test-" + UUID.randomUUID())
             .with(Setting.NODES, Setting.NODES.defaultValue())
             .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow(TestPair::noPorts));
@@ -170,7 +173,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   /** Runs the tasks concurrently, and waits for all of them even if one fails. */
   private static void runConcurrently(List<Runnable> tasks) {
     CompletableFuture<?>[] running =
-        tasks.stream().map(CompletableFuture::runAsync).toArray(CompletableFuture[]::new);
+        tasks.stream().map(TestNode::runOnNewThread).toArray(CompletableFuture[]::new);
     try {
       CompletableFuture.allOf(running).join();
     } catch (CompletionException e) {

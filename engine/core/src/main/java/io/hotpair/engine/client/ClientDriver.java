@@ -58,7 +58,8 @@ public final class ClientDriver implements AutoCloseable {
    */
   public static ClientDriver launch(Settings settings, ErrorHandler errorHandler) {
     JvmOptions.requireBuffers();
-    return new ClientDriver(Host.of(settings).driver().forManyClients(guarded(errorHandler)), null);
+    return new ClientDriver(
+        Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)), null);
   }
 
   /**

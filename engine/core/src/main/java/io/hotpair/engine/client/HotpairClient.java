@@ -51,7 +51,7 @@ public final class HotpairClient implements AutoCloseable {
 
   private HotpairClient(ClientContext context) {
     this.context = context;
-    Host host = Host.of(context.settings);
+    Host host = Host.ofClient(context.settings);
     idle = host.threads().idle().newStrategy();
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     try {

@@ -14,7 +14,7 @@ final class NetworkConnection implements Connection {
   private final boolean isParking;
 
   NetworkConnection(ClientContext context) {
-    IdleMode mode = ClientIdle.mode(context.settings);
+    IdleMode mode = IdleMode.ofClient(context.settings);
     client = HotpairClient.connect(context);
     driver = client.driver();
     IdleStrategy onSockets = mode == IdleMode.WAIT ? driver.idleStrategy() : null;

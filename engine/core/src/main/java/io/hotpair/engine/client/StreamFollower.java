@@ -73,7 +73,7 @@ public final class StreamFollower implements AutoCloseable {
     boolean isKept =
         positionFile != null && positionFile.number() > Math.max(0, context.lastNumber);
     clusterId = isKept ? positionFile.clusterId() : context.lastClusterId;
-    Host host = Host.of(context.settings);
+    Host host = Host.ofClient(context.settings);
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     driver = usedDriver.launcher();
     followerId = driver.newClientId();

@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.client.SubscriberStatus.State;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import java.util.ArrayList;
@@ -143,7 +144,8 @@ public final class TransactionalSubscriber implements AutoCloseable {
     status = new SubscriberStatus(status.state(), position, status.failures(), status.problem());
     followerContext.after(position.number(), position.epoch(), inSink(sink::clusterId));
     try (StreamFollower follower = StreamFollower.follow(followerContext)) {
-      IdleStrategy idle = ClientIdle.mode(followerContext.settings).newStrategy(follower.driver());
+      IdleStrategy idle =
+          IdleMode.ofClient(followerContext.settings).newStrategy(follower.driver());
       long startNs = System.nanoTime();
       while (isActive()) {
         int work = receive(follower);

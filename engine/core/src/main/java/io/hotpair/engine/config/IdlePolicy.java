@@ -7,6 +7,7 @@ package io.hotpair.engine.config;
 public enum IdlePolicy {
   /**
    * Uses {@link #WAIT} on a host with fewer than eight processors, and {@link #YIELD} otherwise.
+   * Clients, subscribers and the test kit use {@link #WAIT} on every host.
    */
   AUTO,
   /** Blocks in the kernel until a datagram arrives, for at most a millisecond. */

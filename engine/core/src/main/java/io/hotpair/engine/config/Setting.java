@@ -246,7 +246,8 @@ public enum Setting {
       choice(IdlePolicy.class),
       "auto",
       "Idle strategy of a node's duty threads. `wait` blocks in the kernel until a datagram"
-          + " arrives. `auto` is `wait` on fewer than eight processors, and `yield` otherwise.",
+          + " arrives. `auto` is `wait` on fewer than eight processors, and `yield` otherwise."
+          + " For clients and subscribers, `auto` is always `wait`.",
       "each duty thread has its own core (`spin`), or the cores are always shared (`wait`)"),
   WATCHDOG_IDLE(
       Task.THREADS,

@@ -1,7 +1,9 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.JvmOptions;
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.warmup.EchoService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,7 +72,8 @@ public final class WarmUp {
             () -> EchoService::generate,
             clients -> clients.connectForClient(STREAM),
             () -> false);
-    ScratchRun run = ScratchRun.start(settings, newDirectory(), workload);
+    Settings asClient = settings.with(Setting.IDLE, IdleMode.ofClient(settings));
+    ScratchRun run = ScratchRun.start(asClient, newDirectory(), workload);
     try {
       run.end().get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {

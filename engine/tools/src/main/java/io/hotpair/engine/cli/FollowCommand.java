@@ -5,7 +5,7 @@ import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.orderbook.OrderBookCodec;
 import io.hotpair.engine.process.CommandException;
@@ -111,7 +111,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
     }
     EndSignals.handle(() -> isEnding = true);
     try (StreamFollower follower = open(context)) {
-      follow(follower, Host.of(settings).threads().idle().newStrategy());
+      follow(follower, IdleMode.ofClient(settings).newStrategy());
     }
     return 0;
   }

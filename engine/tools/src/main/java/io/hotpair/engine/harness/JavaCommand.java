@@ -31,6 +31,8 @@ public final class JavaCommand {
    *       failover code.
    *   <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would
    *       allocate an iterator for each loop over a list.
+   *   <li>Without {@code UseDynamicNumberOfCompilerThreads}, all compiler threads exist when the
+   *       process sets their priority.
    * </ul>
    */
   public static final List<String> OF_NODES =
@@ -41,7 +43,8 @@ public final class JavaCommand {
           "-XX:+UseSerialGC",
           "-XX:-UsePerfData",
           "-XX:PerMethodTrapLimit=0",
-          "-XX:TypeProfileLevel=121");
+          "-XX:TypeProfileLevel=121",
+          "-XX:-UseDynamicNumberOfCompilerThreads");
 
   private JavaCommand() {}
 

@@ -2,7 +2,10 @@ package io.hotpair.engine.process;
 
 import com.sun.jna.Function;
 import com.sun.jna.Platform;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.hotpair.engine.internal.warmup.CompilerThreads;
+import java.lang.management.ManagementFactory;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,15 +26,32 @@ public final class CompilerPriority {
 
   private static final int PRIO_PROCESS = 0;
 
+  /** One thread for each compiler. */
+  private static final int INITIAL_THREADS = 2;
+
   private CompilerPriority() {}
 
   /** Lowers the priority of this process's C2 threads. Does nothing if that is not possible. */
   public static void lower() {
     try {
-      CompilerThreads.ids().forEach(CompilerPriority::lower);
+      List<Integer> ids = CompilerThreads.ids();
+      if (!ids.isEmpty() && !mayAddThreads()) {
+        ids.forEach(CompilerPriority::lower);
+      }
     } catch (LinkageError e) {
       // Without JNA, the process only answers more slowly while it is cold.
     }
+  }
+
+  /**
+   * Returns whether the JVM may start more compiler threads, as it does by default with four or
+   * more processors. A C1 thread that a C2 thread starts would inherit the low priority.
+   */
+  private static boolean mayAddThreads() {
+    HotSpotDiagnosticMXBean options =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return Boolean.parseBoolean(options.getVMOption("UseDynamicNumberOfCompilerThreads").getValue())
+        && Integer.parseInt(options.getVMOption("CICompilerCount").getValue()) > INITIAL_THREADS;
   }
 
   /** On Linux, each thread has its own nice value, which the kernel limits to 19. */

@@ -7,21 +7,30 @@ import io.hotpair.engine.harness.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CompilerPriorityIT {
   private static final int NICE_FIELD = 16;
 
-  @Test
-  void shouldLowerOnlyTheOptimizingCompiler() throws IOException, InterruptedException {
+  @ParameterizedTest
+  @CsvSource({"2, true, true", "16, false, true", "16, true, false"})
+  void shouldLowerTheOptimizingCompilerUnlessLaterThreadsCouldInheritThat(
+      int processors, boolean isDynamic, boolean isLowered)
+      throws IOException, InterruptedException {
     List<String> options =
-        List.of("-XX:TieredStopAtLevel=4", "-XX:-UseDynamicNumberOfCompilerThreads");
+        new ArrayList<>(
+            List.of("-XX:TieredStopAtLevel=4", "-XX:ActiveProcessorCount=" + processors));
+    if (isDynamic) {
+      options.add("-XX:+UseDynamicNumberOfCompilerThreads");
+    }
     Process process =
         new ProcessBuilder(JavaCommand.of(options, getClass().getName(), List.of())).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
@@ -29,7 +38,7 @@ class CompilerPriorityIT {
     int own = niceOf(Path.of("/proc/self"));
     int lowered = Math.min(19, own + CompilerPriority.NICE_INCREMENT);
     assertEquals(0, process.waitFor());
-    assertEquals("{C2=[" + lowered + "], others=[" + own + "]}", output);
+    assertEquals("{C2=[" + (isLowered ? lowered : own) + "], others=[" + own + "]}", output);
   }
 
   /** Lowers the priority, and prints the nice values of all threads. */

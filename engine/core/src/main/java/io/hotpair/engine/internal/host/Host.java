@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.transport.Topology;
 import java.net.InetSocketAddress;
@@ -14,21 +15,31 @@ import java.util.List;
  */
 public record Host(Topology topology, ThreadSettings threads, DriverFactory driver) {
   /**
-   * Creates the environment from the settings.
+   * Creates the environment of a node from the settings.
    *
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   public static Host of(Settings settings) {
-    return of(settings, 0);
+    return of(settings, 0, IdleMode.of(settings, Setting.IDLE));
+  }
+
+  /** Creates the environment of a client or subscriber from the settings. */
+  public static Host ofClient(Settings settings) {
+    return of(settings, 0, IdleMode.ofClient(settings));
   }
 
   /** Creates the environment of a watchdog from the settings. */
   public static Host ofWatchdog(Settings settings) {
-    return of(settings, WatchdogHosts.own(settings));
+    return of(settings, WatchdogHosts.own(settings), IdleMode.ofWatchdogDriver(settings));
   }
 
-  private static Host of(Settings settings, int ownWatchdog) {
-    ThreadSettings threads = ThreadSettings.of(settings);
+  /** Creates the environment that the watchdogs of several components share. */
+  static Host ofWatchdogs(Settings settings) {
+    return of(settings, 0, IdleMode.ofWatchdogDriver(settings));
+  }
+
+  private static Host of(Settings settings, int ownWatchdog, IdleMode idle) {
+    ThreadSettings threads = ThreadSettings.of(settings, idle);
     Topology topology = TopologySettings.topologyOf(settings, ownWatchdog);
     return new Host(topology, threads, new DriverFactory(settings, threads, topology));
   }

@@ -62,7 +62,7 @@ public final class HostProcess implements AutoCloseable {
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
   public static HostProcess ofWatchdogs(Settings settings, int components) {
-    Host host = Host.of(settings);
+    Host host = Host.ofWatchdogs(settings);
     return new HostProcess(
         onError -> host.driver().forWatchdogs(components, onError),
         IdleMode.of(settings, Setting.WATCHDOG_IDLE),

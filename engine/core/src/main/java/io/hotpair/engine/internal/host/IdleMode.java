@@ -56,13 +56,34 @@ public enum IdleMode {
    * @throws io.hotpair.engine.config.SettingsException if the setting names an unknown mode
    */
   public static IdleMode of(Settings settings, Setting setting) {
+    boolean isRoomy = Runtime.getRuntime().availableProcessors() >= ROOMY_PROCESSORS;
+    return of(settings, setting, isRoomy ? YIELD : WAIT);
+  }
+
+  private static IdleMode of(Settings settings, Setting setting, IdleMode automatic) {
     return switch (settings.getEnum(setting, IdlePolicy.class)) {
-      case AUTO -> Runtime.getRuntime().availableProcessors() < ROOMY_PROCESSORS ? WAIT : YIELD;
+      case AUTO -> automatic;
       case WAIT -> WAIT;
       case BACKOFF -> BACKOFF;
       case YIELD -> YIELD;
       case SPIN -> SPIN;
     };
+  }
+
+  /**
+   * Resolves {@code hotpair.idle} for a client or subscriber. "auto" means "wait" on every machine,
+   * because an idle application must not use a whole core.
+   */
+  public static IdleMode ofClient(Settings settings) {
+    return of(settings, Setting.IDLE, WAIT);
+  }
+
+  /**
+   * Resolves {@code hotpair.idle} for the dedicated threads of a watchdog's media driver. With
+   * "auto", they idle like the watchdog's own thread.
+   */
+  static IdleMode ofWatchdogDriver(Settings settings) {
+    return of(settings, Setting.IDLE, of(settings, Setting.WATCHDOG_IDLE));
   }
 
   /** Creates an idle strategy for a single thread. */

@@ -11,10 +11,8 @@ import io.hotpair.engine.config.ThreadingMode;
  * @param idle how threads idle when they have no work
  */
 public record ThreadSettings(ThreadingMode mode, IdleMode idle) {
-  static ThreadSettings of(Settings settings) {
-    return new ThreadSettings(
-        settings.getEnum(Setting.THREADS, ThreadingMode.class),
-        IdleMode.of(settings, Setting.IDLE));
+  static ThreadSettings of(Settings settings, IdleMode idle) {
+    return new ThreadSettings(settings.getEnum(Setting.THREADS, ThreadingMode.class), idle);
   }
 
   /** Returns whether a single thread does all the work. */

@@ -3,8 +3,10 @@ package io.hotpair.engine.internal.warmup;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
 /** Detects that the JIT compiler has gone quiet. Not thread-safe. */
@@ -36,18 +38,31 @@ public final class CompilerWatch {
   }
 
   /**
-   * Prefers the kernel's account of the first C2 thread. The JVM counts a compilation only when it
-   * ends, so a compiler that is short of CPU time would look quiet for seconds.
+   * Prefers the kernel's account of the C2 threads. The JVM counts a compilation only when it ends,
+   * so a compiler that is short of CPU time would look quiet for seconds.
    */
   private static LongSupplier ofThisJvm() {
     List<Integer> ids = CompilerThreads.ids();
     if (!ids.isEmpty() && CompilerThreads.busyMs(ids.get(0)) > 0) {
-      return () -> CompilerThreads.busyMs(ids.get(0));
+      return sumOf(ids, CompilerThreads::busyMs);
     }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     return compiler != null && compiler.isCompilationTimeMonitoringSupported()
         ? compiler::getTotalCompilationTime
         : () -> 0;
+  }
+
+  /**
+   * Adds up the threads' times, because a large machine spreads the work over many threads. A
+   * thread that has ended keeps its last time. Later threads can be left out: the JVM adds them
+   * only while the existing threads are busy.
+   */
+  static LongSupplier sumOf(List<Integer> ids, IntToLongFunction busyMs) {
+    long[] timesMs = new long[ids.size()];
+    return () -> {
+      Arrays.setAll(timesMs, i -> Math.max(timesMs[i], busyMs.applyAsLong(ids.get(i))));
+      return Arrays.stream(timesMs).sum();
+    };
   }
 
   /** Returns the number of calls after which this JVM compiles a method for the last time. */

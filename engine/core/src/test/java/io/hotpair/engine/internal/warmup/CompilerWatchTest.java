@@ -1,8 +1,11 @@
 package io.hotpair.engine.internal.warmup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 class CompilerWatchTest {
@@ -38,5 +41,16 @@ class CompilerWatchTest {
     assertFalse(watch.isQuiet());
     pass(2 * CompilerWatch.WINDOW_NS, 1);
     assertTrue(watch.isQuiet());
+  }
+
+  @Test
+  void shouldCountEveryCompilerThreadEvenAfterItHasEnded() {
+    long[] busyMs = {10, 200};
+    LongSupplier sum = CompilerWatch.sumOf(List.of(0, 1), id -> busyMs[id]);
+    assertEquals(210, sum.getAsLong());
+
+    busyMs[0] = 15;
+    busyMs[1] = 0;
+    assertEquals(215, sum.getAsLong());
   }
 }
