@@ -60,7 +60,7 @@
       <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8.">12</validValue>
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
       <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>
-      <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml).">15</validValue>
+      <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml). clientSequence is the name's first generation, or 0 if that is unknown.">15</validValue>
       <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/formats.md).">16</validValue>
     </enum>
   </types>
@@ -328,6 +328,12 @@
 
   <sbe:message name="KeepAlive" id="5654" description="Client to all nodes: keeps a session open.">
     <field name="sessionId" id="1" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="SessionCheck" id="7196" sinceVersion="6" description="Client to all nodes: asks for SESSION_CLOSED if the session does not exist.">
+    <field name="sessionId" id="1" type="int64"/>
+    <field name="responseStreamId" id="2" type="int32"/>
+    <data name="responseChannel" id="3" type="asciiBytes"/>
   </sbe:message>
 
   <sbe:message name="SessionClose" id="5911" description="Client to all nodes: closes a session.">

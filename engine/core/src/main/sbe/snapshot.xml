@@ -126,4 +126,8 @@
     <field name="sessionId" id="1" type="int64"/>
     <field name="clusterId" id="2" type="int64" description="the cluster whose outputs the link delivers"/>
   </sbe:message>
+
+  <sbe:message name="FirstGeneration" id="13" description="follows the replies of a name that was created under Hotpair's rules 7 or later">
+    <field name="generation" id="1" type="int64" description="the generation with which the name was created"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -10,6 +10,7 @@ import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
 import io.hotpair.transport.sbe.QueryDecoder;
+import io.hotpair.transport.sbe.SessionCheckDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
 import io.hotpair.transport.sbe.SessionNameDecoder;
 import io.hotpair.transport.sbe.SessionOpenDecoder;
@@ -20,7 +21,8 @@ import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Decodes client messages and calls an {@link IngressHandler}. Invalid frames are counted and
- * dropped. Use it only on the polling thread. It allocates only when a session opens.
+ * dropped. Use it only on the polling thread. It allocates only when a session is opened or
+ * checked.
  */
 public final class IngressAdapter implements ControlledFragmentHandler {
 
@@ -52,6 +54,7 @@ public final class IngressAdapter implements ControlledFragmentHandler {
 
   private final ExpandableArrayBuffer named = new ExpandableArrayBuffer();
   private final SessionOpenDecoder sessionOpen = new SessionOpenDecoder();
+  private final SessionCheckDecoder sessionCheck = new SessionCheckDecoder();
   private final OfferDecoder offer = new OfferDecoder();
   private final QueryDecoder query = new QueryDecoder();
   private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
@@ -162,6 +165,7 @@ public final class IngressAdapter implements ControlledFragmentHandler {
           case AnsweredDecoder.TEMPLATE_ID -> onAnswered(buffer, offset, length);
           case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(buffer, offset, length);
           case SessionOpenDecoder.TEMPLATE_ID -> onSessionOpen(buffer, offset, length);
+          case SessionCheckDecoder.TEMPLATE_ID -> onSessionCheck(buffer, offset, length);
           case SessionNameDecoder.TEMPLATE_ID -> onSessionName(buffer, offset, length);
           case SessionCloseDecoder.TEMPLATE_ID -> onSessionClose(buffer, offset, length);
           case FollowDecoder.TEMPLATE_ID -> onFollow(buffer, offset, length);
@@ -247,6 +251,19 @@ public final class IngressAdapter implements ControlledFragmentHandler {
         sessionOpen.responseStreamId(),
         channel + signature(),
         sessionOpen.clusterName());
+  }
+
+  private boolean onSessionCheck(DirectBuffer buffer, int offset, int length) {
+    if (!check.blockAndData(buffer, offset, length, SessionCheckDecoder.BLOCK_LENGTH)
+        || !check.field(check.dataLength(buffer, offset) <= MAX_CHANNEL_LENGTH)) {
+      return true;
+    }
+    int body = offset + FrameCheck.HEADER_LENGTH;
+    sessionCheck.wrap(buffer, body, check.blockLength(), check.version());
+    String channel = sessionCheck.responseChannel();
+    return !check.field(mayState(channel))
+        || handler.onSessionCheck(
+            sessionCheck.sessionId(), sessionCheck.responseStreamId(), channel + signature());
   }
 
   private boolean onSessionName(DirectBuffer buffer, int offset, int length) {

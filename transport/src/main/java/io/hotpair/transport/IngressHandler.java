@@ -46,6 +46,17 @@ public interface IngressHandler {
   }
 
   /**
+   * Handles a check by a client that gets no responses, and may have missed the end of its session.
+   * The check carries the client's address, which the nodes forget with the session. It never opens
+   * a session. The default implementation ignores it.
+   *
+   * @return false to receive the message again.
+   */
+  default boolean onSessionCheck(long sessionId, int responseStreamId, String responseChannel) {
+    return true;
+  }
+
+  /**
    * Handles an operation, which may be a retry.
    *
    * @param clientSequence the operation's number within the session, starting at 1.

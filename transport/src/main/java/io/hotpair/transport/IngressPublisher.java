@@ -7,6 +7,7 @@ import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
+import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
@@ -38,6 +39,7 @@ public final class IngressPublisher implements AutoCloseable {
   private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
   private final AnsweredEncoder answered = new AnsweredEncoder();
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
+  private final SessionCheckEncoder sessionCheck = new SessionCheckEncoder();
   private final FollowEncoder follow = new FollowEncoder();
   private final SessionNameEncoder sessionName = new SessionNameEncoder();
   private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
@@ -176,6 +178,16 @@ public final class IngressPublisher implements AutoCloseable {
         .clientSequence(clientSequence)
         .nodeId(nodeId);
     return send(answered.encodedLength());
+  }
+
+  /** Asks all nodes to report if a session has ended. See {@link IngressHandler#onSessionCheck}. */
+  public SendResult sessionCheck(long sessionId, int responseStreamId, String responseChannel) {
+    sessionCheck
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .responseStreamId(responseStreamId)
+        .responseChannel(responseChannel);
+    return send(sessionCheck.encodedLength());
   }
 
   /** Asks all nodes to close a session. */

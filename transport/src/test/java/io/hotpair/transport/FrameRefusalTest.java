@@ -199,7 +199,13 @@ class FrameRefusalTest {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[frame.length + 2 * MARGIN]);
     buffer.putBytes(MARGIN, frame);
     switch (stream) {
-      case "SessionOpen", "Offer", "KeepAlive", "Answered", "SessionName", "SessionClose" ->
+      case "SessionOpen",
+          "Offer",
+          "KeepAlive",
+          "Answered",
+          "SessionName",
+          "SessionClose",
+          "SessionCheck" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer" -> answers.onFrame(buffer, MARGIN, frame.length);
       case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest" ->
@@ -341,6 +347,12 @@ class FrameRefusalTest {
 
     @Override
     public boolean onSessionClose(long sessionId) {
+      hear(sessionId);
+      return true;
+    }
+
+    @Override
+    public boolean onSessionCheck(long sessionId, int streamId, String channel) {
       hear(sessionId);
       return true;
     }

@@ -18,6 +18,7 @@ import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.RelayRequestEncoder;
 import io.hotpair.transport.sbe.RelayedEncoder;
+import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
@@ -239,6 +240,11 @@ final class FrameSamples {
     keep("Answered", buffer, answered.sessionId(1).clientSequence(2).nodeId(1).encodedLength());
     SessionNameEncoder name = new SessionNameEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionName", buffer, name.sessionId(1).putRequest(new byte[] {6}, 0, 1).encodedLength());
+    SessionCheckEncoder check = new SessionCheckEncoder().wrapAndApplyHeader(buffer, 0, header);
+    keep(
+        "SessionCheck",
+        buffer,
+        check.sessionId(1).responseStreamId(2).responseChannel("aeron:ipc").encodedLength());
     SessionCloseEncoder close = new SessionCloseEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionClose", buffer, close.sessionId(1).encodedLength());
     AnswerEncoder answer = new AnswerEncoder().wrapAndApplyHeader(buffer, 0, header);

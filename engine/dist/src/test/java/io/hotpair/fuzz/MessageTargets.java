@@ -62,6 +62,7 @@ import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.RelayRequestEncoder;
 import io.hotpair.transport.sbe.RelayedEncoder;
+import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
@@ -357,6 +358,10 @@ public final class MessageTargets {
             SessionNameEncoder::limit,
             e -> e.sessionId(1).putRequest(NAME_REQUEST, 0, NAME_REQUEST.capacity())),
         encode(
+            new SessionCheckEncoder()::wrapAndApplyHeader,
+            SessionCheckEncoder::limit,
+            e -> e.sessionId(1).responseStreamId(2).responseChannel("aeron:ipc")),
+        encode(
             new SessionCloseEncoder()::wrapAndApplyHeader,
             SessionCloseEncoder::limit,
             e -> e.sessionId(1)));
@@ -475,6 +480,11 @@ public final class MessageTargets {
     @Override
     public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
       return take(NameRequest.decode(buffer, offset, length));
+    }
+
+    @Override
+    public boolean onSessionCheck(long sessionId, int streamId, String channel) {
+      return take(channel);
     }
 
     @Override

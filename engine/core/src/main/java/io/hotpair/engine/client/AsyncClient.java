@@ -90,7 +90,8 @@ public interface AsyncClient extends AutoCloseable {
    * outcome is known.
    *
    * <p>Do not look up an operation that has failed with a {@link NotAppliedException}. Its client
-   * sequence is reused, so the result may describe a later operation.
+   * sequence is reused, so the result may describe a later operation. If the name was released
+   * since the operation, the outcome is unknown.
    *
    * @param generation the generation that was passed to the recorder.
    * @param clientSequence the client sequence that was passed to the recorder.

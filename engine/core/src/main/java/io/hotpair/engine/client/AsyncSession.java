@@ -258,9 +258,12 @@ final class AsyncSession {
     if (reported != null) {
       return reported;
     }
+    if (lastProblem != null) {
+      return lastProblem;
+    }
     // The connection's silence excludes the start of its media driver, which can be slow.
     boolean isSilent = connection != null && connection.silenceNs() >= Silence.LONG_NS;
-    return isSilent && lastProblem == null ? Silence.NO_PRIMARY : lastProblem;
+    return isSilent ? Silence.NO_PRIMARY : operations.problem(nowNs);
   }
 
   private void endWith(State next, long lastApplied, String problem) {
@@ -313,7 +316,7 @@ final class AsyncSession {
                 .formatted(session.lastApplied() + 1, history.settled()));
         return;
       }
-      history.onNameOpened(session);
+      history.onNameOpened(session, connection.firstGeneration());
       operations.onNameOpened(
           session.generation(), session.lastApplied(), session.firstRedelivered());
     }

@@ -73,6 +73,11 @@ final class ClientSession {
   private long nextOpenNs;
   private long nextKeepAliveNs;
   private long lastAnswerNs;
+
+  /** When the application last polled or sent. It stops advancing once the session has expired. */
+  private long activeNs;
+
+  private long firstGeneration;
   private String standstill;
   private long stallReportedNs;
 
@@ -99,14 +104,32 @@ final class ClientSession {
     openUntilNs = nowNs + timeoutNs;
     nextKeepAliveNs = nowNs;
     lastAnswerNs = nowNs;
+    activeNs = nowNs;
   }
 
   long offer(DirectBuffer buffer, int offset, int length) {
-    return isOpen() ? requests.offer(buffer, offset, length) : refusal();
+    long nowNs = clock.nanoTime();
+    return isOpen() && stayActive(nowNs)
+        ? requests.offer(buffer, offset, length, nowNs)
+        : refusal();
   }
 
   long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
-    return isOpen() ? requests.query(buffer, offset, length, isSequenced) : refusal();
+    return isOpen() && stayActive(clock.nanoTime())
+        ? requests.query(buffer, offset, length, isSequenced)
+        : refusal();
+  }
+
+  /**
+   * Returns false if this client was paused for so long that the cluster has ended the session.
+   * Nothing may be sent then, because its outcome would be unknown.
+   */
+  private boolean stayActive(long nowNs) {
+    if (state != State.OPENING && nowNs - activeNs > config.timeoutNs()) {
+      return false;
+    }
+    activeNs = nowNs;
+    return true;
   }
 
   private long refusal() {
@@ -134,6 +157,9 @@ final class ClientSession {
 
   private void onTime(long nowNs) {
     silence.onPoll(nowNs);
+    if (!stayActive(nowNs)) {
+      lose("this client was frozen or not polled for longer than hotpair.session.timeout.ms");
+    }
     switch (state) {
       case OPENING -> open(nowNs);
       case NAMING, RELEASING -> awaitNameReply(nowNs);
@@ -255,6 +281,11 @@ final class ClientSession {
       if (!requests.hasOperationsInFlight() && silence.isProbeDue()) {
         transport.ingress().offer(sessionId, IngressHandler.PROBE, noPayload, 0, 0);
       }
+      if (silence.isCheckDue()) {
+        transport
+            .ingress()
+            .sessionCheck(sessionId, transport.responseStreamId(), transport.responseChannel());
+      }
     }
     if (!requests.hasOperationsInFlight() && requests.queriesInFlight() == 0) {
       lastAnswerNs = nowNs;
@@ -310,6 +341,7 @@ final class ClientSession {
       case SESSION_NAME -> {
         if (naming != null && state != State.OVER) {
           requests.onSeen(sequence);
+          firstGeneration = clientSequence;
           naming.onReply(payload, offset, length);
         }
       }
@@ -391,6 +423,10 @@ final class ClientSession {
 
   @Nullable NamedSession namedSession() {
     return namedSession;
+  }
+
+  long firstGeneration() {
+    return firstGeneration;
   }
 
   SessionRequests requests() {

@@ -21,6 +21,9 @@ interface Connection extends AutoCloseable {
   /** Returns the cluster's limits, which are known once the session is open. */
   SessionConfig config();
 
+  /** Returns the generation with which the open name was created, or 0 if that is unknown. */
+  long firstGeneration();
+
   /** See {@link HotpairClient#silenceNs}. */
   long silenceNs();
 

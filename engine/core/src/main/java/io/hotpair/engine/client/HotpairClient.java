@@ -231,6 +231,10 @@ public final class HotpairClient implements AutoCloseable {
     return session.config();
   }
 
+  long firstGeneration() {
+    return session.firstGeneration();
+  }
+
   MediaDriverLauncher driver() {
     return usedDriver.launcher();
   }

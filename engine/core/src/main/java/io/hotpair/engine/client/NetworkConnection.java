@@ -50,6 +50,11 @@ final class NetworkConnection implements Connection {
   }
 
   @Override
+  public long firstGeneration() {
+    return client.firstGeneration();
+  }
+
+  @Override
   public long silenceNs() {
     return client.silenceNs();
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.events.NoticeCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,12 @@ final class OperationQueue {
    * "outcome unknown".
    */
   private static final long HOLD_BACK_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long RECORDER_BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final String RECORDER_BLOCKED =
+      NoticeCode.RECORDER_BLOCKED.message(
+          "A SequenceRecorder has not returned for more than 5 seconds. No operations are being"
+              + " sent. Check the store, and give its calls a timeout.");
 
   private final Completer completer;
   private final Executor recorders;
@@ -61,7 +68,10 @@ final class OperationQueue {
 
   /** A call of a recorder. The result is the exception that the recorder threw, or null. */
   private record Recording(
-      Request operation, long clientSequence, CompletableFuture<Throwable> result) {}
+      Request operation,
+      long clientSequence,
+      long startedNs,
+      CompletableFuture<Throwable> result) {}
 
   OperationQueue(Completer completer, Executor recorders, Runnable wake) {
     this.completer = completer;
@@ -75,6 +85,14 @@ final class OperationQueue {
 
   boolean isEmpty() {
     return waiting.isEmpty() && toResend.isEmpty() && sent.isEmpty();
+  }
+
+  /** Describes a blocked recorder, or returns null if there is none. */
+  String problem(long nowNs) {
+    boolean isRunning = recording != null && !recording.result.isDone();
+    return isRunning && nowNs - recording.startedNs > RECORDER_BLOCKED_AFTER_NS
+        ? RECORDER_BLOCKED
+        : null;
   }
 
   boolean hasInFlight() {
@@ -126,7 +144,7 @@ final class OperationQueue {
               .formatted(operation.payload.length, maxLength);
       waiting.removeFirst().fail(completer, new NotAppliedException(Reason.TOO_LONG, detail));
     } else if (operation.recorder != null && operation.clientSequence != next) {
-      startRecording(operation);
+      startRecording(operation, nowNs);
     } else if (offer(waiting, next, connection)) {
       next++;
     } else {
@@ -150,8 +168,8 @@ final class OperationQueue {
     return true;
   }
 
-  private void startRecording(Request operation) {
-    Recording started = new Recording(operation, next, new CompletableFuture<>());
+  private void startRecording(Request operation, long nowNs) {
+    Recording started = new Recording(operation, next, nowNs, new CompletableFuture<>());
     long token = generation;
     recording = started;
     recorders.execute(

@@ -9,20 +9,20 @@ import org.agrona.DirectBuffer;
  *
  * @param window the maximum number of unanswered operations.
  * @param maxOperationLength the maximum length of an operation in bytes.
- * @param keepAliveIntervalNs the interval at which the client sends keep-alives.
+ * @param timeoutNs how long the cluster keeps a session whose client is silent.
  * @param secondAnswerNs the delay after which a second node also answers, unless the client has
  *     acknowledged the first answer. With 0, all nodes answer at once.
  * @param rules the active version of Hotpair's rules, or 0 if the node does not report it.
  */
 record SessionConfig(
-    int window, int maxOperationLength, long keepAliveIntervalNs, long secondAnswerNs, int rules) {
+    int window, int maxOperationLength, long timeoutNs, long secondAnswerNs, int rules) {
   /** The number of keep-alives that a client sends per session timeout. */
   private static final int KEEP_ALIVES = 4;
 
   private static final long LONGEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** The values that apply until a node has sent the configuration. */
-  static final SessionConfig UNKNOWN = new SessionConfig(1, 0, LONGEST_INTERVAL_NS, 0, 0);
+  static final SessionConfig UNKNOWN = new SessionConfig(1, 0, Long.MAX_VALUE, 0, 0);
 
   /** Decodes the configuration. Nodes of early releases omit the last three fields. */
   static SessionConfig read(DirectBuffer buffer, int offset, int length) {
@@ -33,8 +33,12 @@ record SessionConfig(
     return new SessionConfig(
         buffer.getInt(offset),
         buffer.getInt(offset + Integer.BYTES),
-        Math.min(LONGEST_INTERVAL_NS, TimeUnit.MILLISECONDS.toNanos(timeoutMs) / KEEP_ALIVES),
+        TimeUnit.MILLISECONDS.toNanos(timeoutMs),
         TimeUnit.MICROSECONDS.toNanos(secondAnswerUs),
         length < 5 * Integer.BYTES ? 0 : buffer.getInt(offset + 4 * Integer.BYTES));
+  }
+
+  long keepAliveIntervalNs() {
+    return Math.min(LONGEST_INTERVAL_NS, timeoutNs / KEEP_ALIVES);
   }
 }

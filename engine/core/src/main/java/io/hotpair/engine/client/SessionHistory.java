@@ -24,6 +24,9 @@ final class SessionHistory {
   private long cachedBytes;
   private long settled;
 
+  /** Earlier generations numbered their operations independently of the current ones. */
+  private long firstGeneration;
+
   /** This process's first and latest sessions. Both are null until the name is open. */
   private NamedSession first;
 
@@ -57,7 +60,8 @@ final class SessionHistory {
     return inherited;
   }
 
-  void onNameOpened(NamedSession session) {
+  void onNameOpened(NamedSession session, long createdWith) {
+    firstGeneration = createdWith;
     first = first == null ? session : first;
     latest = session;
     onSettled(session.firstRedelivered() - 1);
@@ -103,6 +107,9 @@ final class SessionHistory {
     boolean isOfEarlierProcess = lookup.generation < first.generation();
     if (lookup.generation > latest.generation()) {
       String detail = "It belongs to a later holder of this session name. Ask that process.";
+      lookup.fail(completer, new OutcomeUnknownException(number, detail, null));
+    } else if (lookup.generation < firstGeneration) {
+      String detail = "The session name was released or lost since. Query the service.";
       lookup.fail(completer, new OutcomeUnknownException(number, detail, null));
     } else if (isOfEarlierProcess ? number > first.lastApplied() : !isAssigned.test(number)) {
       String detail = "Operation " + number + " did not reach the cluster.";

@@ -88,7 +88,7 @@ final class SessionRequests {
     return new Outbox(window, transport.ingress().reach(), sendAgainAfterNs, sender, listener);
   }
 
-  long offer(DirectBuffer buffer, int offset, int length) {
+  long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
     if (length > maxOperationLength) {
       throw new IllegalArgumentException(
           "the operation has "
@@ -96,7 +96,6 @@ final class SessionRequests {
               + " bytes, but the cluster's hotpair.operation.max.length is "
               + maxOperationLength);
     }
-    long nowNs = clock.nanoTime();
     acknowledge(true, nowNs);
     return outbox.offer(buffer, offset, length, nowNs);
   }

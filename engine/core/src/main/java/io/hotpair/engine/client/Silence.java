@@ -30,6 +30,7 @@ final class Silence {
               + ACTION);
 
   private static final long PROBE_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CHECK_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
   private static final long MAX_POLL_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
   private long polledNs;
@@ -55,6 +56,11 @@ final class Silence {
   /** Returns whether a client without operations in flight should probe the cluster. */
   boolean isProbeDue() {
     return silentNs >= PROBE_AFTER_NS;
+  }
+
+  /** Returns whether the client should ask if its session still exists. */
+  boolean isCheckDue() {
+    return silentNs >= CHECK_AFTER_NS;
   }
 
   boolean isLong() {

@@ -440,6 +440,10 @@ public enum NoticeCode {
       "Too many continuations of a client's futures have not returned.",
       "The client refuses new requests until some of them return.",
       "Run slow continuations on your own executor, for example with `thenApplyAsync`."),
+  RECORDER_BLOCKED(
+      "A client's `SequenceRecorder` has not returned for more than 5 seconds.",
+      "The client sends no operations. They time out as not applied.",
+      "Check the recorder's store, and give its calls a timeout."),
   SINK_BLOCKED(
       "A call of a transactional subscriber's sink has not returned for more than 10 seconds.",
       "No outputs are being committed.",

@@ -162,6 +162,20 @@ class AsyncSessionTest {
   }
 
   @Test
+  void shouldReportABlockedRecorderUntilItReturns() {
+    startNamed();
+    CompletableFuture<Response> operation = submitRecorded("a", SHORT_S);
+    run();
+    pass(5);
+    assertNotApplied(Reason.TIMEOUT, operation);
+    assertNull(session.problem(nowNs));
+    pass(1);
+    assertTrue(session.problem(nowNs).startsWith("RECORDER_BLOCKED"));
+    finishRecorder();
+    assertNull(session.problem(nowNs));
+  }
+
+  @Test
   void shouldReportAClusterThatNeverResponds() {
     start(null);
     pass(10); // a slow start is not the cluster's fault

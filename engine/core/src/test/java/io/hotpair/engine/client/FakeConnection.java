@@ -111,6 +111,11 @@ final class FakeConnection implements Connection {
   }
 
   @Override
+  public long firstGeneration() {
+    return 0;
+  }
+
+  @Override
   public long silenceNs() {
     return silenceNs;
   }

@@ -21,12 +21,14 @@ class SessionConfigTest {
   @ParameterizedTest
   @CsvSource({"30000, 500000000", "100, 25000000"})
   void shouldSendKeepAlivesOftenEnoughForTheSessionTimeout(int timeoutMs, long intervalNs) {
-    assertEquals(new SessionConfig(16, 600, intervalNs, 2_000_000, 0), read(timeoutMs, 16));
+    assertEquals(intervalNs, read(timeoutMs, 16).keepAliveIntervalNs());
+    assertEquals(
+        new SessionConfig(16, 600, timeoutMs * 1_000_000L, 2_000_000, 0), read(timeoutMs, 16));
   }
 
   @Test
   void shouldDecodeTheShorterMessageOfEarlierReleases() {
-    assertEquals(new SessionConfig(16, 600, 500_000_000, 0, 0), read(1, 8));
-    assertEquals(new SessionConfig(16, 600, 500_000_000, 0, 0), read(30_000, 12));
+    assertEquals(new SessionConfig(16, 600, Integer.MAX_VALUE * 1_000_000L, 0, 0), read(1, 8));
+    assertEquals(new SessionConfig(16, 600, 30_000_000_000L, 0, 0), read(30_000, 12));
   }
 }

@@ -28,6 +28,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a client on a network with two clusters, whose nodes are minimal fakes. */
@@ -109,6 +110,17 @@ class TwoPairsTest implements AnswerListener {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void shouldAskWhetherItsSessionHasEndedWhenProbesAreNotConfirmed() {
+    red.close();
+    blue.hasForgotten = true;
+    try (HotpairClient client = connect(settings)) {
+      await(client, () -> !lost.isEmpty());
+      assertEquals(List.of("the cluster closed the session"), lost);
+    }
+  }
+
   private HotpairClient connect(Settings of) {
     return HotpairClient.connect(new ClientContext().settings(of).listener(this));
   }
@@ -146,6 +158,7 @@ class TwoPairsTest implements AnswerListener {
     private int offered;
     private boolean isClosed;
     private boolean isLate;
+    private boolean hasForgotten;
     private long openedId;
 
     FakeNode(String name, long clusterId) {
@@ -205,6 +218,14 @@ class TwoPairsTest implements AnswerListener {
         long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
       offered++;
       publisher.publish(AnswerStatus.OK, sessionId, clientSequence, 1, buffer, offset, length);
+      return true;
+    }
+
+    @Override
+    public boolean onSessionCheck(long sessionId, int streamId, String channel) {
+      if (hasForgotten) {
+        publisher.publish(AnswerStatus.SESSION_CLOSED, sessionId, 0, 0, config, 0, 0);
+      }
       return true;
     }
 

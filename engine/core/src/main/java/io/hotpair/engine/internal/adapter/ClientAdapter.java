@@ -45,6 +45,16 @@ final class ClientAdapter implements IngressHandler {
   }
 
   @Override
+  public boolean onSessionCheck(long sessionId, int streamId, String channel) {
+    // A node that lags or is partitioned may not have the record that opened the session.
+    boolean isCurrent = node.sharedRole().isAnswering() && !node.sharedRole().isMemberSilent();
+    if (isCurrent && !isIgnored(sessionId) && !node.ingress().noteAlive(sessionId)) {
+      unserved.onEndedSession(sessionId, streamId, channel, clock.nanoTime());
+    }
+    return true;
+  }
+
+  @Override
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     // A node that cannot commit must not tell an idle client that all is well.

@@ -14,10 +14,10 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells clients why they get no service: either no node is serving yet, or this is not the cluster
- * that they want. Without this, clients would see only silence and suspect the network. A client is
- * notified only after it has kept asking for a while, by which time a serving node would have
- * responded. Used on the sequencing thread.
+ * Tells clients why they get no service: no node is serving yet, their session has ended, or this
+ * is not the cluster that they want. Without this, clients would see only silence and suspect the
+ * network. A client is notified only after it has kept asking for a while, by which time a serving
+ * node would have responded. Used on the sequencing thread.
  */
 final class UnservedClients implements AutoCloseable {
   /**
@@ -132,6 +132,21 @@ final class UnservedClients implements AutoCloseable {
    * requester once it has kept asking for a second.
    */
   void onRequest(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
+    respond(id, responseStreamId, responseChannel, AnswerChannel.Status.TAKES_NOTHING, why, nowNs);
+  }
+
+  /** Handles a client that still uses a session which has ended. */
+  void onEndedSession(long id, int responseStreamId, String responseChannel, long nowNs) {
+    respond(id, responseStreamId, responseChannel, AnswerChannel.Status.SESSION_CLOSED, "", nowNs);
+  }
+
+  private void respond(
+      long id,
+      int responseStreamId,
+      String responseChannel,
+      AnswerChannel.Status status,
+      String why,
+      long nowNs) {
     Requester client = requesters.get(id);
     if (client == null && requesters.size() < MAX_CLIENTS) {
       client = new Requester(nowNs);
@@ -148,8 +163,7 @@ final class UnservedClients implements AutoCloseable {
       client.channel = opener.open(responseStreamId, responseChannel);
     }
     UnsafeBuffer text = new UnsafeBuffer(why.getBytes(StandardCharsets.UTF_8));
-    AnswerChannel.Result result =
-        client.channel.send(AnswerChannel.Status.TAKES_NOTHING, id, 0, 0, text, 0, text.capacity());
+    AnswerChannel.Result result = client.channel.send(status, id, 0, 0, text, 0, text.capacity());
     if (result == AnswerChannel.Result.SENT) {
       client.nextNs = nowNs + NOTIFY_DELAY_NS;
     }

@@ -296,7 +296,7 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /** Notes that a message has arrived from a client. Returns whether the session exists. */
-  boolean noteAlive(long sessionId) {
+  public boolean noteAlive(long sessionId) {
     boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
     if (isKnown) {
       lastReceivedNs.put(sessionId, nowNs);

@@ -179,7 +179,12 @@ final class SessionEgress {
     }
     if (nameReplyDue != null) {
       if (needsRetry(
-          send(Status.SESSION_NAME, 0, nameReplySequence, nameReplyDue, nameReplyDue.capacity()))) {
+          send(
+              Status.SESSION_NAME,
+              session.firstGeneration(),
+              nameReplySequence,
+              nameReplyDue,
+              nameReplyDue.capacity()))) {
         return count;
       }
       nameReplyDue = null;

@@ -14,6 +14,7 @@ public final class Session {
   private ReplyCache replies;
   private Naming naming = Naming.ANONYMOUS;
   private long lastClientSequence;
+  private long firstGeneration;
   private long linkEpoch;
   private long linkCluster;
 
@@ -63,6 +64,18 @@ public final class Session {
   void loseName(Naming how) {
     naming = how;
     replies = new ReplyCache(1);
+  }
+
+  /**
+   * Returns the generation with which this session's name was created. The result is 0 without a
+   * name, and for a name that was created under rules version 6.
+   */
+  public long firstGeneration() {
+    return firstGeneration;
+  }
+
+  void firstGeneration(long generation) {
+    firstGeneration = generation;
   }
 
   Naming naming() {

@@ -83,9 +83,12 @@ final class SessionNames {
     }
     if (entry == null) {
       session.name(0, new ReplyCache(window));
+      // Snapshots of rules version 6 cannot store it.
+      session.firstGeneration(Generations.isSequence(generation) ? 0 : generation);
     } else {
       Session earlier = entry.session();
       session.name(earlier.lastClientSequence(), earlier.replies());
+      session.firstGeneration(earlier.firstGeneration());
       earlier.loseName(Naming.FENCED);
       output.onNameLost(earlier);
     }

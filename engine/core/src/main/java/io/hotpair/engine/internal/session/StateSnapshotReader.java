@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsDecoder;
+import io.hotpair.engine.internal.state.sbe.FirstGenerationDecoder;
 import io.hotpair.engine.internal.state.sbe.LastGenerationDecoder;
 import io.hotpair.engine.internal.state.sbe.LinkBindingDecoder;
 import io.hotpair.engine.internal.state.sbe.LostNameDecoder;
@@ -36,6 +37,7 @@ final class StateSnapshotReader {
   private final NameStateDecoder nameState = new NameStateDecoder();
   private final LostNameDecoder lostName = new LostNameDecoder();
   private final LinkBindingDecoder linkBinding = new LinkBindingDecoder();
+  private final FirstGenerationDecoder firstGeneration = new FirstGenerationDecoder();
   private final LastGenerationDecoder lastGeneration = new LastGenerationDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
@@ -89,6 +91,7 @@ final class StateSnapshotReader {
       case NameStateDecoder.TEMPLATE_ID -> onName(buffer, body, length);
       case LostNameDecoder.TEMPLATE_ID -> onLostName(buffer, body);
       case LinkBindingDecoder.TEMPLATE_ID -> onLinkBinding(buffer, body);
+      case FirstGenerationDecoder.TEMPLATE_ID -> onFirstGeneration(buffer, body);
       case LastGenerationDecoder.TEMPLATE_ID -> onLastGeneration(buffer, body);
       case TimerStateDecoder.TEMPLATE_ID -> onTimer(buffer, body);
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
@@ -145,6 +148,14 @@ final class StateSnapshotReader {
     lostName.wrap(buffer, body, header.blockLength(), header.version());
     openSession(lostName.sessionId())
         .loseName(lostName.isReleased() == 1 ? Session.Naming.RELEASED : Session.Naming.FENCED);
+  }
+
+  private void onFirstGeneration(DirectBuffer buffer, int body) {
+    if (session == null || session.naming() != Session.Naming.NAMED) {
+      throw new IllegalArgumentException("a first generation does not follow a name");
+    }
+    firstGeneration.wrap(buffer, body, header.blockLength(), header.version());
+    session.firstGeneration(firstGeneration.generation());
   }
 
   private void onLastGeneration(DirectBuffer buffer, int body) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsEncoder;
+import io.hotpair.engine.internal.state.sbe.FirstGenerationEncoder;
 import io.hotpair.engine.internal.state.sbe.LastGenerationEncoder;
 import io.hotpair.engine.internal.state.sbe.LinkBindingEncoder;
 import io.hotpair.engine.internal.state.sbe.LostNameEncoder;
@@ -43,6 +44,7 @@ final class StateSnapshotWriter {
   private final NameStateEncoder nameState = new NameStateEncoder();
   private final LostNameEncoder lostName = new LostNameEncoder();
   private final LinkBindingEncoder linkBinding = new LinkBindingEncoder();
+  private final FirstGenerationEncoder firstGeneration = new FirstGenerationEncoder();
   private final LastGenerationEncoder lastGeneration = new LastGenerationEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
 
@@ -123,6 +125,10 @@ final class StateSnapshotWriter {
         .clientKey(entry.clientKey());
     output.frame(frame, 0, nameState.limit());
     replies(session.replies(), kept);
+    if (session.firstGeneration() != 0) {
+      firstGeneration.wrapAndApplyHeader(frame, 0, header).generation(session.firstGeneration());
+      output.frame(frame, 0, firstGeneration.limit());
+    }
   }
 
   private void lostName(Session session) {

@@ -240,6 +240,8 @@ class SessionNamesTest implements AnswerOutput {
     assertEquals(NameResult.RELEASED, first.reply.result());
     next.offer(1, 1);
     assertEquals("applied 3.1", outcomes.get(3));
+    Client last = open(GATEWAY);
+    assertEquals(next.session.generation(), state.session(last.id).firstGeneration());
   }
 
   @Test
