@@ -21,14 +21,10 @@ record FillStore(JdbcClient jdbc, TransactionTemplate transactions) implements O
       int moved = jdbc.sql("update stream_position set number = ?, epoch = ? where number = ?")
           .params(batch.end().number(), batch.end().epoch(), batch.after().number()).update();
       Assert.state(moved == 1, "Another subscriber has already written these fills.");
-      batch.outputs().forEach(this::insert);
+      for (Output output : batch.outputs()) {
+        Fill fill = Fill.parse(output.buffer(), output.offset(), output.length());
+        jdbc.sql("insert into fills values (?, ?, ?, ?, ?, ?)").params(fill.columns()).update();
+      }
     });
-  }
-
-  private void insert(Output output) {
-    Fill fill = Fill.parse(output.buffer(), output.offset(), output.length());
-    Order order = fill.order();
-    jdbc.sql("insert into fills values (?, ?, ?, ?, ?, ?)").params(fill.number(), order.requestId(),
-        order.account(), order.symbol(), order.quantity(), fill.position()).update();
   }
 }

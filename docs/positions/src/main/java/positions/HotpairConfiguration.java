@@ -3,16 +3,17 @@ package positions;
 import static io.hotpair.engine.protocol.replica.ReplicaRole.PRIMARY;
 
 import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.client.SubscriberContext;
 import io.hotpair.engine.client.TransactionalSubscriber;
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.watchdog.Watchdog;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -27,8 +28,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 class HotpairConfiguration {
   @Bean
   Settings settings(Environment env) {
-    var keys = Stream.of(Setting.values()).map(Setting::key).filter(env::containsProperty);
-    return Settings.of(keys.collect(Collectors.toMap(key -> key, env::getProperty)));
+    var everything = Bindable.mapOf(String.class, String.class); // so that a misspelt key fails
+    return Settings.bind(Binder.get(env).bindOrCreate("hotpair", everything));
   }
 
   @Bean @Profile("watchdog")
@@ -38,18 +39,16 @@ class HotpairConfiguration {
 
   @Bean @Profile("node")
   Replica replica(Settings settings) {
-    return Replica.launch(
-        new ReplicaContext().settings(settings).serviceFactory(PositionService::new));
+    return Replica.launch(new ReplicaContext().settings(settings).serviceFactory(PositionService::new));
   }
 
-  @Bean @Profile("gateway & node")
-  Gateway embeddedGateway(Replica replica) {
-    return new Gateway(replica::client, () -> replica.role() == PRIMARY);
-  }
-
-  @Bean @Profile("gateway & !node")
-  Gateway standaloneGateway(Settings settings) {
-    return new Gateway(it -> AsyncClient.connect(it.settings(settings)), () -> false).activate();
+  /** All gateways share one session name. Inside a node, only the primary takes the name over. */
+  @Bean @Profile("gateway")
+  AsyncClient gateway(Settings settings, @Autowired(required = false) Replica node) {
+    var context = new AsyncClientContext().settings(settings).sessionName("gateway")
+        .requestIds(response -> Fill.parse(response.bytes()).order().requestId());
+    return node == null ? AsyncClient.connect(context)
+        : AsyncClient.onDemand(() -> node.client(context), () -> node.role() == PRIMARY);
   }
 
   @Bean @Profile("subscriber")
@@ -74,8 +73,8 @@ class HotpairConfiguration {
   }
 
   @Bean @Profile("gateway")
-  HealthIndicator gatewayHealthIndicator(Gateway gateway) {
-    return () -> health(gateway.isReady(), gateway.describe());
+  HealthIndicator gatewayHealthIndicator(AsyncClient gateway) {
+    return () -> health(gateway.status().isHealthy(), gateway.status());
   }
 
   @Bean @Profile("subscriber")

@@ -1,9 +1,10 @@
 package positions;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.RequestException;
+import io.hotpair.engine.client.ResponseUnavailableException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import org.springframework.context.annotation.Profile;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
@@ -18,19 +19,15 @@ import org.springframework.web.server.ResponseStatusException;
 /** The REST front end. A caller repeats a request, with the same id, until it gets 200 or 4xx. */
 @RestController
 @Profile("gateway")
-class OrderController {
-  private final Gateway gateway;
+record OrderController(AsyncClient gateway) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   record OrderRequest(String account, String symbol, long quantity) {}
 
-  OrderController(Gateway gateway) {
-    this.gateway = gateway;
-  }
-
   @PutMapping("/orders/{requestId}")
-  Fill order(@PathVariable String requestId, @RequestBody OrderRequest request) throws Exception {
+  Fill order(@PathVariable String requestId, @RequestBody OrderRequest request) {
     Order order = new Order(requestId, request.account(), request.symbol(), request.quantity());
-    Fill fill = await(gateway.submit(order));
+    Fill fill = Fill.parse(gateway.submitOnce(requestId, order.bytes(), TIMEOUT).join().bytes());
     if (!fill.order().equals(order)) {
       throw new ResponseStatusException(
           HttpStatus.CONFLICT, "This request id belongs to another order. Use a new id.");
@@ -39,12 +36,9 @@ class OrderController {
   }
 
   @GetMapping("/positions/{account}/{symbol}")
-  long position(@PathVariable String account, @PathVariable String symbol) throws Exception {
-    return await(gateway.position(account, symbol));
-  }
-
-  private static <T> T await(CompletableFuture<T> result) throws Exception {
-    return result.get(Gateway.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  long position(@PathVariable String account, @PathVariable String symbol) {
+    byte[] query = PositionService.key(account, symbol).getBytes(StandardCharsets.US_ASCII);
+    return gateway.queryLinearizable(query, TIMEOUT).join().buffer().getLong(0);
   }
 
   @ExceptionHandler
@@ -52,15 +46,9 @@ class OrderController {
     return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, error.getMessage());
   }
 
-  @ExceptionHandler({Gateway.InactiveException.class, ExecutionException.class})
-  ProblemDetail onUnavailable(Exception error) {
-    Throwable cause = error.getCause() == null ? error : error.getCause();
-    return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, cause.getMessage());
-  }
-
-  @ExceptionHandler(TimeoutException.class)
-  ProblemDetail onTimeout() {
-    return ProblemDetail.forStatusAndDetail(
-        HttpStatus.GATEWAY_TIMEOUT, "The outcome is not known yet. Repeat the request unchanged.");
+  @ExceptionHandler
+  ProblemDetail onFailure(RequestException failure) {
+    int status = failure instanceof ResponseUnavailableException ? 410 : 503;
+    return ProblemDetail.forStatusAndDetail(HttpStatus.valueOf(status), failure.getMessage());
   }
 }

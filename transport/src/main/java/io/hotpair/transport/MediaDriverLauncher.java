@@ -394,7 +394,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
     try {
       return MediaDriver.launch(
           IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // Aeron throws checked exceptions without declaring them
+      failIfInterrupted(e);
       throw new TransportException(
           "cannot start the media driver in "
               + directory
@@ -444,7 +445,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
             .driverAgentInvoker(driverInvoker);
     try {
       return Aeron.connect(context.clientAdjustment.apply(clientContext));
-    } catch (AeronException e) {
+    } catch (Exception e) {
+      failIfInterrupted(e);
       throw new TransportException(
           "no media driver answers in "
               + directory
@@ -452,6 +454,12 @@ public final class MediaDriverLauncher implements AutoCloseable {
               + e.getMessage()
               + "; start it, or use the embedded one",
           e);
+    }
+  }
+
+  private static void failIfInterrupted(Exception cause) {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new TransportException("the thread was interrupted while it opened the network", cause);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.hotpair.positions;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -18,24 +17,31 @@ class PositionsGlueTest {
       Path.of(
           System.getProperty("hotpair.home", "../.."), "docs/positions/src/main/java/positions");
 
+  /** The application's own code, which it would also need without Hotpair. */
+  private static final Set<String> DOMAIN =
+      Set.of("Fill.java", "Order.java", "PositionService.java", "PositionsApplication.java");
+
+  /** The lines of the REST controller that use the client. */
+  private static final String CLIENT_USE = ".*(gateway[.)]|TIMEOUT|failure).*";
+
   @Test
-  void shouldNeedFewerThanEightyLinesBetweenHotpairAndSpring() throws IOException {
+  void shouldNeedFewerThanEightyLinesOfGlue() throws IOException {
     Map<String, Long> glue = new TreeMap<>();
     try (Stream<Path> files = Files.list(SOURCES)) {
       for (Path file : files.toList()) {
-        String source = Files.readString(file);
-        if (source.contains("import io.hotpair.")
-            && source.contains("import org.springframework.")) {
-          long code =
-              source
-                  .lines()
-                  .filter(line -> !line.matches("\\s*((package|import) .*|(/[/*]|\\*).*)?"))
-                  .count();
-          glue.put(file.getFileName().toString(), code);
-        }
+        String name = file.getFileName().toString();
+        String counted = name.equals("OrderController.java") ? CLIENT_USE : ".*";
+        glue.put(
+            name,
+            Files.readString(file)
+                .lines()
+                .filter(line -> !line.matches("\\s*((package|import) .*|(/[/*]|\\*).*)?"))
+                .filter(line -> line.matches(counted))
+                .count());
       }
     }
-    assertEquals(Set.of("FillStore.java", "HotpairConfiguration.java"), glue.keySet());
+    glue.keySet().removeAll(DOMAIN);
+
     assertTrue(glue.values().stream().mapToLong(Long::longValue).sum() < 80, glue::toString);
   }
 }

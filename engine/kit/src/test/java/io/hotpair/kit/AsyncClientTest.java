@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.ClientStatus;
 import io.hotpair.engine.client.NotAppliedException;
 import io.hotpair.engine.client.Output;
@@ -147,7 +148,11 @@ class AsyncClientTest {
   @Test
   void shouldApplyAnOperationOnceAfterAnOutageThatOutlastsTheSession() {
     pair.set(Setting.SESSION_TIMEOUT_MS, 1_500).start();
-    AsyncClient client = pair.client(new AsyncClientContext().sessionName("gateway"));
+    AsyncClient client;
+    // The client must be able to reconnect after its shared driver was closed.
+    try (ClientDriver driver = ClientDriver.launch(pair.settings(), Throwable::printStackTrace)) {
+      client = pair.client(new AsyncClientContext().sessionName("gateway").driver(driver));
+    }
     assertEquals(1, count(client.submit(ENTRY, TIMEOUT)));
     pair.kill(0);
     pair.kill(1);
@@ -187,6 +192,16 @@ class AsyncClientTest {
 
     await(earlier::status, status -> status.state() == ClientStatus.State.FENCED);
     assertEquals(NotAppliedException.Reason.FENCED, whyNotApplied(earlier.submit(ENTRY, TIMEOUT)));
+  }
+
+  @Test
+  void shouldConnectOnAnInterruptedThreadAndKeepTheFlag() {
+    pair.start();
+    Thread.currentThread().interrupt();
+    try (AsyncClient client = AsyncClient.connect(pair.settings())) {
+      assertTrue(Thread.interrupted());
+      assertEquals(1, count(client.submit(ENTRY, TIMEOUT)));
+    }
   }
 
   /** An embedded gateway opens a new client after each failover. */

@@ -3,6 +3,8 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.config.Settings;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -53,9 +55,31 @@ public interface AsyncClient extends AutoCloseable {
    * @return the client, which the caller must close.
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
+   * @throws IllegalStateException if the driver is closed, or the context has request ids but no
+   *     session name.
    */
   static AsyncClient connect(AsyncClientContext context) {
     return ThreadedClient.start(context);
+  }
+
+  /**
+   * Returns a client that takes a session name over only when it has a request. Use it where
+   * several processes stand by for one name, such as a gateway in each node.
+   *
+   * <p>A request calls {@code connect} if this process has not opened the name yet, or was fenced.
+   * That request blocks until {@code connect} returns, and throws what it throws. If {@code
+   * mayTakeOver} is false, the request fails instead, as it does on a fenced client. {@link
+   * #opened} counts as a request. While this process does not have the name, its {@link #status} is
+   * OPEN if it may take the name over, and FENCED otherwise.
+   *
+   * @param connect starts a client with the session name.
+   * @param mayTakeOver whether this process should serve, for example because its node is the
+   *     primary. Two processes for which it is true keep fencing each other, which is safe but
+   *     slow.
+   * @return the client, which the caller must close.
+   */
+  static AsyncClient onDemand(Supplier<AsyncClient> connect, BooleanSupplier mayTakeOver) {
+    return new OnDemandClient(connect, mayTakeOver);
   }
 
   /**
@@ -82,6 +106,33 @@ public interface AsyncClient extends AutoCloseable {
    * @throws IllegalStateException if the client has no session name.
    */
   CompletableFuture<Response> submit(byte[] operation, Duration timeout, SequenceRecorder recorder);
+
+  /**
+   * Submits an operation, unless its request id was already applied or is in flight. A repeated id
+   * gets the first operation's response, even if an earlier process with this session name
+   * submitted it. The operations' bytes are not compared.
+   *
+   * <p><b>A retry is safe for as long as the nodes cache the first response:</b> until {@code
+   * hotpair.session.window} later operations have been applied under this name, or sooner if long
+   * responses fill the cache. Time does not matter. After that, a process that takes the name over
+   * does not recognize the id, and applies the operation again.
+   *
+   * @param requestId 1 to 256 characters. The service's response must contain the id, where the
+   *     function given to {@link AsyncClientContext#requestIds} finds it.
+   * @param operation the bytes, which are copied.
+   * @param timeout how long to wait for the response.
+   * @return a future for the service's response. After an {@link OutcomeUnknownException}, repeat
+   *     the call with the same id. A {@link NotAppliedException} occurs only for an operation that
+   *     is too long, because another process may apply the same id.
+   * @throws IllegalStateException if the client was started without {@code requestIds}.
+   * @throws IllegalArgumentException if the id is empty or too long, or the timeout is not
+   *     positive.
+   */
+  default CompletableFuture<Response> submitOnce(
+      String requestId, byte[] operation, Duration timeout) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement submitOnce");
+  }
 
   /**
    * Looks up the outcome of an operation by the generation and client sequence that its {@link

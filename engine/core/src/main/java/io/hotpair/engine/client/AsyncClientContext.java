@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Settings;
 import java.util.Objects;
+import java.util.function.Function;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class AsyncClientContext {
   Settings settings = Settings.defaults();
   @Nullable String sessionName;
   @Nullable ClientDriver driver;
+  @Nullable Function<Response, @Nullable String> requestIdOf;
   int maxPending = 8192;
   ErrorHandler errorHandler = error -> System.err.println("hotpair client: " + error.getMessage());
 
@@ -44,6 +46,18 @@ public final class AsyncClientContext {
    */
   public AsyncClientContext sessionName(String value) {
     sessionName = Objects.requireNonNull(value, "sessionName");
+    return this;
+  }
+
+  /**
+   * Enables {@link AsyncClient#submitOnce}, which also needs a {@link #sessionName}.
+   *
+   * @param value returns the request id that a response contains, or null if it has none. It runs
+   *     on callback threads, and must not block. The error handler receives its exceptions, and is
+   *     also told if the response to {@code submitOnce} lacks the request's id.
+   */
+  public AsyncClientContext requestIds(Function<Response, @Nullable String> value) {
+    requestIdOf = Objects.requireNonNull(value, "requestIds");
     return this;
   }
 

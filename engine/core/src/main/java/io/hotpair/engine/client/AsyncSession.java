@@ -32,11 +32,16 @@ final class AsyncSession {
   private final OperationQueue operations;
   private final QueryQueue queries;
   private final SessionHistory history;
+  private final RequestIds ids;
   private final Reconnector reconnector;
   private final Connector connector;
   private final AnswerListener listener = new Listener();
   private final Supplier<Supplier<Connection>> nextAttempt = this::nextAttempt;
   private final CompletableFuture<SessionInfo> opened = new CompletableFuture<>();
+
+  /** Apart from {@link #opened}, whose continuations may wait for a request with an id. */
+  private final CompletableFuture<SessionInfo> idsDue = new CompletableFuture<>();
+
   private final SessionName name;
   private final long maxIdleSilenceNs;
   private final Deadlines deadlines;
@@ -62,6 +67,7 @@ final class AsyncSession {
       Completer completer,
       OperationQueue operations,
       SessionHistory history,
+      RequestIdReader idReader,
       Reconnector reconnector,
       Connector connector) {}
 
@@ -76,6 +82,9 @@ final class AsyncSession {
     reconnector = parts.reconnector;
     connector = parts.connector;
     queries = new QueryQueue(completer);
+    ids =
+        new RequestIds(
+            completer, operations, history, idsDue.thenApply(parts.idReader::inheritedIds));
     this.name = name;
     maxIdleSilenceNs = Math.max(sessionTimeoutNs, Silence.LONG_NS); // probes are a second apart
     deadlines = new Deadlines(nowNs);
@@ -102,6 +111,7 @@ final class AsyncSession {
     deadlines.add(request);
     switch (request.kind) {
       case OPERATION -> operations.add(request);
+      case IDENTIFIED_OPERATION -> ids.add(request);
       case QUERY, LINEARIZABLE_QUERY -> queries.add(request);
       case LOOKUP -> history.add(request);
     }
@@ -118,6 +128,7 @@ final class AsyncSession {
     }
     int work = 0;
     if (state == State.OPEN) {
+      ids.resolve(connection.config().window());
       work += operations.send(connection, nowNs) + queries.send(connection, nowNs);
     }
     work += connection.poll();
@@ -148,7 +159,9 @@ final class AsyncSession {
     }
     if (!isOpenedReported && (name == null || history.inherited() != null)) {
       isOpenedReported = true;
-      completer.complete(opened, name == null ? SessionInfo.ANONYMOUS : history.inherited(), null);
+      SessionInfo info = name == null ? SessionInfo.ANONYMOUS : history.inherited();
+      completer.complete(idsDue, info, null);
+      completer.complete(opened, info, null);
     }
     if (state == State.OPEN) {
       return 0;
@@ -182,6 +195,7 @@ final class AsyncSession {
     if (deadlines.beginScan(nowNs)) {
       operations.expire(deadlines);
       queries.expire(deadlines);
+      ids.expire(deadlines);
       history.expire(deadlines);
     }
   }
@@ -205,6 +219,7 @@ final class AsyncSession {
     operations.failAll(lastApplied, reason, problem);
     queries.failAll(reason, problem);
     history.failAll(problem);
+    ids.failAll(reason, problem);
     if (!isOpenedReported) {
       isOpenedReported = true;
       completer.complete(opened, null, new NotAppliedException(reason, problem));
@@ -228,7 +243,7 @@ final class AsyncSession {
   }
 
   boolean hasRequests() {
-    return !operations.isEmpty() || !queries.isEmpty() || history.hasLookups();
+    return !operations.isEmpty() || !queries.isEmpty() || !ids.isEmpty() || history.hasLookups();
   }
 
   State state() {

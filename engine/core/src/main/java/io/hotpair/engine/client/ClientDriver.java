@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.TransportException;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ public final class ClientDriver implements AutoCloseable {
   static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final MediaDriverLauncher launcher;
+  private final Runnable stop;
   private final CloseOnce closer = new CloseOnce(() -> remove(this));
   private volatile boolean isClosed;
 
@@ -44,6 +46,11 @@ public final class ClientDriver implements AutoCloseable {
   private final Set<Object> users = new HashSet<>();
 
   private ClientDriver(MediaDriverLauncher launcher, Object firstUser) {
+    this(launcher, firstUser, launcher::close);
+  }
+
+  private ClientDriver(MediaDriverLauncher launcher, Object firstUser, Runnable stop) {
+    this.stop = stop;
     this.launcher = launcher;
     users.add(firstUser == null ? this : firstUser);
   }
@@ -58,8 +65,10 @@ public final class ClientDriver implements AutoCloseable {
    */
   public static ClientDriver launch(Settings settings, ErrorHandler errorHandler) {
     JvmOptions.requireBuffers();
-    return new ClientDriver(
-        Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)), null);
+    return Interrupts.deferredDuring(
+        () ->
+            new ClientDriver(
+                Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)), null));
   }
 
   /**
@@ -71,6 +80,21 @@ public final class ClientDriver implements AutoCloseable {
     }
     given.add(user);
     return given;
+  }
+
+  /**
+   * Keeps a shared driver running for a client that reconnects. The lease accepts that client's
+   * connections until the lease is closed, even if the application closes the driver first.
+   *
+   * @return null if no driver is given.
+   */
+  static ClientDriver lease(ClientDriver given) {
+    if (given == null) {
+      return null;
+    }
+    Object user = new Object();
+    given.add(user);
+    return new ClientDriver(given.launcher, null, () -> given.remove(user));
   }
 
   /**
@@ -104,7 +128,7 @@ public final class ClientDriver implements AutoCloseable {
 
   synchronized void remove(Object user) {
     if (users.remove(user) && users.isEmpty()) {
-      launcher.close();
+      stop.run();
     }
   }
 

@@ -1,6 +1,8 @@
 package io.hotpair.engine.client;
 
+import java.util.Collection;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Tracks the earliest deadline of all pending requests. The requests are scanned for timeouts only
@@ -46,5 +48,17 @@ final class Deadlines {
     }
     add(request);
     return false;
+  }
+
+  /** Removes the expired requests from a collection, and passes them to {@code onDue}. */
+  void removeDue(Collection<Request> requests, Consumer<Request> onDue) {
+    requests.removeIf(
+        request -> {
+          boolean isDue = isDue(request);
+          if (isDue) {
+            onDue.accept(request);
+          }
+          return isDue;
+        });
   }
 }

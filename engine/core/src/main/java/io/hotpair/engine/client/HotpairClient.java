@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.transport.MediaDriverLauncher;
@@ -70,7 +71,7 @@ public final class HotpairClient implements AutoCloseable {
    */
   public static HotpairClient connect(ClientContext context) {
     context.conclude();
-    return new HotpairClient(context);
+    return Interrupts.deferredDuring(() -> new HotpairClient(context));
   }
 
   /**

@@ -250,14 +250,7 @@ final class OperationQueue {
   }
 
   void expire(Deadlines deadlines) {
-    waiting.removeIf(
-        operation -> {
-          boolean isDue = deadlines.isDue(operation);
-          if (isDue) {
-            operation.fail(completer, timeout());
-          }
-          return isDue;
-        });
+    deadlines.removeDue(waiting, late -> late.fail(completer, timeout()));
     sent.stream().filter(deadlines::isDue).forEach(late -> late.timeOutInFlight(completer));
     toResend.stream().filter(deadlines::isDue).forEach(late -> late.timeOutInFlight(completer));
   }
@@ -289,7 +282,7 @@ final class OperationQueue {
     }
   }
 
-  private static NotAppliedException timeout() {
+  static NotAppliedException timeout() {
     return new NotAppliedException(
         Reason.TIMEOUT, "It timed out in the client's queue. The client's status() may tell why.");
   }

@@ -1,8 +1,9 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.RetransmitPolicy;
+import io.hotpair.engine.internal.session.AnswerBuffers;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Holds a client's unanswered operations. The outbox sends operations in order, and resends them in
@@ -12,8 +13,8 @@ import org.agrona.ExpandableArrayBuffer;
  * <p>The session window limits the number of operations in the outbox. The nodes cache the same
  * number of answers, so they can always answer a resent operation.
  *
- * <p>This class uses neither the network nor a clock, and allocates only while its buffers grow.
- * Not thread-safe.
+ * <p>This class uses neither the network nor a clock, and allocates only while its buffers grow. A
+ * free slot returns a large buffer to a bounded pool. Not thread-safe.
  */
 final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
@@ -23,6 +24,7 @@ final class Outbox {
   private final long reach;
   private final Sender sender;
   private final AnswerListener listener;
+  private final AnswerBuffers buffers = new AnswerBuffers();
   private long sentAgain;
 
   /**
@@ -35,11 +37,11 @@ final class Outbox {
 
   /** A reusable slot for an operation. It also holds the answer, if that arrives out of order. */
   private static final class Entry {
-    private final ExpandableArrayBuffer operation = new ExpandableArrayBuffer(0);
+    private UnsafeBuffer operation;
     private int length;
     private long position;
     private boolean isAnswered;
-    private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer(0);
+    private UnsafeBuffer answer;
     private int answerLength;
     private long sequence;
     private int nodeId;
@@ -63,6 +65,7 @@ final class Outbox {
     int index = (int) clientSequence & (entries.length - 1);
     if (entries[index] == null) {
       entries[index] = new Entry();
+      entries[index].operation = buffers.exchange(null, 0);
     }
     return entries[index];
   }
@@ -96,6 +99,7 @@ final class Outbox {
       policy.onProgress(nowNs);
     }
     Entry entry = entry(next);
+    entry.operation = buffers.exchange(entry.operation, length);
     entry.operation.putBytes(0, buffer, offset, length);
     entry.length = length;
     entry.position = position;
@@ -141,6 +145,7 @@ final class Outbox {
     }
     if (clientSequence != oldest) {
       Entry early = entry(clientSequence);
+      early.answer = buffers.exchange(early.answer, length);
       early.answer.putBytes(0, payload, offset, length);
       early.answerLength = length;
       early.sequence = sequence;
@@ -154,6 +159,7 @@ final class Outbox {
     while (!isEmpty() && entry(oldest).isAnswered) {
       Entry kept = entry(oldest);
       deliver(kept.sequence, kept.nodeId, kept.answer, 0, kept.answerLength, kept.isRefused);
+      kept.answer = buffers.exchange(kept.answer, 0);
     }
     return true;
   }
@@ -165,6 +171,8 @@ final class Outbox {
   private void deliver(
       long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {
     long clientSequence = oldest++;
+    Entry done = entry(clientSequence);
+    done.operation = buffers.exchange(done.operation, 0);
     if (isRefused) {
       String reason = buffer.getStringWithoutLengthUtf8(offset, length);
       listener.onNoAnswer(clientSequence, sequence, nodeId, reason);

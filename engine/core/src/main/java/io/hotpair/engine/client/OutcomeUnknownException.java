@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that an operation may have been applied, or may be applied later. Submitting the
- * operation again can apply it twice. Wait for its {@link #outcome} instead.
+ * operation again can apply it twice. Wait for its {@link #outcome} instead, or repeat {@link
+ * AsyncClient#submitOnce} with the same request id.
  */
 @NullMarked
 public final class OutcomeUnknownException extends RequestException {
@@ -27,7 +28,16 @@ public final class OutcomeUnknownException extends RequestException {
     this.outcome = outcome;
   }
 
-  /** Returns the client sequence with which the operation was sent. */
+  /** Describes a request id whose latest attempt has failed. */
+  OutcomeUnknownException(String requestId, RequestException attempt) {
+    super(
+        "Request '" + requestId + "' may or may not be applied. Repeat it with the same id.",
+        attempt);
+    clientSequence = attempt instanceof OutcomeUnknownException sent ? sent.clientSequence : 0;
+    outcome = attempt instanceof OutcomeUnknownException sent ? sent.outcome : null;
+  }
+
+  /** Returns the client sequence with which the operation was sent, or 0 if it was not sent. */
   public long clientSequence() {
     return clientSequence;
   }
@@ -36,7 +46,7 @@ public final class OutcomeUnknownException extends RequestException {
    * Returns a future for the operation's eventual outcome. The future has no timeout, and otherwise
    * completes like the future from {@code submit}. It fails with an {@code OutcomeUnknownException}
    * only if this client can no longer find out the outcome. That happens when an anonymous session
-   * is lost, or the client stops.
+   * is lost, the client stops, or this client has not sent the operation.
    *
    * @return a new future on each call.
    */

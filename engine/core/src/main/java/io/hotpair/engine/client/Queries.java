@@ -1,7 +1,8 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.internal.session.AnswerBuffers;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Holds a client's unanswered queries, and resends each query to all nodes until a node answers it.
@@ -14,6 +15,7 @@ final class Queries {
   private final PendingQuery[] pending = new PendingQuery[WINDOW];
   private final Sender sender;
   private final long resendAfterNs;
+  private final AnswerBuffers buffers = new AnswerBuffers();
   private long last;
   private int open;
 
@@ -28,7 +30,7 @@ final class Queries {
   }
 
   private static final class PendingQuery {
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private UnsafeBuffer buffer;
     private long number;
     private int length;
     private long sentNs;
@@ -55,6 +57,7 @@ final class Queries {
     query.length = length;
     query.sentNs = nowNs;
     query.isSequenced = isSequenced;
+    query.buffer = buffers.exchange(query.buffer, length);
     query.buffer.putBytes(0, buffer, offset, length);
     ask(query, false);
     return last;
@@ -71,6 +74,7 @@ final class Queries {
       return false;
     }
     query.number = 0;
+    query.buffer = buffers.exchange(query.buffer, 0);
     open--;
     return true;
   }

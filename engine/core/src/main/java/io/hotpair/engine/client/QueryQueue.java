@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -78,16 +78,9 @@ final class QueryQueue {
   }
 
   void expire(Deadlines deadlines) {
-    Predicate<Request> failIfDue =
-        query -> {
-          boolean isDue = deadlines.isDue(query);
-          if (isDue) {
-            query.fail(completer, timeout());
-          }
-          return isDue;
-        };
-    waiting.removeIf(failIfDue);
-    sent.values().removeIf(failIfDue);
+    Consumer<Request> timeOut = late -> late.fail(completer, timeout());
+    deadlines.removeDue(waiting, timeOut);
+    deadlines.removeDue(sent.values(), timeOut);
   }
 
   void failAll(Reason reason, String detail) {

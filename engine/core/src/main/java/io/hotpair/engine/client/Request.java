@@ -1,11 +1,13 @@
 package io.hotpair.engine.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** One call of an {@link AsyncClient}. Once queued, it belongs to the session's thread. */
 final class Request {
   enum Kind {
     OPERATION,
+    IDENTIFIED_OPERATION,
     QUERY,
     LINEARIZABLE_QUERY,
     LOOKUP
@@ -18,6 +20,12 @@ final class Request {
 
   /** Null unless the caller stores the client sequence. */
   SequenceRecorder recorder;
+
+  /** Null unless the operation is identified by a request id. */
+  String id;
+
+  /** Is told whether the operation is known to be applied, when this client is done with it. */
+  Consumer<Boolean> onSettled = isApplied -> {};
 
   /**
    * The client sequence that was recorded or sent, or that is being looked up. It is 0 before that.
@@ -63,11 +71,24 @@ final class Request {
   }
 
   private void settle(Completer completer, Response response, RequestException failure) {
+    onSettled.accept(failure == null || failure instanceof ResponseUnavailableException);
     if (lateOutcome == null) {
-      completer.completeAdmitted(future, response, failure);
+      completer.completeAdmitted(future, response, reported(failure));
     } else {
-      completer.complete(lateOutcome, response, failure);
+      completer.complete(lateOutcome, response, reported(failure));
     }
+  }
+
+  /**
+   * Returns a failure as the caller must see it. That one attempt was not applied proves nothing
+   * about a request id, because another process may have applied it (C1).
+   */
+  RequestException reported(RequestException failure) {
+    boolean isInconclusive =
+        failure instanceof OutcomeUnknownException
+            || (failure instanceof NotAppliedException unsent
+                && unsent.reason() != NotAppliedException.Reason.TOO_LONG);
+    return id != null && isInconclusive ? new OutcomeUnknownException(id, failure) : failure;
   }
 
   /**
@@ -79,7 +100,8 @@ final class Request {
     if (lateOutcome == null) {
       CompletableFuture<Response> outcome = new CompletableFuture<>();
       String detail = "No response came in time. Wait for outcome().";
-      fail(completer, new OutcomeUnknownException(clientSequence, detail, outcome::copy));
+      RequestException unknown = new OutcomeUnknownException(clientSequence, detail, outcome::copy);
+      completer.completeAdmitted(future, null, reported(unknown));
       lateOutcome = outcome;
     }
   }

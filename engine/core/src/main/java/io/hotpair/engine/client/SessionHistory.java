@@ -114,29 +114,33 @@ final class SessionHistory {
     } else if (isOfEarlierProcess ? number > first.lastApplied() : !isAssigned.test(number)) {
       String detail = "Operation " + number + " did not reach the cluster.";
       lookup.fail(completer, new NotAppliedException(Reason.NOT_SENT, detail));
-    } else if (cached.containsKey(number)) {
-      lookup.succeed(completer, cached.get(number));
     } else if (number <= settled) {
-      lookup.fail(completer, new ResponseUnavailableException(number, "it is no longer cached"));
+      answer(lookup, number);
     } else {
       return false;
     }
     return true;
   }
 
+  /** Completes a request with the response to an operation that was applied. */
+  void answer(Request request, long number) {
+    if (cached.containsKey(number)) {
+      request.succeed(completer, cached.get(number));
+    } else {
+      request.fail(completer, new ResponseUnavailableException(number, "it is no longer cached"));
+    }
+  }
+
   void expire(Deadlines deadlines) {
-    lookups.removeIf(
-        lookup -> {
-          boolean isDue = deadlines.isDue(lookup);
-          if (isDue) {
-            long number = lookup.clientSequence;
-            String detail = "The lookup timed out. Wait for outcome().";
-            lookup.fail(
-                completer,
-                new OutcomeUnknownException(number, detail, () -> lookUpAgain.apply(lookup)));
-          }
-          return isDue;
-        });
+    deadlines.removeDue(lookups, this::timeOut);
+  }
+
+  private void timeOut(Request lookup) {
+    String detail = "The lookup timed out. Wait for outcome().";
+    lookup.fail(
+        completer,
+        new OutcomeUnknownException(
+            lookup.clientSequence, detail, () -> lookUpAgain.apply(lookup)));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
@@ -112,7 +113,7 @@ public final class StreamFollower implements AutoCloseable {
    */
   public static StreamFollower follow(FollowerContext context) {
     context.conclude();
-    return new StreamFollower(context);
+    return Interrupts.deferredDuring(() -> new StreamFollower(context));
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /** Runs an {@link AsyncSession} on a thread, and passes it the requests of all other threads. */
@@ -40,9 +41,15 @@ final class ThreadedClient implements AsyncClient {
           task -> DaemonThreads.create("hotpair-client-recorder", task));
   private final Thread thread = DaemonThreads.create("hotpair-client", this::run);
   private final boolean isNamed;
+  private final boolean hasRequestIds;
+  private final RequestIdReader idReader;
   private final Completer completer;
   private final ErrorHandler errors;
   private final AsyncSession session;
+
+  /** Null unless the client uses a shared driver. */
+  private final ClientDriver lease;
+
   private volatile Published published = new Published(State.CONNECTING, 0, null);
   private volatile boolean isClosing;
 
@@ -57,17 +64,26 @@ final class ThreadedClient implements AsyncClient {
   }
 
   private ThreadedClient(
-      AsyncClientContext context, Function<ErrorHandler, AsyncSession.Connector> network) {
+      AsyncClientContext context,
+      Function<ErrorHandler, AsyncSession.Connector> network,
+      ClientDriver lease) {
+    this.lease = lease;
     SessionName name = context.sessionName == null ? null : SessionName.of(context.sessionName);
     isNamed = name != null;
+    hasRequestIds = context.requestIdOf != null;
+    if (hasRequestIds) {
+      requireName("requestIds");
+    }
     completer = new Completer(context.maxPending);
     errors = new ErrorReports(context.errorHandler, completer);
+    idReader = new RequestIdReader(hasRequestIds ? context.requestIdOf : response -> null, errors);
     AsyncSession.Parts parts =
         new AsyncSession.Parts(
             completer,
             new OperationQueue(completer, recorders, this::wake),
             new SessionHistory(
                 completer, old -> outcome(old.generation, old.clientSequence, FOREVER)),
+            idReader,
             new Reconnector(task -> DaemonThreads.start("hotpair-client-connect", task)),
             network.apply(errors));
     long timeoutMs = context.settings.getLong(Setting.SESSION_TIMEOUT_MS);
@@ -76,25 +92,20 @@ final class ThreadedClient implements AsyncClient {
   }
 
   static ThreadedClient start(AsyncClientContext context) {
-    Settings settings = context.settings;
-    ClientDriver driver = context.driver;
-    return start(
-        context,
-        errors ->
-            (name, listener) -> {
-              ClientContext polling =
-                  new ClientContext()
-                      .settings(settings)
-                      .driver(driver)
-                      .errorHandler(errors)
-                      .listener(listener);
-              return new NetworkConnection(name == null ? polling : polling.sessionName(name));
-            });
+    ClientDriver lease = ClientDriver.lease(context.driver);
+    try {
+      return start(context, errors -> connector(context.settings, lease, errors), lease);
+    } catch (RuntimeException | Error e) {
+      CloseHelper.close(lease);
+      throw e;
+    }
   }
 
   static ThreadedClient start(
-      AsyncClientContext context, Function<ErrorHandler, AsyncSession.Connector> network) {
-    ThreadedClient client = new ThreadedClient(context, network);
+      AsyncClientContext context,
+      Function<ErrorHandler, AsyncSession.Connector> network,
+      ClientDriver lease) {
+    ThreadedClient client = new ThreadedClient(context, network, lease);
     try {
       client.thread.start();
     } catch (OutOfMemoryError e) {
@@ -102,6 +113,19 @@ final class ThreadedClient implements AsyncClient {
       throw e;
     }
     return client;
+  }
+
+  private static AsyncSession.Connector connector(
+      Settings settings, ClientDriver driver, ErrorHandler errors) {
+    return (name, listener) -> {
+      ClientContext polling =
+          new ClientContext()
+              .settings(settings)
+              .driver(driver)
+              .errorHandler(errors)
+              .listener(listener);
+      return new NetworkConnection(name == null ? polling : polling.sessionName(name));
+    };
   }
 
   @Override
@@ -115,6 +139,25 @@ final class ThreadedClient implements AsyncClient {
     requireName("A SequenceRecorder");
     Request request = new Request(Kind.OPERATION, operation.clone(), deadlineNs(timeout));
     request.recorder = Objects.requireNonNull(recorder, "recorder");
+    return enqueue(request);
+  }
+
+  @Override
+  public CompletableFuture<Response> submitOnce(
+      String requestId, byte[] operation, Duration timeout) {
+    if (!hasRequestIds) {
+      throw new IllegalStateException(
+          "submitOnce() must find request ids in responses. Set AsyncClientContext.requestIds.");
+    }
+    if (requestId.isEmpty() || requestId.length() > RequestIds.MAX_LENGTH) {
+      throw new IllegalArgumentException(
+          "A request id must have 1 to %s characters, but has %s."
+              .formatted(RequestIds.MAX_LENGTH, requestId.length()));
+    }
+    Request request =
+        new Request(Kind.IDENTIFIED_OPERATION, operation.clone(), deadlineNs(timeout));
+    request.id = requestId;
+    var unused = request.future.thenAccept(response -> idReader.verify(requestId, response));
     return enqueue(request);
   }
 
@@ -193,7 +236,7 @@ final class ThreadedClient implements AsyncClient {
         request.kind == Kind.LOOKUP
             ? new OutcomeUnknownException(
                 number, detail, () -> outcome(generation, number, FOREVER))
-            : new NotAppliedException(reason, detail));
+            : request.reported(new NotAppliedException(reason, detail)));
   }
 
   private void wake() {
@@ -294,7 +337,7 @@ final class ThreadedClient implements AsyncClient {
       completer.shutDown();
     } finally {
       recorders.shutdown();
-      try {
+      try (lease) {
         session.close();
       } finally {
         ended.complete(null);

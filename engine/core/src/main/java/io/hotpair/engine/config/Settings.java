@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * An immutable set of values for the {@link Setting}s. In order of precedence, a value comes from
@@ -21,6 +23,14 @@ public final class Settings {
       Set.of(Setting.MTU, Setting.RING_SIZE, Setting.HEARTBEAT_INTERVAL_US, Setting.WARM_UP);
 
   private static final String PREFIX = "hotpair.";
+
+  /**
+   * Hotpair's environment variables, and those that Kubernetes sets for a service named hotpair.
+   */
+  private static final Pattern VARIABLES =
+      Pattern.compile(
+          "java.options|class.archive|listen|ports|terminal"
+              + "|service.(host|port.*)|port(\\W\\d.*)?");
 
   private final Map<Setting, String> values;
   private final String origin;
@@ -72,6 +82,26 @@ public final class Settings {
     SettingsBuilder builder = builder();
     values.forEach((key, value) -> builder.set(named(key, ""), value));
     return builder.build();
+  }
+
+  /**
+   * Returns settings from everything that a framework has found under the prefix {@code hotpair}.
+   * Frameworks such as Spring also find environment variables there, so Hotpair's own variables
+   * that are no settings, such as {@code HOTPAIR_JAVA_OPTIONS}, are ignored.
+   *
+   * @param values as for {@link #of(Map)}, but with keys that lack the prefix, such as {@code
+   *     node.id}.
+   * @throws SettingsException if a key is unknown, or a value is null or not allowed.
+   */
+  public static Settings bind(Map<String, ?> values) {
+    Map<String, Object> prefixed = new TreeMap<>();
+    values.forEach(
+        (key, value) -> {
+          if (!VARIABLES.matcher(key).matches() && !isOfScripts(PREFIX + key)) {
+            prefixed.put(PREFIX + key, value);
+          }
+        });
+    return of(prefixed);
   }
 
   /** Returns a new builder that starts from {@link #defaults}. */

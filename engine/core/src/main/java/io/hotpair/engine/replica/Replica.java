@@ -12,6 +12,7 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
@@ -88,7 +89,7 @@ public final class Replica implements AutoCloseable {
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
    */
   public static Replica launch(ReplicaContext context) {
-    return new Replica(context.conclude());
+    return Interrupts.deferredDuring(() -> new Replica(context.conclude()));
   }
 
   /**

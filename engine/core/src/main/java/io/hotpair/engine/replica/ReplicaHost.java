@@ -3,6 +3,7 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.threads.Interrupts;
 
 /**
  * Lets replicas of several components run in one process. The replicas share a media driver. With
@@ -36,7 +37,8 @@ public final class ReplicaHost implements AutoCloseable {
    */
   public static ReplicaHost launch(Settings settings, int components) {
     JvmOptions.requireAll();
-    return new ReplicaHost(HostProcess.ofReplicas(settings, components));
+    return Interrupts.deferredDuring(
+        () -> new ReplicaHost(HostProcess.ofReplicas(settings, components)));
   }
 
   HostProcess process() {

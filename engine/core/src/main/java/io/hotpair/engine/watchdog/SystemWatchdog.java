@@ -3,6 +3,7 @@ package io.hotpair.engine.watchdog;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.watchdog.WatchdogGroup;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class SystemWatchdog implements AutoCloseable {
    */
   public static SystemWatchdog launch(SystemSettings system, PlacementPolicy policy) {
     JvmOptions.requireBuffers();
-    return new SystemWatchdog(system, policy);
+    return Interrupts.deferredDuring(() -> new SystemWatchdog(system, policy));
   }
 
   /**

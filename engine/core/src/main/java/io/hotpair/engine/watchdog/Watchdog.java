@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
@@ -53,7 +54,7 @@ public final class Watchdog implements AutoCloseable {
    *     remedy.
    */
   public static Watchdog launch(WatchdogContext context) {
-    return launch(context, RunningWatchdog::launch);
+    return Interrupts.deferredDuring(() -> launch(context, RunningWatchdog::launch));
   }
 
   static Watchdog launch(WatchdogContext context, RunningWatchdog.Launcher launcher) {

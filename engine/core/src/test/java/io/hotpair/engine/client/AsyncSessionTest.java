@@ -369,6 +369,7 @@ class AsyncSessionTest {
             completer,
             new OperationQueue(completer, recorders::add, () -> {}),
             new SessionHistory(completer, old -> lookUp(old.generation, old.clientSequence)),
+            new RequestIdReader(FakeConnection::text, Throwable::printStackTrace),
             new Reconnector(Runnable::run),
             (next, listener) -> {
               if (connectFailure != null) {

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Queue;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   private final Outbox outbox = new Outbox(WINDOW, REACH, SEND_AGAIN_NS, this, this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
   private final Queue<Long> answers = new ArrayDeque<>();
+  private final Set<DirectBuffer> seenBuffers = Collections.newSetFromMap(new IdentityHashMap<>());
   private long nowNs;
   private long taken;
   private long handedOver;
@@ -38,6 +42,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
       return false;
     }
     assertEquals(clientSequence, buffer.getLong(offset), "the operation's own bytes");
+    seenBuffers.add(buffer);
     if (clientSequence == toLose) {
       toLose = 0;
     } else if (clientSequence == taken + 1) {
@@ -57,6 +62,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     assertEquals(handedOver + 1, clientSequence);
     handedOver = clientSequence;
+    seenBuffers.add(buffer);
   }
 
   @Override
@@ -187,5 +193,24 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
     assertTrue(answer(1));
     assertFalse(answer(1));
     assertEquals(1, handedOver);
+  }
+
+  @Test
+  void shouldNotKeepALargeBufferInEachSlot() {
+    int length = 1 << 16;
+    UnsafeBuffer large = new UnsafeBuffer(new byte[length]);
+    for (long first = 1; first < 200; first += 2) {
+      for (long number = first; number <= first + 1; number++) {
+        large.putLong(0, number);
+        assertEquals(number, outbox.offer(large, 0, length, nowNs));
+      }
+      nowNs += 2 * SEND_AGAIN_NS;
+      outbox.onTime(nowNs); // resends from the outbox's own buffers
+      outbox.onAnswer(0, first + 1, 0, large, 0, length, false, nowNs);
+      outbox.onAnswer(0, first, 0, large, 0, length, false, nowNs);
+    }
+    assertEquals(200, outbox.sentAgain());
+    assertEquals(
+        4, seenBuffers.size(), "the caller's, two for operations, one for an early answer");
   }
 }

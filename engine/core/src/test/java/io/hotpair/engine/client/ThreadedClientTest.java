@@ -184,7 +184,8 @@ class ThreadedClientTest {
                 (name, listener) -> {
                   connection = new FakeConnection(name, listener);
                   return connection;
-                });
+                },
+            null);
   }
 
   private void openEchoing() {

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * cache entry. For each size, the pool allocates at most twice the peak number of buffers in use.
  * Used only on the apply thread.
  */
-final class AnswerBuffers {
+public final class AnswerBuffers {
   private static final int SMALLEST = 64;
   private static final int MAX_GROWTH_BYTES = 1 << 16;
 
@@ -35,7 +35,7 @@ final class AnswerBuffers {
    * @param held the caller's current buffer, or null. It is reused if its size is suitable, and
    *     returned to the pool otherwise.
    */
-  UnsafeBuffer exchange(UnsafeBuffer held, int length) {
+  public UnsafeBuffer exchange(UnsafeBuffer held, int length) {
     int needed = BitUtil.findNextPositivePowerOfTwo(Math.max(SMALLEST, length));
     if (held != null) {
       if (held.capacity() >= needed && held.capacity() >> WASTE_SHIFT <= needed) {

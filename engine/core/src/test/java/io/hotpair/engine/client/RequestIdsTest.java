@@ -1,0 +1,160 @@
+package io.hotpair.engine.client;
+
+import static io.hotpair.engine.client.FakeConnection.bytes;
+import static io.hotpair.engine.client.FakeConnection.text;
+import static io.hotpair.engine.client.Futures.assertNotApplied;
+import static io.hotpair.engine.client.Futures.failure;
+import static io.hotpair.engine.client.Futures.result;
+import static io.hotpair.engine.replica.PairHarness.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.client.NotAppliedException.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Retries by request id, and takeovers on demand. A response is its id, a colon and a text. */
+class RequestIdsTest {
+  private static final Duration LONG = Duration.ofMinutes(2);
+
+  private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
+  private final AsyncClientContext context =
+      new AsyncClientContext()
+          .sessionName("gateway")
+          .errorHandler(errors::add)
+          .requestIds(response -> text(response).substring(0, text(response).indexOf(':')));
+  private final AsyncClient client = AsyncClient.onDemand(this::connect, () -> this.mayTakeOver);
+  private volatile FakeConnection connection;
+  private volatile boolean mayTakeOver = true;
+
+  @AfterEach
+  void close() {
+    client.close();
+  }
+
+  @Test
+  void shouldSendOnlyTheIdsThatNoProcessHasApplied() {
+    CompletableFuture<Response> inherited = submit("a");
+    CompletableFuture<Response> first = submit("b");
+    CompletableFuture<Response> repeated = submit("b");
+    connection.open(10, 2, 1);
+    connection.answer(1, "unreadable");
+    connection.answer(2, "a:old");
+    awaitOffered("3 b:");
+    connection.answer(3, "b:new");
+
+    assertEquals("a:old", text(result(inherited)));
+    assertEquals("b:new", text(result(first)));
+    assertEquals("b:new", text(result(repeated)));
+    assertEquals("b:new", text(result(submit("b"))));
+    assertEquals(List.of("3 b:"), connection.offered);
+    await("the function's exception", () -> errors.peek() instanceof IndexOutOfBoundsException);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldNotSendAnIdAgainThatTimedOutInFlight() {
+    open();
+    CompletableFuture<Response> first = client.submitOnce("a", bytes("a:"), Duration.ofSeconds(2));
+    OutcomeUnknownException unknown = failure(OutcomeUnknownException.class, first);
+    CompletableFuture<Response> repeated = submit("a");
+    CompletableFuture<Response> other = submit("b");
+    awaitOffered("1 a:", "2 b:");
+    connection.answer(1, "a:late");
+    connection.then(listener -> listener.onNoAnswer(2, 0, 0, "too long"));
+
+    assertEquals("a:late", text(result(repeated)));
+    assertEquals("a:late", text(result(unknown.outcome())));
+    failure(ResponseUnavailableException.class, other);
+    failure(ResponseUnavailableException.class, submit("b"));
+  }
+
+  @Test
+  void shouldSendTheRepeatOfAnAttemptThatWasWithdrawn() {
+    submit("a").cancel(false);
+    CompletableFuture<Response> repeated = submit("a");
+    failure(
+        OutcomeUnknownException.class, client.submitOnce("a", bytes("a:"), Duration.ofNanos(1)));
+    connection.isEchoing = true;
+    open();
+    assertEquals(1, result(repeated).clientSequence());
+    assertNotApplied(Reason.TOO_LONG, submit("x".repeat(FakeConnection.MAX_LENGTH)));
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldRememberABoundedNumberOfIds() {
+    open();
+    connection.isEchoing = true;
+    for (int id = 0; id <= RequestIds.MIN_REMEMBERED + 1; id++) {
+      CompletableFuture<Response> response = submit("" + id);
+      if (id % 1024 <= 1) {
+        result(response);
+      }
+    }
+    assertEquals(3, failure(ResponseUnavailableException.class, submit("2")).clientSequence());
+    assertEquals(RequestIds.MIN_REMEMBERED + 3, result(submit("0")).clientSequence());
+  }
+
+  @Test
+  void shouldReportAResponseThatLacksItsId() {
+    open();
+    connection.isEchoing = true;
+    assertEquals("b:", text(result(client.submitOnce("a", bytes("b:"), LONG))));
+    await("the report", () -> !errors.isEmpty());
+    assertTrue(
+        errors.remove().getMessage().startsWith("The response to request 'a' has the id 'b'."));
+  }
+
+  @Test
+  void shouldTakeTheNameBackOnlyWhenItMayAndNeverCallAnIdNotApplied() {
+    open();
+    CompletableFuture<Response> fenced = submit("a");
+    awaitOffered("1 a:");
+    mayTakeOver = false;
+    connection.then(listener -> listener.onFenced(0, "fenced"));
+    failure(OutcomeUnknownException.class, fenced);
+    await("the fencing", () -> client.status().state() == ClientStatus.State.FENCED);
+    failure(OutcomeUnknownException.class, submit("a"));
+    assertNotApplied(Reason.FENCED, client.submit(bytes("b"), LONG));
+
+    mayTakeOver = true;
+    assertTrue(client.status().isHealthy());
+    CompletableFuture<Response> repeated = submit("a");
+    connection.open(12, 1, 1);
+    connection.answer(1, "a:elsewhere");
+    assertEquals("a:elsewhere", text(result(repeated)));
+
+    client.close();
+    assertTrue(connection.isClosed);
+    assertNotApplied(Reason.CLOSED, client.query(bytes("q"), LONG));
+  }
+
+  private AsyncClient connect() {
+    return ThreadedClient.start(
+        context,
+        handler -> (name, listener) -> connection = new FakeConnection(name, listener),
+        null);
+  }
+
+  private void open() {
+    CompletableFuture<SessionInfo> opened = client.opened();
+    connection.open(10, 0, 1);
+    result(opened);
+  }
+
+  private CompletableFuture<Response> submit(String id) {
+    return client.submitOnce(id, bytes(id + ":"), LONG);
+  }
+
+  private void awaitOffered(String... operations) {
+    await("the operations", () -> connection.offered.size() >= operations.length);
+    assertEquals(List.of(operations), connection.offered);
+  }
+}
