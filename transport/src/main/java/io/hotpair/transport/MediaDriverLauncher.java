@@ -104,6 +104,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
       return new MediaDriverLauncher(context, directory, sockets, driver, aeron, null, room, keys);
     } catch (RuntimeException e) {
       CloseHelper.quietCloseAll(aeron, driver, keys, sockets, directory);
+      failIfInterrupted(e);
       throw e;
     }
   }
@@ -395,7 +396,6 @@ public final class MediaDriverLauncher implements AutoCloseable {
       return MediaDriver.launch(
           IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
     } catch (Exception e) { // Aeron throws checked exceptions without declaring them
-      failIfInterrupted(e);
       throw new TransportException(
           "cannot start the media driver in "
               + directory

@@ -124,7 +124,8 @@ public interface AsyncClient extends AutoCloseable {
    * @return a future for the service's response. After an {@link OutcomeUnknownException}, repeat
    *     the call with the same id. A {@link NotAppliedException} occurs only for an operation that
    *     is too long, because another process may apply the same id.
-   * @throws IllegalStateException if the client was started without {@code requestIds}.
+   * @throws IllegalStateException if the client was started without {@link
+   *     AsyncClientContext#requestIds}.
    * @throws IllegalArgumentException if the id is empty or too long, or the timeout is not
    *     positive.
    */
