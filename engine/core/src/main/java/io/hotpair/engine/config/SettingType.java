@@ -56,6 +56,20 @@ sealed interface SettingType {
     public boolean allows(String value) {
       return names.contains(value);
     }
+
+    /** Returns the name that a value spells, or the value itself if it spells none. */
+    String canonical(String value) {
+      String name = value.toLowerCase(Locale.ROOT).replace('_', '-');
+      if (equals(FLAG)) {
+        name =
+            switch (name) {
+              case "yes", "on", "1" -> "true";
+              case "no", "off", "0" -> "false";
+              default -> name;
+            };
+      }
+      return allows(name) ? name : value;
+    }
   }
 
   /** A whole number in a range that includes both ends. */

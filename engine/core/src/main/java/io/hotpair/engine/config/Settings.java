@@ -252,7 +252,8 @@ public final class Settings {
 
   /** Returns the value of a setting, or its default if the setting was not given. */
   public String get(Setting setting) {
-    return values.getOrDefault(setting, setting.defaultValue());
+    String value = values.getOrDefault(setting, setting.defaultValue());
+    return setting.type() instanceof SettingType.Choice choice ? choice.canonical(value) : value;
   }
 
   /** Returns the value after checking it against the setting's declared type and range. */
@@ -365,8 +366,8 @@ public final class Settings {
   }
 
   /**
-   * Returns the value of a setting as an enum constant. A setting spells a constant in lower case,
-   * with {@code -} instead of {@code _}.
+   * Returns the value of a setting as an enum constant. Case is ignored, and {@code -} stands for
+   * {@code _}.
    *
    * @throws SettingsException if the value matches no constant.
    */

@@ -72,7 +72,7 @@ final class SystemFile {
     Map<String, String> plan = new TreeMap<>();
     lines.forEach((key, text) -> sort(key, text, shared, own, plan));
     common = Settings.of(shared, origin);
-    name = WrittenValue.strip(plan.getOrDefault("system.name", "system"));
+    name = plan.getOrDefault("system.name", "system");
     require(NAME.matcher(name).matches(), "system.name", name, "may contain only a-z, 0-9 and -");
     hosts = hostsOf(plan.getOrDefault("system.hosts", ""));
     List<String> names = list(plan.getOrDefault("system.components", ""));
@@ -88,7 +88,7 @@ final class SystemFile {
       String replicas = plan.getOrDefault(COMPONENT + each + ".replicas", "2");
       Map<Setting, String> settings = own.getOrDefault(each, new TreeMap<>());
       String service = plan.get(COMPONENT + each + ".service");
-      settings.put(Setting.SERVICE, service == null ? each : WrittenValue.strip(service));
+      settings.put(Setting.SERVICE, service == null ? each : service);
       components.put(each, component(each, replicas, settings));
     }
     returnAfterSeconds = seconds(plan.getOrDefault(RETURN_AFTER, "10"));
@@ -116,7 +116,7 @@ final class SystemFile {
       own.computeIfAbsent(key.substring(COMPONENT.length(), hotpair), any -> new TreeMap<>())
           .put(setting, WrittenValue.read(setting, text, origin));
     } else {
-      plan.put(key, text);
+      plan.put(key, WrittenValue.unquote(WrittenValue.strip(text)));
     }
   }
 

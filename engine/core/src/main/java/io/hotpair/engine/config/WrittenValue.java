@@ -1,5 +1,6 @@
 package io.hotpair.engine.config;
 
+import io.hotpair.engine.internal.text.TextEncoding;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -60,15 +61,20 @@ final class WrittenValue {
     return PLAIN.matcher(value).matches() ? value : '"' + value.replace("\"", "\"\"") + '"';
   }
 
-  private String read() {
+  /** Removes the quotes from a quoted text, and returns any other text unchanged. */
+  static String unquote(String text) {
     Matcher quoted = QUOTED.matcher(text);
-    String value;
-    if (quoted.matches()) {
-      value =
-          quoted.group(1) == null
-              ? quoted.group(2).replace("''", "'")
-              : quoted.group(1).replace("\"\"", "\"");
-    } else {
+    if (!quoted.matches()) {
+      return text;
+    }
+    return quoted.group(1) == null
+        ? quoted.group(2).replace("''", "'")
+        : quoted.group(1).replace("\"\"", "\"");
+  }
+
+  private String read() {
+    String value = unquote(text);
+    if (value.equals(text)) {
       refuseForeignForms();
       value = isPath() && text.startsWith("~") ? expandHome() : text;
     }
@@ -148,7 +154,7 @@ final class WrittenValue {
   }
 
   private SettingsException refuse(String why) {
-    String shown = CONTROL.matcher(text).replaceAll("?");
+    String shown = TextEncoding.visible(text);
     return new SettingsException(setting.key() + " = " + shown + " (" + origin + "): " + why);
   }
 }

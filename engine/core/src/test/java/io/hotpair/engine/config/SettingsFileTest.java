@@ -48,6 +48,21 @@ class SettingsFileTest {
         meant, Settings.defaults().withWritten("hotpair.dir", text).get(Setting.DIR), "--set");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "REGISTER_CREATE, TRUE, true",
+    "REGISTER_CREATE, Yes, true",
+    "VOLUME_SINGLE, off, false",
+    "DURABILITY, FORCED, forced",
+    "DURABILITY, Forced_When_Alone, forced-when-alone",
+    "CLUSTER, ON, ON"
+  })
+  void shouldAcceptAnySpellingOfAChoice(Setting setting, String text, String meant)
+      throws IOException {
+    assertEquals(meant, load(setting.key() + " = " + text).checked(setting));
+    assertEquals(meant, Settings.builder().set(setting, text).build().get(setting));
+  }
+
   @Test
   void shouldReadALongQuotedValue() throws IOException {
     String path = "lib/a.jar:".repeat(5_000);

@@ -35,6 +35,14 @@ class SystemSettingsTest {
   }
 
   @Test
+  void shouldAcceptQuotesAroundEveryValue() throws IOException {
+    Settings matching = load(TRADING.replaceAll(" = (.*)", " = \"$1\"")).replica("matching", "c");
+    assertEquals("trading.matching", matching.get(Setting.CLUSTER));
+    assertEquals("0=10.0.0.1,2=10.0.0.3", matching.get(Setting.NODES));
+    assertEquals("orderbook", matching.get(Setting.SERVICE));
+  }
+
+  @Test
   void shouldGiveEachComponentItsOwnClusterSettings() throws IOException {
     SystemSettings system = load(TRADING);
     Settings matching = system.replica("matching", "c");

@@ -1,5 +1,6 @@
 package io.hotpair.engine.flow;
 
+import io.hotpair.engine.internal.text.TextEncoding;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -251,7 +252,9 @@ final class LobsterLine {
             + " (column "
             + (column + firstColumn + 1)
             + ") \""
-            + text(starts[column], ends[column]).replaceAll("[^ -~]", "?")
+            + TextEncoding.visible(
+                new String(
+                    bytes, starts[column], ends[column] - starts[column], StandardCharsets.UTF_8))
             + "\" "
             + what
             + ADVICE);

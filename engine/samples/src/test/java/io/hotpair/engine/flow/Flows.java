@@ -69,7 +69,7 @@ final class Flows {
     assertTrue(refused.getMessage().startsWith(file.toString()), refused.getMessage());
     assertTrue(refused.getMessage().lines().count() == 1, refused.getMessage());
     assertTrue(
-        refused.getMessage().chars().allMatch(c -> c >= ' ' && c < 0x7F), refused.getMessage());
+        refused.getMessage().chars().noneMatch(Character::isISOControl), refused.getMessage());
     for (final String part : parts) {
       assertTrue(refused.getMessage().contains(part), refused.getMessage());
     }

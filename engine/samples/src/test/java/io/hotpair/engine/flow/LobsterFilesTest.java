@@ -85,12 +85,19 @@ class LobsterFilesTest {
         "34200.1,0,5,1,1,1|type (column 2) \"0\"",
         "34200.1,1,5,1,1,2|direction (column 6) \"2\" is not 1 (buy) or -1 (sell)",
         "34200.1,7,0,0,2,-1|price (column 5) \"2\" is not -1, 0 or 1",
-        "34200.1,1,5,\u00e4,1,1|size (column 4) \"?\"",
+        "34200.1,1,5,\u00e4,1,1|size (column 4) \"\ufffd\"",
       })
   void shouldNameTheLineThatIsWrong(String line, String reason) {
     final byte[] content = Flows.text(GOOD, GOOD, line, GOOD);
     Flows.refuse(Flows.write(directory, content), ", line 3: ", reason, "correct the line");
     Flows.refuse(Flows.write(directory, Flows.gzip(content)), ", line 3: ", reason);
+  }
+
+  @Test
+  void shouldQuoteNonAsciiInput() {
+    final byte[] content =
+        (GOOD + "\n34200.1,1,5,1,5\u202f853\u20ac,1\n").getBytes(StandardCharsets.UTF_8);
+    Flows.refuse(Flows.write(directory, content), "\"5<U+202F>853\u20ac\"");
   }
 
   @Test

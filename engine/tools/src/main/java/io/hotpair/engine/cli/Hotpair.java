@@ -2,6 +2,7 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.process.CompilerPriority;
 import io.hotpair.engine.tools.JournalCommand;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -70,6 +71,8 @@ public final class Hotpair {
     if (arguments.length > 0 && LATENCY_SENSITIVE.contains(arguments[0])) {
       CompilerPriority.lower();
     }
+    // Notices and warnings bypass the command's writers. An ASCII locale would garble their paths.
+    System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
     System.exit(
         execute(
             new PrintWriter(System.out, false, StandardCharsets.UTF_8),

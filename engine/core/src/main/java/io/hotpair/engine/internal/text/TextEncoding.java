@@ -7,6 +7,8 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Normalizes text files to plain UTF-8. Accepts UTF-16, and UTF-8 with a byte-order mark as written
@@ -16,8 +18,16 @@ public final class TextEncoding {
   private static final int LOOK_LENGTH = 4;
   private static final int UTF_8_MARK_LENGTH = 3;
   private static final int UTF_16_MARK_LENGTH = 2;
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]");
 
   private TextEncoding() {}
+
+  /** Prepares input for an error message: invisible characters are shown as their code points. */
+  public static String visible(String text) {
+    return INVISIBLE
+        .matcher(text)
+        .replaceAll(found -> String.format(Locale.ROOT, "<U+%04X>", found.group().codePointAt(0)));
+  }
 
   /**
    * Returns the content with any byte-order mark removed and UTF-16 converted to UTF-8. Other
