@@ -5,9 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.List;
+import java.util.Optional;
 import net.openhft.chronicle.core.OS;
 import org.agrona.DirectBuffer;
 
@@ -33,6 +37,11 @@ public final class JvmOptions {
 
   private static String text() throws IOException {
     try (InputStream options = JvmOptions.class.getResourceAsStream(RESOURCE)) {
+      if (options == null) {
+        throw new IllegalStateException(
+            "Hotpair was repackaged without its list of required JVM options. Print them with:"
+                + " java -jar hotpair-core.jar");
+      }
       return new String(options.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
@@ -74,21 +83,37 @@ public final class JvmOptions {
   private static void require(boolean isGiven) {
     if (!isGiven) {
       throw new IllegalStateException(
-          "this JVM was started without the options that Hotpair needs. Write them to a file with:"
-              + " java -cp '"
-              + location()
-              + "' "
-              + JvmOptions.class.getName()
-              + " >java-options. Then start the JVM with: java @java-options ...");
+          "this JVM was started without the options that Hotpair needs. "
+              + remedy(JvmOptions.class.getProtectionDomain().getCodeSource()));
     }
   }
 
-  private static String location() {
+  /** Explains how to add the options, given where this class was loaded from. */
+  static String remedy(CodeSource source) {
+    return classPathOf(source)
+        .map(
+            path ->
+                "Write them to a file with: java -cp '"
+                    + path.toString().replace("'", "'\\''")
+                    + "' "
+                    + JvmOptions.class.getName()
+                    + " >java-options. Then start the JVM with: java @java-options ...")
+        .orElseGet(
+            () ->
+                "Add them to the java command, before -jar, or to JDK_JAVA_OPTIONS: "
+                    + String.join(" ", list()));
+  }
+
+  /** Returns nothing if no class path can name the source, such as a jar within a fat jar. */
+  private static Optional<Path> classPathOf(CodeSource source) {
+    URL location = source == null ? null : source.getLocation();
+    if (location == null || !location.getProtocol().equals("file")) {
+      return Optional.empty();
+    }
     try {
-      return Path.of(JvmOptions.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-          .toString();
-    } catch (URISyntaxException | RuntimeException e) {
-      return "hotpair-core.jar"; // for example, under a custom class loader
+      return Optional.of(Path.of(location.toURI())).filter(Files::exists);
+    } catch (URISyntaxException | IllegalArgumentException e) {
+      return Optional.empty();
     }
   }
 }

@@ -6,8 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.replica.ReplicaContext;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSigner;
+import java.security.CodeSource;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -53,5 +61,33 @@ class JvmOptionsTest {
     assertEquals(
         List.of("starts"),
         run(JAVA, way.group(2), "-cp", CLASS_PATH, Program.class.getName()).lines().toList());
+  }
+
+  @Test
+  void shouldListTheOptionsInAFatJar() throws IOException, InterruptedException {
+    URI nested = URI.create("jar:" + directory.resolve("fat.jar").toUri() + "!/");
+    try (FileSystem jar = FileSystems.newFileSystem(nested, Map.of("create", "true"))) {
+      assertEquals(jar.getPath("/"), Path.of(nested), "as under Spring Boot");
+      String remedy = JvmOptions.remedy(new CodeSource(nested.toURL(), (CodeSigner[]) null));
+      Files.writeString(directory.resolve("pasted"), remedy.substring(remedy.indexOf(": ") + 2));
+    }
+    assertEquals("starts\n", run(JAVA, "@pasted", "-cp", CLASS_PATH, Program.class.getName()));
+  }
+
+  /** Java 24 and later warn about this program by default. */
+  static final class UnsafeProgram {
+    private UnsafeProgram() {}
+
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+      Field unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+      unsafe.setAccessible(true);
+      unsafe.getType().getMethod("allocateMemory", long.class).invoke(unsafe.get(null), 8L);
+    }
+  }
+
+  @Test
+  void shouldAllowUnsafeMemoryAccessWithoutAWarning() throws IOException, InterruptedException {
+    Files.write(directory.resolve("options"), JvmOptions.list());
+    assertEquals("", run(JAVA, "@options", "-cp", CLASS_PATH, UnsafeProgram.class.getName()));
   }
 }
