@@ -36,8 +36,42 @@
       <directory>../../docs</directory>
       <outputDirectory>docs</outputDirectory>
       <includes>
-        <include>**/*.md</include>
+        <include>*.md</include>
         <include>*.svg</include>
+        <include>paged/*.md</include>
+        <include>model/*.pml</include>
+        <include>results/*.json</include>
+        <include>three-hosts/*.properties</include>
+        <include>*/pom.xml</include>
+        <include>*/src/**</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <includes>
+        <include>*/run</include>
+        <include>model/check</include>
+      </includes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <!-- The files outside docs that the manual links to. ArchiveIT names any that are missing. -->
+    <fileSet>
+      <directory>../..</directory>
+      <outputDirectory/>
+      <includes>
+        <include>benchmarks/README.md</include>
+        <include>engine/README.md</include>
+        <include>transport/src/main/sbe/*.xml</include>
+        <include>journal/src/main/sbe/*.xml</include>
+        <include>engine/core/src/main/sbe/*.xml</include>
+        <include>engine/core/src/**/JournalReplay.java</include>
+        <include>engine/core/src/**/PlacementPolicy.java</include>
+        <include>engine/core/src/**/QuotesService.java</include>
+        <include>engine/core/src/**/ReplicaHost.java</include>
+        <include>engine/core/src/**/SystemWatchdog.java</include>
+        <include>engine/kit/src/**/TestPair.java</include>
+        <include>engine/fix/src/main/java/**</include>
       </includes>
     </fileSet>
     <fileSet>

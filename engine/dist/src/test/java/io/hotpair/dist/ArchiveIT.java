@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.docs.LinksTest;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -57,6 +58,17 @@ class ArchiveIT {
     Path target = HOME.resolve("engine/dist/target");
     run(new ProcessBuilder("tar", "-xzf", only(target, "*.tar.gz") + "", "-C", unpacked + ""));
     return only(unpacked, "*");
+  }
+
+  @Test
+  void shouldContainEverythingThatItsManualLinksTo() throws IOException {
+    try (Stream<Path> files = Files.walk(archive)) {
+      LinksTest.assertLinksResolve(
+          archive, files.filter(file -> file.toString().endsWith(".md")).toList());
+    }
+    assertTrue(Files.exists(archive.resolve("docs/README.md")));
+    assertTrue(Files.isExecutable(archive.resolve("docs/tally/run")));
+    assertFalse(Files.exists(archive.resolve("docs/positions/target")));
   }
 
   @Test
@@ -141,6 +153,13 @@ class ArchiveIT {
     String loaded = runWith(own, "--version", "-Xlog:class+load");
     assertFalse(loaded.contains(fromArchive));
     assertTrue(loaded.contains("java.lang.Object source: shared objects file"), "the JDK's own");
+  }
+
+  @Test
+  void shouldQuoteNonAsciiInputIfALocaleIsNotInstalled() throws IOException, InterruptedException {
+    String script = "! LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX \"$0\" $'b\\xc3\\xb6rse'";
+    String error = runBare("bash", "-c", script, archive.resolve("hotpair").toString());
+    assertTrue(error.contains("'b\u00f6rse'"), error);
   }
 
   private static String runWith(Path own, String command, String jvmOptions)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every link into the manual must lead to an existing file and anchor. */
-class LinksTest {
+public class LinksTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
   private static final Path DOCS = HOME.resolve("docs");
   private static final Pattern RELATIVE_LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
@@ -31,12 +31,17 @@ class LinksTest {
 
   @Test
   void shouldResolveEveryRelativeLinkInThePages() throws IOException {
+    assertLinksResolve(HOME, ReadmeTest.documents());
+  }
+
+  /** Checks that every relative link of the pages leads to a file and anchor below the root. */
+  public static void assertLinksResolve(Path root, List<Path> pages) throws IOException {
     List<String> dead = new ArrayList<>();
-    for (Path page : ReadmeTest.documents()) {
+    for (Path page : pages) {
       for (MatchResult link : RELATIVE_LINK.matcher(Files.readString(page)).results().toList()) {
         Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-        if (!exists(target, link.group(2))) {
-          dead.add(HOME.relativize(page) + ": " + link.group());
+        if (!target.normalize().startsWith(root.normalize()) || !exists(target, link.group(2))) {
+          dead.add(root.relativize(page) + ": " + link.group());
         }
       }
     }
