@@ -92,11 +92,14 @@ public final class DeterminismCheck {
   }
 
   /** Writes the operations to the file that every run reads. */
-  private void write(OperationSource source) throws IOException {
+  private void write(OperationSource source) throws IOException, InterruptedException {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
     try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations))) {
       int length = source.next(buffer, 0);
       for (; length != OperationSource.END; length = source.next(buffer, 0)) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
         file.write(buffer, 0, length);
         count++;
       }
@@ -252,7 +255,8 @@ public final class DeterminismCheck {
    * Returns the error message in a process's output, or the first line if there is no such message.
    */
   private static String reason(Path output) throws IOException {
-    List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
+    List<String> lines =
+        new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().toList();
     return lines.stream()
         .filter(line -> line.startsWith("hotpair: "))
         .findFirst()

@@ -16,6 +16,7 @@ import io.hotpair.engine.report.Json;
 import io.hotpair.engine.tools.Timestamps;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
     })
 final class FollowCommand extends Subcommand implements OutputListener {
   private static final long HEARD_TIMEOUT_S = 20;
+  private static final Duration END_GRACE = Duration.ofSeconds(5);
   private static final String WHAT_TO_CHECK =
       "no node responded. Check that the watchdog and the nodes are running, and that they use the"
           + " same cluster, channel, group, ports and interface as this command";
@@ -109,7 +111,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
     } else {
       context.after(from - 1, 0);
     }
-    EndSignals.handle(() -> isEnding = true);
+    EndSignals.handle(END_GRACE, () -> isEnding = true);
     try (StreamFollower follower = open(context)) {
       follow(follower, IdleMode.ofClient(settings).newStrategy());
     }
@@ -129,9 +131,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
     String told = null;
     while (!isEnding && printed < count) {
       idle.idle(follower.poll((int) Math.min(Integer.MAX_VALUE, count - printed)));
-      if (!flush()) {
-        return; // The reader has closed standard output.
-      }
+      flush();
       if (stopped != null) {
         throw new CommandException(stopped);
       }
@@ -174,6 +174,9 @@ final class FollowCommand extends Subcommand implements OutputListener {
     }
     lines.append('\n');
     printed++;
+    if (positionFile != null) {
+      flush(); // The stored position must not pass a line that is still waiting for the reader.
+    }
   }
 
   /**
@@ -207,13 +210,14 @@ final class FollowCommand extends Subcommand implements OutputListener {
     stopped = reason;
   }
 
-  /** Prints the buffered lines. Returns false if standard output has been closed. */
-  private boolean flush() {
-    if (lines.isEmpty()) {
-      return true;
+  /** Prints the buffered lines. Ends the command if standard output has been closed. */
+  private void flush() {
+    if (!lines.isEmpty()) {
+      out().append(lines);
+      lines.setLength(0);
+      if (out().checkError()) {
+        isEnding = true;
+      }
     }
-    out().append(lines);
-    lines.setLength(0);
-    return !out().checkError();
   }
 }

@@ -15,6 +15,8 @@ import io.hotpair.engine.report.Json;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +33,7 @@ import picocli.CommandLine.Option;
 final class LoadCommand extends Subcommand {
   private static final int MAX_RATE = 10_000_000;
   private static final long SHOW_MS = 1_000;
+  private static final long LAST_ANSWERS_S = 5;
 
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions serviceOptions;
@@ -85,15 +88,16 @@ final class LoadCommand extends Subcommand {
   }
 
   /**
-   * Handles a termination signal. After the first signal, the load stops sending and waits for the
-   * outstanding answers. A second signal stops the load immediately.
+   * Handles a termination signal. After the first signal, the load stops sending and waits briefly
+   * for the outstanding answers. A second signal stops the load immediately.
    */
   private void end(LoadRunner load) {
-    if (isEnding) {
+    if (isEnding || load.startNs() == 0) {
       load.stop();
     }
     isEnding = true;
     load.finish();
+    CompletableFuture.delayedExecutor(LAST_ANSWERS_S, TimeUnit.SECONDS).execute(load::stop);
   }
 
   private int run(LoadRunner load) throws InterruptedException {

@@ -57,7 +57,8 @@ public final class LoadRunner extends OpenLoop implements Runnable {
       connect(
           1,
           sink -> {
-            HotpairTarget target = new HotpairTarget(new ClientContext().settings(settings), sink);
+            HotpairTarget target =
+                new HotpairTarget(new ClientContext().settings(settings), sink, this::isStopping);
             client = target.client();
             return target;
           });

@@ -266,6 +266,10 @@ public class OpenLoop implements AutoCloseable {
     isStopping = true;
   }
 
+  boolean isStopping() {
+    return isStopping;
+  }
+
   /** Returns whether the load has started and has not finished sending. */
   public boolean isFlowing() {
     Phase now = phase;
