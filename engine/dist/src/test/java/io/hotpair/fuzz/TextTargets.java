@@ -6,11 +6,13 @@ import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.tools.Timestamps;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import picocli.CommandLine.TypeConversionException;
 
-/** Settings files and JSON. */
+/** Settings files, times and JSON. */
 final class TextTargets {
   private static final String SETTINGS =
       """
@@ -54,6 +56,14 @@ final class TextTargets {
             SettingsException.class,
             TextTargets::readSystem,
             Target.texts(SYSTEM)),
+        new Target(
+            "time",
+            TextTargets::readTime,
+            Target.texts(
+                "2026-01-31T13:00:00.5+01:00",
+                "Sat Jan 31 01:00:00 PM CET 2026",
+                "31/01/2026 13:00 Europe/Berlin",
+                "1769860800 +0100")),
         new Target("json", TextTargets::readJson, Target.texts(JSON)));
   }
 
@@ -81,6 +91,15 @@ final class TextTargets {
       if (!e.getMessage().startsWith("not JSON")) {
         throw e;
       }
+      return false;
+    }
+  }
+
+  private static boolean readTime(byte[] input) {
+    try {
+      new Timestamps().convert(new String(input, StandardCharsets.UTF_8));
+      return true;
+    } catch (TypeConversionException e) {
       return false;
     }
   }

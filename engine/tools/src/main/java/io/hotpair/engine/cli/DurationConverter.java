@@ -10,22 +10,27 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses a duration such as 500ms, 30s, 15m, 12h or 7d. */
 final class DurationConverter implements ITypeConverter<Duration> {
-  private static final Pattern FORMAT = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+  private static final Pattern FORMAT = Pattern.compile("([0-9]{1,9}) ?(\\p{Alpha}+)");
+
+  /** The spellings of each unit. A capital M is refused, because systemd reads it as months. */
   private static final Map<String, ChronoUnit> UNITS =
       Map.of(
-          "ms", ChronoUnit.MILLIS,
-          "s", ChronoUnit.SECONDS,
-          "m", ChronoUnit.MINUTES,
-          "h", ChronoUnit.HOURS,
-          "d", ChronoUnit.DAYS);
+          "(?i)ms|milliseconds?", ChronoUnit.MILLIS,
+          "(?i)s|secs?|seconds?", ChronoUnit.SECONDS,
+          "m|(?i:mins?|minutes?)", ChronoUnit.MINUTES,
+          "(?i)h|hours?", ChronoUnit.HOURS,
+          "(?i)d|days?", ChronoUnit.DAYS,
+          "(?i)w|weeks?", ChronoUnit.WEEKS);
 
   @Override
   public Duration convert(String value) {
-    Matcher parts = FORMAT.matcher(value);
-    if (!parts.matches()) {
-      throw new TypeConversionException(
-          "'" + value + "' is not a duration. Write it like 500ms, 30s, 15m, 12h or 7d");
+    Matcher parts = FORMAT.matcher(value.strip());
+    for (Map.Entry<String, ChronoUnit> unit : UNITS.entrySet()) {
+      if (parts.matches() && parts.group(2).matches(unit.getKey())) {
+        return unit.getValue().getDuration().multipliedBy(Long.parseLong(parts.group(1)));
+      }
     }
-    return Duration.of(Long.parseLong(parts.group(1)), UNITS.get(parts.group(2)));
+    throw new TypeConversionException(
+        "'" + value + "' is not a duration. Write it like 500ms, 30s, 15m, 12h or 7d");
   }
 }

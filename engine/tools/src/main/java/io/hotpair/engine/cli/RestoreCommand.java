@@ -52,7 +52,7 @@ final class RestoreCommand extends Subcommand {
       names = "--to-time",
       paramLabel = "T",
       converter = Timestamps.class,
-      description = "Restore the state at this time, such as 2026-01-31T12:00:00Z.")
+      description = "Restore the state at this time." + Timestamps.HELP)
   private Long timeNs;
 
   @Option(

@@ -34,8 +34,7 @@ abstract class RecordTool extends Tool.OfNode {
       names = "--since",
       paramLabel = "T",
       converter = Timestamps.class,
-      description =
-          "Only records at or after this time: 2026-01-31T12:00:00Z, or nanoseconds since 1970.")
+      description = "Only records at or after this time." + Timestamps.HELP)
   private Long since;
 
   @Option(

@@ -109,7 +109,7 @@ final class ReplayCommand extends Tool.OfNode {
         names = "--to-time",
         paramLabel = "T",
         converter = Timestamps.class,
-        description = "Stop after the last record at or before this time.")
+        description = "Stop after the last record at or before this time." + Timestamps.HELP)
     private Long momentNs;
   }
 

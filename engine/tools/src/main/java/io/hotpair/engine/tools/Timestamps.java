@@ -5,11 +5,12 @@ import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Parses and formats timestamps. The input is either an ISO 8601 instant in UTC or a number of
- * nanoseconds since the Unix epoch.
- */
+/** Formats timestamps, and converts the value of every option that takes a time. */
 public final class Timestamps implements ITypeConverter<Long> {
+  /** The sentence with which an option's help describes a time. */
+  public static final String HELP =
+      " Give a time with a zone, such as '2026-01-31 13:00 +01:00', or a Unix time.";
+
   private static final long NS_PER_S = 1_000_000_000L;
 
   /** Formats nanoseconds since the Unix epoch as an ISO 8601 instant. */
@@ -21,17 +22,9 @@ public final class Timestamps implements ITypeConverter<Long> {
   @Override
   public Long convert(String value) {
     try {
-      if (value.matches("\\d+")) {
-        return Long.parseLong(value);
-      }
-      Instant instant = Instant.parse(value);
-      return Math.addExact(
-          Math.multiplyExact(instant.getEpochSecond(), NS_PER_S), instant.getNano());
-    } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
-      throw new TypeConversionException(
-          "'"
-              + value
-              + "' is not a time. Give 2026-01-31T12:00:00.5Z, or nanoseconds since 1970 in UTC");
+      return WrittenTime.parse(value);
+    } catch (DateTimeException e) {
+      throw new TypeConversionException("'" + value + "' " + e.getMessage());
     }
   }
 }
