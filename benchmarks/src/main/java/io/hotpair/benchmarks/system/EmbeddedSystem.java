@@ -63,7 +63,11 @@ record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSyste
       Settings own = settings(OWN_ID);
       ServiceKind service = ServiceKind.of(own);
       replica =
-          Replica.launch(new ReplicaContext().settings(own).serviceFactory(service::newService));
+          Replica.launch(
+              new ReplicaContext()
+                  .settings(own)
+                  .serviceFactory(service::newService)
+                  .warmUpGenerator(service.warmUpGenerator(own)));
     }
 
     void leaveAlone() {

@@ -177,12 +177,12 @@ public record HotpairSystem(
   }
 
   /**
-   * Returns the assignment that lets nodes warm up as they do in production, unless this process's
-   * environment says otherwise. The process harness would shorten the warm-up.
+   * Returns the assignment that asks nodes for the full warm-up, unless this process's environment
+   * says otherwise. The process harness would shorten the warm-up.
    */
   static String warmUpVariable() {
     String name = "HOTPAIR_WARM_UP";
-    return name + "=" + System.getenv().getOrDefault(name, Setting.WARM_UP.defaultValue());
+    return name + "=" + System.getenv().getOrDefault(name, "full");
   }
 
   /** Sets up the cluster in the same way as a drill. */

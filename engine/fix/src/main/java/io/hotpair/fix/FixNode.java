@@ -1,5 +1,8 @@
 package io.hotpair.fix;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
@@ -16,6 +19,9 @@ public final class FixNode {
    */
   public static void main(String[] arguments) throws InterruptedException {
     ReplicaContext context = new ReplicaContext().serviceFactory(FixService::new);
+    if (WarmUpMode.of(Settings.defaults()) == WarmUpMode.AUTO) {
+      context.set(Setting.WARM_UP, WarmUpMode.FULL); // this service has no side effects
+    }
     try (Replica replica = Replica.launch(context)) {
       for (ReplicaRole printed = null; ; Thread.sleep(10)) {
         ReplicaRole role = replica.role();

@@ -321,10 +321,11 @@ public enum Setting {
       Task.EXPERT,
       "hotpair.warm.up",
       choice(WarmUpMode.class),
-      "full",
-      "What a node warms up after it has started. `full` runs the failover code and the whole data"
-          + " path, with scratch instances of the service. Use `failover` if those instances would"
-          + " have side effects. If this is not set, the environment variable `HOTPAIR_WARM_UP`"
+      "auto",
+      "What a node warms up after it has started. `auto` runs the failover code and the whole data"
+          + " path, but calls your service only if you set `ReplicaContext.warmUpGenerator`. `full`"
+          + " runs scratch instances of your service even without that. `failover` runs only the"
+          + " failover code. If this is not set, the environment variable `HOTPAIR_WARM_UP`"
           + " applies."),
   RING_SIZE(
       Task.EXPERT,

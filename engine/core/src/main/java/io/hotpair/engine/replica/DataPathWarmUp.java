@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.session.OutputStreams;
 import io.hotpair.engine.internal.warmup.CompilerWatch;
@@ -21,12 +22,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.IoUtil;
 
 /**
  * Warms up a node's data path on a scratch cluster, and keeps that cluster out of the real node's
- * way. If the user's service cannot take part or fails, a stand-in service warms up the rest.
+ * way. The user's service takes part only on request. Otherwise, or if that service fails, a
+ * stand-in service warms up the rest.
  *
  * <p>One thread calls {@link #run}. Call {@link #close} after that thread has ended.
  */
@@ -124,6 +127,9 @@ final class DataPathWarmUp implements AutoCloseable {
   }
 
   private Result warmUp() {
+    if (context.warmUpGenerator == null && context.checked.warmUp != WarmUpMode.FULL) {
+      return withStandIn("not warmed up: neither warmUpGenerator nor hotpair.warm.up=full is set");
+    }
     if (context.serviceFactory == null) {
       return withStandIn("not warmed up: there is no service factory");
     }
@@ -147,13 +153,19 @@ final class DataPathWarmUp implements AutoCloseable {
   }
 
   private Result withService(Supplier<OperationGenerator> generator, String source) {
-    String why = runWith(context.serviceFactory, generator, streams);
+    String why =
+        runWith(
+            context.serviceFactory,
+            context.serviceFactory.sharedState()::checkScratch,
+            generator,
+            streams);
     return new Result(operations, why, source);
   }
 
   private Result withStandIn(String reason) {
     List<String> echoed = streams.stream().limit(1).toList();
-    String why = runWith(() -> new EchoService(echoed), () -> EchoService::generate, echoed);
+    String why =
+        runWith(() -> new EchoService(echoed), standIn -> {}, () -> EchoService::generate, echoed);
     return new Result(operations, why, reason);
   }
 
@@ -165,6 +177,7 @@ final class DataPathWarmUp implements AutoCloseable {
   /** Supervises one scratch run, and returns what ended it. */
   private String runWith(
       Supplier<ReplicatedService> services,
+      Consumer<ReplicatedService> check,
       Supplier<OperationGenerator> generator,
       List<String> outputs) {
     String why;
@@ -175,6 +188,7 @@ final class DataPathWarmUp implements AutoCloseable {
       ScratchRun.Workload workload =
           new ScratchRun.Workload(
               services,
+              check,
               generator,
               clients -> clients.connectForNode(outputs),
               () -> context.hasIngress);

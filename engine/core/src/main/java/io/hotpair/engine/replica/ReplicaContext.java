@@ -43,6 +43,9 @@ public final class ReplicaContext {
   final List<LinkSubscriber.Source> links = new ArrayList<>();
   final List<String> feeding = new ArrayList<>();
 
+  /** Receives the service after its {@code onStart}, and before it has any state. */
+  Consumer<ReplicatedService> onServiceStarted = started -> {};
+
   /** The resources shared with other replicas, or null if this replica is alone in its process. */
   HostProcess process;
 
@@ -118,8 +121,9 @@ public final class ReplicaContext {
 
   /**
    * Sets a factory for the service. The replica runs one instance, and replays its journal into a
-   * second instance to take snapshots. The warm-up runs two more instances for a while. Without a
-   * factory, the replica takes no snapshots and does not warm up the service.
+   * second instance to take snapshots. On request ({@link #warmUpGenerator}, or {@code
+   * hotpair.warm.up = full}), the warm-up runs two more instances for a while. Without a factory,
+   * the replica takes no snapshots and does not warm up the service.
    *
    * @param value returns a new, empty instance on every call. Instances must not share mutable
    *     state. The launch calls the factory twice, and fails if it gets the same instance both
@@ -131,12 +135,13 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets the source of the operations with which the replica warms up scratch instances of the
-   * service. The serving instance never receives these operations. This needs a {@link
-   * #serviceFactory}.
+   * Asks the replica to warm up scratch instances of the service with generated operations. Those
+   * instances must have no effect outside themselves. The serving instance never receives these
+   * operations. This needs a {@link #serviceFactory}.
    *
    * @param value creates the generator, on a background thread. With null, the default, the warm-up
-   *     repeats the last operations in the journal.
+   *     does not call the service, unless {@code hotpair.warm.up} is {@code full}. It then repeats
+   *     the last operations in the journal.
    */
   @NullMarked
   public ReplicaContext warmUpGenerator(@Nullable Supplier<OperationGenerator> value) {
@@ -279,6 +284,9 @@ public final class ReplicaContext {
       throw new IllegalStateException("a ReplicaContext can be launched only once");
     }
     if (serviceFactory != null) {
+      if (service == null) { // an instance that the user supplied need not be empty
+        onServiceStarted = serviceFactory.sharedState()::recordEmpty;
+      }
       service = serviceFactory.launch(service);
     }
     if (service == null) {

@@ -44,9 +44,6 @@ final class ReplicaSettings {
 
   private static final int LEAST_SLOTS = 64;
 
-  /** Unlike a system property, this variable also reaches the nodes that a test starts. */
-  private static final String WARM_UP_VARIABLE = "HOTPAIR_WARM_UP";
-
   /** The raw settings, for values that only one component reads. */
   final Settings all;
 
@@ -100,28 +97,9 @@ final class ReplicaSettings {
     forceRecords = readForce(Setting.FORCE_RECORDS);
     forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
     writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;
-    warmUp = readWarmUp(settings, System.getenv().getOrDefault(WARM_UP_VARIABLE, ""));
+    warmUp = WarmUpMode.of(settings);
     clusterName = settings.get(Setting.CLUSTER);
     directory = Path.of(settings.get(Setting.DIR));
-  }
-
-  static WarmUpMode readWarmUp(Settings settings, String variable) {
-    if (settings.isGiven(Setting.WARM_UP) || variable.isBlank()) {
-      return settings.getEnum(Setting.WARM_UP, WarmUpMode.class);
-    }
-    try {
-      return settings
-          .with(Setting.WARM_UP, variable.strip())
-          .getEnum(Setting.WARM_UP, WarmUpMode.class);
-    } catch (SettingsException e) {
-      throw new SettingsException(
-          WARM_UP_VARIABLE
-              + "='"
-              + variable
-              + "' must be "
-              + Setting.WARM_UP.allowedValues()
-              + ". Correct the environment variable, or unset it.");
-    }
   }
 
   private PipelineSettings readPipeline() {

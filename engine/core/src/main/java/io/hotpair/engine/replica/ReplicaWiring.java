@@ -85,6 +85,7 @@ final class ReplicaWiring {
     epochClock =
         context.clock == null ? clocks : new GuardedClock(context.clock, new IsolatedFaults(log));
     node = opened(newNode());
+    context.onServiceStarted.accept(context.service);
   }
 
   Node node() {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -60,7 +61,7 @@ final class ScratchCluster implements AutoCloseable {
             WatchdogSettings.read(own), log, new WatchdogErrors(log, this::onFailure)));
   }
 
-  void startNode(ReplicatedService service) {
+  void startNode(ReplicatedService service, Consumer<ReplicatedService> check) {
     int id = replicas.size();
     ReplicaContext context =
         new ReplicaContext()
@@ -73,6 +74,7 @@ final class ScratchCluster implements AutoCloseable {
             .failureHandler(this::onFailure);
     context.isInTest = true;
     context.isScratch = true;
+    context.onServiceStarted = check;
     Replica replica = Replica.launch(context);
     replicas.add(replica);
     unclosed.push(replica);

@@ -49,11 +49,13 @@ final class ScratchRun {
   /**
    * What a run executes. The run calls everything on its own thread.
    *
+   * @param check throws if a started instance must not receive operations.
    * @param connector connects the clients that suit the purpose of the run.
    * @param isInProcess whether some operations are also submitted in the primary's process.
    */
   record Workload(
       Supplier<ReplicatedService> services,
+      Consumer<ReplicatedService> check,
       Supplier<OperationGenerator> generator,
       Consumer<ScratchClients> connector,
       BooleanSupplier isInProcess) {}
@@ -149,7 +151,7 @@ final class ScratchRun {
       cluster.startWatchdog();
       for (int i = 0; i < ScratchCluster.NODES; i++) {
         nextStep(clients);
-        cluster.startNode(workload.services().get());
+        cluster.startNode(workload.services().get(), workload.check());
       }
       await(cluster, cluster::isRedundant, WAIT_NS);
       nextStep(clients);

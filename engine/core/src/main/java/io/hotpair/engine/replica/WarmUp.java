@@ -69,6 +69,7 @@ public final class WarmUp {
     ScratchRun.Workload workload =
         new ScratchRun.Workload(
             () -> new EchoService(List.of(STREAM)),
+            standIn -> {},
             () -> EchoService::generate,
             clients -> clients.connectForClient(STREAM),
             () -> false);

@@ -88,7 +88,9 @@ final class WarmUpAgent implements Agent {
       long fromNs = System.nanoTime();
       rehearse();
       DataPathWarmUp.Result result =
-          mode == WarmUpMode.FULL ? dataPath.get() : DataPathWarmUp.Result.skipped("failover only");
+          mode == WarmUpMode.FAILOVER
+              ? DataPathWarmUp.Result.skipped("failover only")
+              : dataPath.get();
       onWarm(result, fromNs);
     } catch (IOException | RuntimeException | Error e) {
       // Stopping the node cancels the warm-up, which is not a failure.

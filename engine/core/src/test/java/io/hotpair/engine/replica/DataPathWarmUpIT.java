@@ -9,6 +9,8 @@ import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.KeyFile;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.warmup.EchoService;
 import io.hotpair.engine.pipeline.InProcessAnswers;
@@ -47,6 +49,8 @@ class DataPathWarmUpIT {
   private final AtomicLong scratchOperations = new AtomicLong();
   private final AtomicInteger servedOperations = new AtomicInteger();
   private volatile Consumer<Operation> onScratchOperation = operation -> {};
+  private final AtomicInteger instances = new AtomicInteger();
+  private volatile boolean isCountInDigest;
   private PairHarness cluster;
 
   @AfterEach
@@ -68,7 +72,7 @@ class DataPathWarmUpIT {
           }
         };
     newCluster(settings -> settings.with(Setting.KEY_FILE, key));
-    Replica node = launch("full", () -> EchoService::generate);
+    Replica node = launch("auto", () -> EchoService::generate);
     node.ingress(new NoAnswers()).close();
     await("the warm-up runs", () -> scratchOperations.get() > 0);
     long held = node.held();
@@ -83,6 +87,40 @@ class DataPathWarmUpIT {
     assertEvent("\"service\":\"generator\"");
     assertEquals(1, events("rehearsed").size());
     assertEquals(1, events("recovered").size(), "events of scratch nodes");
+  }
+
+  @Test
+  void shouldNotCallTheServiceByDefault() throws IOException {
+    newCluster(UnaryOperator.identity());
+    submit(launch("off", null), (byte) 42);
+    cluster.stop(0);
+
+    launch(Setting.WARM_UP.defaultValue(), null);
+    int atLaunch = instances.get();
+    await("a scratch node starts", () -> Files.exists(stage().resolve("run-1/node-0")));
+
+    assertEquals(atLaunch, instances.get());
+  }
+
+  @Test
+  void shouldKeepTheWarmUpAndSnapshotsOutOfSharedState() throws IOException {
+    isCountInDigest = true;
+    newCluster(UnaryOperator.identity());
+    submit(launch("off", null), (byte) 42);
+    cluster.stop(0);
+    servedOperations.set(0);
+
+    Replica node = launch("full", null);
+    await("the stand-in takes over", () -> Files.exists(stage().resolve("run-2")));
+    Files.createFile(
+        new SnapshotStore(cluster.journal(0)).directory().resolve(SnapshotManager.REQUEST_NAME));
+    await(
+        "the snapshot is refused",
+        () -> node.status().notices().toString().contains("Service share state"));
+    submit(node, (byte) 1);
+
+    assertEquals(0, scratchOperations.get());
+    assertEquals(2, servedOperations.get());
   }
 
   @Test
@@ -209,6 +247,15 @@ class DataPathWarmUpIT {
   /** Echoes operations on its second stream, and reports which instance applied them. */
   private final class Service implements ReplicatedService {
     private Outputs outputs;
+
+    Service() {
+      instances.incrementAndGet();
+    }
+
+    @Override
+    public long digest() {
+      return isCountInDigest ? servedOperations.get() : 0;
+    }
 
     @Override
     public void onStart(ServiceContext context) {

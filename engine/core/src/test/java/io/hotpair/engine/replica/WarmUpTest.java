@@ -1,14 +1,10 @@
 package io.hotpair.engine.replica;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.config.SettingsException;
-import io.hotpair.engine.config.WarmUpMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,19 +41,5 @@ class WarmUpTest {
     WarmUp.removeLeftBehind(own, Instant.now().plus(Duration.ofHours(2)));
     assertFalse(Files.exists(left));
     assertTrue(Files.exists(kept));
-  }
-
-  @Test
-  void shouldPreferTheSettingToTheEnvironment() {
-    Settings unset = Settings.defaults();
-    assertEquals(WarmUpMode.FULL, ReplicaSettings.readWarmUp(unset, ""));
-    assertEquals(WarmUpMode.OFF, ReplicaSettings.readWarmUp(unset, "off"));
-    assertEquals(
-        WarmUpMode.FULL, ReplicaSettings.readWarmUp(unset.with(Setting.WARM_UP, "full"), "off"));
-    assertEquals(
-        "HOTPAIR_WARM_UP='no' must be one of full, failover, off. Correct the environment variable,"
-            + " or unset it.",
-        assertThrows(SettingsException.class, () -> ReplicaSettings.readWarmUp(unset, "no"))
-            .getMessage());
   }
 }

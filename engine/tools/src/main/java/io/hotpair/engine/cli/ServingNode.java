@@ -82,7 +82,7 @@ final class ServingNode implements Server {
         new ReplicaContext()
             .settings(settings)
             .serviceFactory(service::newService)
-            .warmUpGenerator(service.warmUpGenerator())
+            .warmUpGenerator(service.warmUpGenerator(settings))
             .eventLog(log.events())
             .host(host)
             .failureHandler(lifetime::fail);

@@ -5,6 +5,7 @@ import io.hotpair.engine.clearing.ClearingService;
 import io.hotpair.engine.clearing.ExecutionSource;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
@@ -181,10 +182,15 @@ public final class ServiceKind {
         : type.newGenerator().map(ServiceKind::generate);
   }
 
-  /** Returns the source of the operations that warm up the service, or null if there is none. */
-  public Supplier<OperationGenerator> warmUpGenerator() {
+  /**
+   * Returns the source of the operations that warm up the service, or null if there is none. A
+   * user's jar declares its generator for drills and tests, so that alone does not request a
+   * warm-up.
+   */
+  public Supplier<OperationGenerator> warmUpGenerator(Settings settings) {
     if (type != null) {
-      return type.hasGenerator() ? () -> type.newGenerator().orElseThrow() : null;
+      boolean isRequested = WarmUpMode.of(settings) == WarmUpMode.FULL;
+      return isRequested && type.hasGenerator() ? () -> type.newGenerator().orElseThrow() : null;
     }
     return flow == FlowKind.RECORDED ? null : this::newSampleGenerator;
   }

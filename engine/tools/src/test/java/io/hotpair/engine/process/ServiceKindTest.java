@@ -1,6 +1,8 @@
 package io.hotpair.engine.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -112,6 +114,17 @@ class ServiceKindTest {
     Path given = Path.of("given");
     assertEquals(Optional.of(given), kind.recorded(given));
     assertEquals(Optional.empty(), ServiceKind.of(Idle.class.getName(), "").recorded(null));
+  }
+
+  @Test
+  void shouldWarmUpWithAJarsGeneratorOnlyOnRequest() throws IOException {
+    Path jar = ServiceJar.naming(directory, OperationGenerator.class, Counting.class.getName());
+    ServiceKind kind = ServiceKind.of(Idle.class.getName(), jar.toString());
+    Settings auto = Settings.defaults().with(Setting.WARM_UP, "auto");
+
+    assertNull(kind.warmUpGenerator(auto));
+    assertNotNull(kind.warmUpGenerator(auto.with(Setting.WARM_UP, "full")));
+    assertNotNull(ServiceKind.ORDERBOOK.warmUpGenerator(auto));
   }
 
   @Test

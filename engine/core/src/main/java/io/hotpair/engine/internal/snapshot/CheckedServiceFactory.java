@@ -20,6 +20,7 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
 
   private final Supplier<ReplicatedService> factory;
   private final Deque<WeakReference<ReplicatedService>> recent = new ArrayDeque<>();
+  private final SharedStateCheck sharedState = new SharedStateCheck();
   private ReplicatedService serving;
   private long initialBytes;
   private Throwable probeFailure;
@@ -96,7 +97,7 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
 
   private void probe() {
     try {
-      getAndMeasure();
+      sharedState.compareFields(serving, getAndMeasure());
     } catch (ContractViolation e) {
       throw e;
     } catch (Throwable e) {
@@ -109,6 +110,11 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     ReplicatedService service = get();
     initialBytes = Math.max(0, JvmHeap.INSTANCE.usedBytes() - before);
     return service;
+  }
+
+  /** Returns the check that each further instance must pass once it has started. */
+  public SharedStateCheck sharedState() {
+    return sharedState;
   }
 
   /** Returns the approximate heap size of an empty instance, as measured in {@link #launch}. */

@@ -16,7 +16,8 @@ public final class SnapshotDivergenceException extends RuntimeException {
             + Long.toHexString(liveDigest)
             + ", but a replay of the same journal gives "
             + Long.toHexString(replayedDigest)
-            + ": the service is not deterministic; no snapshot was written");
+            + ": the service is not deterministic, or its instances share state; no snapshot was"
+            + " written");
     this.sequence = sequence;
     this.liveDigest = liveDigest;
     this.replayedDigest = replayedDigest;

@@ -173,7 +173,11 @@ public final class Snapshotter {
     if (shadow == null || shadow.sequence() > sequence) {
       heap.onCreating();
       heap.check();
-      shadow = new ShadowState(services.get(), sessionWindow);
+      ReplicatedService service = services.get();
+      shadow = new ShadowState(service, sessionWindow);
+      if (services instanceof CheckedServiceFactory factory) {
+        factory.sharedState().check(service);
+      }
       retained = new SoftReference<>(shadow);
       heap.check();
       SnapshotFile base = newestUpTo(sequence);
