@@ -7,6 +7,7 @@ import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
+import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.fix.PendingConnection.Authenticated;
@@ -30,6 +31,9 @@ final class FixConnection implements AutoCloseable {
   private static final long ANSWER_TIMEOUT_S = 60;
   private static final long MAX_HEARTBEAT_S = TimeUnit.DAYS.toSeconds(1);
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(0, 0);
+
+  /** Made before the Logon, so that a stalled gateway cannot displace a later connection. */
+  private final OwnerClaim claim = OwnerClaim.now();
 
   private final FixGateway gateway;
   private final ByteChannel channel;
@@ -145,7 +149,7 @@ final class FixConnection implements AutoCloseable {
             () ->
                 isClosed
                     ? null
-                    : gateway.follow(answer.owner(), answer.connection() - 1, deliveries),
+                    : gateway.follow(answer.owner(), claim, answer.connection() - 1, deliveries),
             gateway.followerThread());
   }
 

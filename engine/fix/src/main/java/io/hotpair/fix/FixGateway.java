@@ -5,6 +5,7 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.OutputListener;
+import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.fix.FixOperation.Kind;
@@ -225,9 +226,14 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     return end;
   }
 
-  StreamFollower follow(long owner, long number, OutputListener listener) {
+  StreamFollower follow(long owner, OwnerClaim claim, long number, OutputListener listener) {
     return StreamFollower.follow(
-        new FollowerContext().settings(settings).owner(owner).after(number, 0).listener(listener));
+        new FollowerContext()
+            .settings(settings)
+            .owner(owner)
+            .claim(claim)
+            .after(number, 0)
+            .listener(listener));
   }
 
   @Override

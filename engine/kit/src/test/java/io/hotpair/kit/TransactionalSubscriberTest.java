@@ -16,6 +16,7 @@ import io.hotpair.engine.client.TransactionalSubscriber;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -95,15 +96,40 @@ class TransactionalSubscriberTest {
     assertEquals(5, database.rows.size());
   }
 
+  @Test
+  void shouldLeaveAnOwnerToTheSubscriberThatStartedLast() {
+    submit(pair.client(), 5);
+    Database ofOld = new Database();
+    ofOld.isDown = true;
+    database.faults.addAll(Collections.nCopies(6, Fault.ROLLED_BACK));
+    try (TransactionalSubscriber old = subscribeToOwner(ofOld);
+        TransactionalSubscriber successor = subscribeToOwner(database)) {
+      // Each retry of the successor replaces its own earlier subscription.
+      await(successor::status, status -> status.isHealthy() && status.position().number() == 5);
+      pair.kill(pair.primary());
+      ofOld.isDown = false;
+      String problem = await(old::status, status -> status.state() == State.STOPPED).problem();
+      assertTrue(problem.contains("another client has claimed owner"), problem);
+      submit(pair.client(), 5);
+      await(successor::status, status -> status.isHealthy() && status.position().number() == 10);
+    }
+  }
+
+  private TransactionalSubscriber subscribeToOwner(Database sink) {
+    return TransactionalSubscriber.start(context().owner(LedgerService.OWNER).sink(sink));
+  }
+
   private TransactionalSubscriber subscribe(String stream) {
-    return TransactionalSubscriber.start(
-        new SubscriberContext()
-            .settings(pair.settings())
-            .streamName(stream)
-            .sink(database)
-            .maxBatchSize(MAX_BATCH_SIZE)
-            .maxBackoff(Duration.ofMillis(50))
-            .errorHandler(errors::add));
+    return TransactionalSubscriber.start(context().streamName(stream));
+  }
+
+  private SubscriberContext context() {
+    return new SubscriberContext()
+        .settings(pair.settings())
+        .sink(database)
+        .maxBatchSize(MAX_BATCH_SIZE)
+        .maxBackoff(Duration.ofMillis(50))
+        .errorHandler(errors::add);
   }
 
   private static void submit(AsyncClient client, int count) {

@@ -17,6 +17,7 @@ public final class ClientContext {
 
   Settings settings = Settings.defaults();
   ClientDriver driver;
+  OwnerClaim claim;
   AnswerListener listener;
   SessionName sessionName;
   long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
@@ -49,6 +50,22 @@ public final class ClientContext {
   public ClientContext set(Setting setting, Object value) {
     settings = settings.with(setting, value);
     return this;
+  }
+
+  /**
+   * Sets the claim to the owner's outputs. Pass the same claim each time you reconnect, so that
+   * this application instance cannot take the owner back from its successor.
+   *
+   * @param value the claim. With null, the default, each client makes a new claim.
+   */
+  public ClientContext claim(OwnerClaim value) {
+    claim = value;
+    return this;
+  }
+
+  /** Returns the start time that a new subscription reports to the nodes. */
+  long nextStartedNs() {
+    return (claim == null ? OwnerClaim.now() : claim).nextStartedNs();
   }
 
   /**
@@ -183,14 +200,16 @@ public final class ClientContext {
   }
 
   /** Returns the subscription to the owner's outputs, or null if no owner is configured. */
-  Following following(long sessionId, ClientTransport transport, Deliveries deliveries) {
+  Following following(
+      long sessionId, long startedNs, ClientTransport transport, Deliveries deliveries) {
     if (outputListener == null) {
       return null;
     }
     String pair = clusterName(settings);
     OutputListenerAdapter taker = new OutputListenerAdapter(outputListener, deliveries);
     Following following =
-        new Following(sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport);
+        new Following(
+            sessionId, startedNs, owner, "", pair, lastNumber, lastEpoch, taker, transport);
     taker.existing(following.merge()::existing);
     return following;
   }

@@ -58,6 +58,7 @@ final class ClientSession {
   private final Deliveries deliveries;
   private final AnswerListener listener;
   private final long timeoutNs;
+  private final long claimedNs;
   private final String clusterName;
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
@@ -88,6 +89,7 @@ final class ClientSession {
     this.deliveries = deliveries;
     listener = new RedeliveredAnswers(context.listener, deliveries);
     timeoutNs = TimeUnit.MILLISECONDS.toNanos(context.settings.getLong(Setting.SESSION_TIMEOUT_MS));
+    claimedNs = context.nextStartedNs(); // sessions do not always open in the order of their start
     clusterName = ClientContext.clusterName(context.settings);
     transport =
         ClientTransport.launch(
@@ -232,7 +234,7 @@ final class ClientSession {
       cluster.set(finder.clusterId());
       transport.carryOperations(config.maxOperationLength());
       requests.start(sessionId, config);
-      outputs = context.following(sessionId, transport, deliveries);
+      outputs = context.following(sessionId, claimedNs, transport, deliveries);
       standstill = null; // forget a stall that was reported before the session opened
       if (context.sessionName == null) {
         state = State.OPEN;

@@ -17,6 +17,7 @@ public final class FollowerContext {
   String stream = "";
   long owner = ClientContext.NO_OWNER;
   OutputListener listener;
+  OwnerClaim claim;
   long lastNumber;
   long lastEpoch;
   long lastClusterId;
@@ -60,13 +61,29 @@ public final class FollowerContext {
 
   /**
    * Subscribes to the outputs for one owner. This subscriber replaces any other client or
-   * subscriber of that owner.
+   * subscriber of that owner that has an earlier {@link #claim}.
    *
    * @param value the owner's id, 0 or more.
    */
   public FollowerContext owner(long value) {
     owner = value;
     return this;
+  }
+
+  /**
+   * Sets the claim to the owner's outputs. Pass the same claim each time you reconnect, so that
+   * this application instance cannot take the owner back from its successor.
+   *
+   * @param value the claim. With null, the default, each subscriber makes a new claim.
+   */
+  public FollowerContext claim(OwnerClaim value) {
+    claim = value;
+    return this;
+  }
+
+  /** Returns the start time that a new subscription reports to the nodes. */
+  long nextStartedNs() {
+    return (claim == null ? OwnerClaim.now() : claim).nextStartedNs();
   }
 
   /**

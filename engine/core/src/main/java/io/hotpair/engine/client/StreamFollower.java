@@ -67,6 +67,7 @@ public final class StreamFollower implements AutoCloseable {
   private String standstill;
 
   private StreamFollower(FollowerContext context) {
+    long startedNs = context.nextStartedNs();
     taker = new OutputListenerAdapter(context.listener, deliveries);
     String what = context.stream.isEmpty() ? "owner-" + context.owner : context.stream;
     positionFile =
@@ -95,6 +96,7 @@ public final class StreamFollower implements AutoCloseable {
     following =
         new Following(
             followerId,
+            startedNs,
             context.owner,
             context.stream,
             ClientContext.clusterName(context.settings),

@@ -46,7 +46,8 @@ public final class SubscriberContext {
   }
 
   /**
-   * Subscribes to an owner's outputs, and takes them over from any other subscriber.
+   * Subscribes to an owner's outputs, and takes them over from any subscriber that was started
+   * earlier.
    *
    * @param value the owner's id, 0 or more.
    */

@@ -81,6 +81,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
             .settings(context.settings)
             .streamName(context.stream)
             .owner(context.owner)
+            .claim(OwnerClaim.now()) // a retry must not count as a newer subscriber
             .driver(context.driver)
             .errorHandler(context.errorHandler)
             .listener(new Listener())

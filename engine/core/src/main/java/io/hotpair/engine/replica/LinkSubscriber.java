@@ -66,7 +66,7 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     if (following == null) {
       String pair = source.settings().get(Setting.CLUSTER);
       following =
-          new Following(followerId, 0, source.stream(), pair, number, epoch, next, transport);
+          new Following(followerId, 0, 0, source.stream(), pair, number, epoch, next, transport);
     } else {
       following.restart(number, epoch);
     }

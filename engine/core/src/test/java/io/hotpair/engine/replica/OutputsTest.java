@@ -8,6 +8,7 @@ import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
+import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import java.nio.file.Path;
@@ -217,7 +218,9 @@ class OutputsTest implements AnswerListener {
             });
       }
       assertTrue(nobody.stopped.contains("[silence, cries]"), nobody.stopped);
-      try (HotpairClient one = pair.connect(this, context -> context.owner(OWNER, first));
+      OwnerClaim claim = OwnerClaim.now();
+      try (HotpairClient one =
+              pair.connect(this, context -> context.owner(OWNER, first).claim(claim));
           HotpairClient other = pair.connect(this)) {
         one.awaitOpen(10_000);
         other.awaitOpen(10_000);
@@ -226,6 +229,23 @@ class OutputsTest implements AnswerListener {
         try (HotpairClient two = pair.connect(this, context -> context.owner(OWNER, second))) {
           PairHarness.await("the second is told", two, () -> second.number == 1);
           PairHarness.await("the first is refused", one, () -> first.stopped != null);
+          first.stopped = null;
+          try (HotpairClient again =
+              pair.connect(
+                  this,
+                  context ->
+                      context
+                          .owner(OWNER, first)
+                          .outputsAfter(first.number, first.epoch)
+                          .claim(claim))) {
+            PairHarness.await(
+                "the first is refused after a reconnect",
+                again,
+                () -> {
+                  two.poll();
+                  return first.stopped != null;
+                });
+          }
         }
       }
       assertTrue(first.stopped.contains("another client has claimed owner 17"), first.stopped);

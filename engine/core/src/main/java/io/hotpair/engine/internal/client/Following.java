@@ -5,7 +5,6 @@ import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
@@ -20,7 +19,7 @@ public final class Following {
   private final ClientTransport transport;
   private final OutputMerge merge;
   private final OutputInbox inbox;
-  private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+  private final long startedNs;
   private boolean isReportDue = true;
   private long nextReportNs;
 
@@ -28,11 +27,13 @@ public final class Following {
    * Creates a subscription that starts after the output with the given number and epoch. Nothing is
    * sent before the first call to {@link #onTime}.
    *
+   * @param startedNs decides between two subscribers of one owner: the later one is served.
    * @param stream the name of a public stream, or empty for the owner's stream.
    * @param clusterName the cluster to subscribe to, or empty for any cluster.
    */
   public Following(
       long followerId,
+      long startedNs,
       long owner,
       String stream,
       String clusterName,
@@ -41,6 +42,7 @@ public final class Following {
       OutputMerge.Taker taker,
       ClientTransport transport) {
     this.followerId = followerId;
+    this.startedNs = startedNs;
     this.owner = owner;
     this.stream = stream;
     this.clusterName = clusterName;

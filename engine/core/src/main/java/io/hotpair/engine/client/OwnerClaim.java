@@ -1,0 +1,34 @@
+package io.hotpair.engine.client;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.SystemEpochNanoClock;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An application instance's claim to an owner's outputs. If several clients or subscribers want the
+ * same owner, the nodes serve the one whose claim was made last, by the clocks of their hosts.
+ *
+ * <p>By default, each new client or subscriber makes a new claim. If your application reconnects
+ * after a failure, make one claim at startup, and pass it to every {@link ClientContext#claim} or
+ * {@link FollowerContext#claim}. A new connection then replaces the instance's earlier connections,
+ * but never an instance that started later. Thread-safe.
+ */
+@NullMarked
+public final class OwnerClaim {
+  private final AtomicLong startedNs = new AtomicLong(new SystemEpochNanoClock().nanoTime());
+
+  private OwnerClaim() {}
+
+  /** Makes a claim that takes precedence over all earlier claims. */
+  public static OwnerClaim now() {
+    return new OwnerClaim();
+  }
+
+  /**
+   * Returns the start time for the next subscription to report. Each is one nanosecond later than
+   * the last, because the nodes keep a closed subscription until it times out.
+   */
+  long nextStartedNs() {
+    return startedNs.getAndIncrement();
+  }
+}
