@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.OutputBatch;
 import io.hotpair.engine.client.OutputSink;
 import io.hotpair.engine.client.StreamPosition;
@@ -50,7 +51,10 @@ class TransactionalSubscriberTest {
     database.faults.addAll(
         List.of(Fault.NONE, Fault.ROLLED_BACK, Fault.COMMITTED_BUT_THROWS, Fault.INTERRUPTED));
     database.isDown = true;
-    try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
+    ClientDriver driver = ClientDriver.launch(pair.settings(), error -> {});
+    try (TransactionalSubscriber subscriber =
+        TransactionalSubscriber.start(context().streamName(LedgerService.STREAM).driver(driver))) {
+      driver.close(); // the driver stays open for the retries
       SubscriberStatus down = await(subscriber::status, status -> status.failures() >= 2);
       assertEquals(State.RETRYING, down.state());
       assertTrue(down.problem().contains("connection refused"), down.problem());

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.NullMarked;
@@ -82,11 +83,11 @@ public final class TransactionalSubscriber implements AutoCloseable {
             .streamName(context.stream)
             .owner(context.owner)
             .claim(OwnerClaim.now()) // a retry must not count as a newer subscriber
-            .driver(context.driver)
             .errorHandler(context.errorHandler)
             .listener(new Listener())
             .conclude();
     Host.of(context.settings); // invalid settings must throw here instead of being retried
+    followerContext.driver(ClientDriver.lease(context.driver));
   }
 
   /**
@@ -95,7 +96,9 @@ public final class TransactionalSubscriber implements AutoCloseable {
    * @param context the options. Later changes to the context have no effect.
    * @return the subscriber, which the caller must close.
    * @throws IllegalStateException if the context has no sink, or has both or neither of a stream
-   *     and an owner.
+   *     and an owner, or if its driver is closed.
+   * @throws io.hotpair.transport.TransportException if the shared driver has no room for a
+   *     subscriber.
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    */
   public static TransactionalSubscriber start(SubscriberContext context) {
@@ -122,6 +125,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
         onFailure(e);
       }
     }
+    CloseHelper.close(errors, followerContext.driver);
     if (stopReason == null) {
       update(State.CLOSED, null);
     } else {
