@@ -7,12 +7,15 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
-import java.util.Map;
+import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.LongLongConsumer;
+import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -20,13 +23,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and digests are combined into one hash, which must be equal on all nodes.
  */
 final class CombinedService implements ReplicatedService {
-  /**
-   * A mask that distinguishes the timer ids of the user's service from the simulator's own timer
-   * ids, which do not use the upper 32 bits.
-   */
-  private static final long USER_TIMER = 0x5EED_0000_0000_0000L;
-
-  private static final int UPPER_HALF = 32;
+  /** The snapshot frame that precedes everything that belongs to the user's service. */
+  static final DirectBuffer USER_PART =
+      new UnsafeBuffer("the user's service".getBytes(StandardCharsets.US_ASCII));
 
   private final ReplicatedService own;
   private final ReplicatedService userService;
@@ -38,6 +37,7 @@ final class CombinedService implements ReplicatedService {
   /** The last output number of each stream to which the user's service has published. */
   private final SortedMap<Long, Long> numbers = new TreeMap<>();
 
+  private UserTimers timers;
   private long hash;
 
   /** Receives the hash of the user's service after each operation. */
@@ -61,12 +61,12 @@ final class CombinedService implements ReplicatedService {
 
     @Override
     public void scheduleTimer(long correlationId, long deadlineNs) {
-      context.scheduleTimer(correlationId ^ USER_TIMER, deadlineNs);
+      timers.schedule(correlationId, deadlineNs);
     }
 
     @Override
     public boolean cancelTimer(long correlationId) {
-      return context.cancelTimer(correlationId ^ USER_TIMER);
+      return timers.cancel(correlationId);
     }
 
     @Override
@@ -134,6 +134,7 @@ final class CombinedService implements ReplicatedService {
   @Override
   public void onStart(ServiceContext context) {
     own.onStart(context);
+    timers = new UserTimers(context);
     requireNoException(
         () -> {
           userService.onStart(new UserContext(context));
@@ -188,11 +189,12 @@ final class CombinedService implements ReplicatedService {
 
   @Override
   public void onTimer(long correlationId, long timestampNs) {
-    long upper = correlationId >> UPPER_HALF;
-    if (upper == 0 || upper == -1) {
+    if (correlationId != UserTimers.ID) {
       own.onTimer(correlationId, timestampNs);
     } else {
-      requireNoException(() -> userService.onTimer(correlationId ^ USER_TIMER, timestampNs));
+      timers
+          .fire(timestampNs)
+          .ifPresent(id -> requireNoException(() -> userService.onTimer(id, timestampNs)));
     }
   }
 
@@ -216,29 +218,44 @@ final class CombinedService implements ReplicatedService {
   @Override
   public void writeSnapshot(SnapshotOutput output) {
     own.writeSnapshot(output);
-    UnsafeBuffer frame = new UnsafeBuffer(new byte[(1 + 2 * numbers.size()) * Long.BYTES]);
+    output.frame(USER_PART, 0, USER_PART.capacity());
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
     frame.putLong(0, hash);
-    int at = Long.BYTES;
-    for (Map.Entry<Long, Long> number : numbers.entrySet()) {
-      frame.putLong(at, number.getKey());
-      frame.putLong(at + Long.BYTES, number.getValue());
-      at += 2 * Long.BYTES;
-    }
-    output.frame(frame, 0, frame.capacity());
+    output.frame(frame, 0, Long.BYTES);
+    writePairs(output, pairs -> numbers.forEach(pairs::accept));
+    writePairs(output, timers::forEach);
     userService.writeSnapshot(output);
+  }
+
+  private static void writePairs(SnapshotOutput output, Consumer<LongLongConsumer> source) {
+    ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+    MutableInteger length = new MutableInteger();
+    source.accept(
+        (key, value) -> {
+          frame.putLong(length.getAndAdd(Long.BYTES), key);
+          frame.putLong(length.getAndAdd(Long.BYTES), value);
+        });
+    output.frame(frame, 0, length.get());
   }
 
   @Override
   public void readSnapshot(SnapshotInput input) {
     own.readSnapshot(input);
+    input.poll((marker, offset, length) -> {});
+    input.poll((frame, offset, length) -> hash = frame.getLong(offset));
+    numbers.clear();
+    readPairs(input, numbers::put);
+    timers.clear();
+    readPairs(input, timers::restore);
+    userService.readSnapshot(input);
+  }
+
+  private static void readPairs(SnapshotInput input, LongLongConsumer target) {
     input.poll(
         (frame, offset, length) -> {
-          hash = frame.getLong(offset);
-          numbers.clear();
-          for (int at = Long.BYTES; at < length; at += 2 * Long.BYTES) {
-            numbers.put(frame.getLong(offset + at), frame.getLong(offset + at + Long.BYTES));
+          for (int at = offset; at < offset + length; at += 2 * Long.BYTES) {
+            target.accept(frame.getLong(at), frame.getLong(at + Long.BYTES));
           }
         });
-    userService.readSnapshot(input);
   }
 }

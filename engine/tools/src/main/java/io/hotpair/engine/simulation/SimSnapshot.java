@@ -184,6 +184,20 @@ final class SimSnapshot implements StateSnapshot, SnapshotTransfers.Served {
     return file.length;
   }
 
+  /** Returns the length that the file would have without a user's service. */
+  long ownLength() {
+    UnsafeBuffer buffer = new UnsafeBuffer(file);
+    int at = framesAt;
+    while (at < file.length - Long.BYTES) {
+      int length = (int) buffer.getLong(at);
+      if (CombinedService.USER_PART.equals(new UnsafeBuffer(file, at + Long.BYTES, length))) {
+        break;
+      }
+      at += Long.BYTES + length;
+    }
+    return (long) at + Long.BYTES;
+  }
+
   @Override
   public int read(long position, MutableDirectBuffer target, int length) {
     target.putBytes(0, file, (int) position, length);

@@ -27,7 +27,7 @@ import org.agrona.collections.MutableLong;
 /**
  * Checks that no in-memory table or file grows with the age of a cluster (L3). The check finds the
  * tables by walking the object graph of each process, so a new table is checked automatically.
- * {@link SimSink} checks the sizes of frames.
+ * {@link SimSink} checks the sizes of frames. The state of a user's service has no limit.
  */
 final class SizeLimits {
   static final String INVARIANT = "everything-is-bounded";
@@ -105,7 +105,7 @@ final class SizeLimits {
       limit.addAndGet((long) snapshot.header().epochs().size() * BYTES_PER_ROW);
       snapshot.forEachClosedSession(sessionId -> limit.addAndGet(BYTES_PER_ROW));
       snapshot.forEachSession((sessionId, last) -> limit.addAndGet(BYTES_PER_SESSION));
-      require(node.name(), "a snapshot", snapshot.length(), limit.get());
+      require(node.name(), "a snapshot", snapshot.ownLength(), limit.get());
     }
   }
 
