@@ -44,6 +44,12 @@ import picocli.CommandLine.ParameterException;
 final class DrillCommand extends Subcommand {
   private static final int RATE = 10_000;
   private static final int SYSTEM_RATE = 1_000;
+
+  /**
+   * A restore drill has no warm-up to choose a rate, and a slow service must be able to catch up.
+   */
+  private static final int RESTORE_RATE = 1_000;
+
   private static final int MAX_COUNT = 50_000_000;
   private static final int MAX_RATE = 10_000_000;
   private static final int MAX_REPEAT = 1_000;
@@ -85,7 +91,7 @@ final class DrillCommand extends Subcommand {
       names = "--rate",
       description =
           "Operations per second. Default: the highest rate that the machine holds during the"
-              + " warm-up, up to 10000, or up to 1000 with --system.")
+              + " warm-up, up to 10000, or up to 1000 with --system. With --restore: 1000.")
   private Long givenRate;
 
   @Option(
@@ -292,7 +298,8 @@ final class DrillCommand extends Subcommand {
   private DrillPlan plan() {
     checkSystem();
     KillTarget usual = isOfSystem() ? KillTarget.HOST : KillTarget.PRIMARY;
-    long rate = givenRate != null ? givenRate : isOfSystem() ? SYSTEM_RATE : RATE;
+    long defaultRate = isRestoring ? RESTORE_RATE : isOfSystem() ? SYSTEM_RATE : RATE;
+    long rate = givenRate != null ? givenRate : defaultRate;
     OptionChecks.requireIn(spec, "--rate", rate, 1, MAX_RATE);
     OptionChecks.require(spec, at > 0 && at < 1, "--at " + at, "above 0 and below 1");
     OptionChecks.requireIn(spec, "--repeat", repeat, 1, MAX_REPEAT);

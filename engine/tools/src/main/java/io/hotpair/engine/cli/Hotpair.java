@@ -52,6 +52,9 @@ public final class Hotpair {
   private static final Set<String> SERVING = Set.of("node", "watchdog", "trial");
   private static final Set<String> LATENCY_SENSITIVE = Set.of("node", "watchdog", "load");
 
+  /** Commands that print JSON or CSV, which the logging of a user's service must not corrupt. */
+  private static final Set<String> PRINTING_DATA = Set.of("journal", "load");
+
   private Hotpair() {}
 
   /**
@@ -73,11 +76,11 @@ public final class Hotpair {
     }
     // Notices and warnings bypass the command's writers. An ASCII locale would garble their paths.
     System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
-    System.exit(
-        execute(
-            new PrintWriter(System.out, false, StandardCharsets.UTF_8),
-            new PrintWriter(System.err, true, StandardCharsets.UTF_8),
-            arguments));
+    PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
+    if (arguments.length > 0 && PRINTING_DATA.contains(arguments[0])) {
+      System.setOut(System.err);
+    }
+    System.exit(execute(out, new PrintWriter(System.err, true, StandardCharsets.UTF_8), arguments));
   }
 
   /**

@@ -77,6 +77,7 @@ final class ServiceClass {
   static ServiceClass find(String name, String classPath) {
     ServiceJars jars = new ServiceJars(classPath);
     ClassLoader loader = jars.newLoader();
+    ClassLoader previous = swapContextLoader(loader);
     try {
       Class<?> type = Class.forName(name, true, loader);
       if (!ReplicatedService.class.isAssignableFrom(type)) {
@@ -99,7 +100,20 @@ final class ServiceClass {
       throw jars.explain(SETTING + name + ": " + describe(e));
     } catch (LinkageError e) {
       throw refuse(name, describe(e));
+    } finally {
+      swapContextLoader(previous);
     }
+  }
+
+  /**
+   * Sets this thread's context class loader, and returns the previous one. {@link ServiceLoader}
+   * and injection frameworks search that loader, so it must see the user's jars while a service is
+   * created.
+   */
+  private static ClassLoader swapContextLoader(ClassLoader loader) {
+    ClassLoader previous = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(loader);
+    return previous;
   }
 
   private static String describe(LinkageError error) {
@@ -190,12 +204,15 @@ final class ServiceClass {
   }
 
   ReplicatedService newInstance() {
+    ClassLoader previous = swapContextLoader(loader);
     try {
       return constructor.newInstance();
     } catch (InvocationTargetException e) {
       throw failure(e.getCause());
     } catch (ReflectiveOperationException e) {
       throw failure(e);
+    } finally {
+      swapContextLoader(previous);
     }
   }
 
@@ -208,7 +225,12 @@ final class ServiceClass {
               + all(found)
               + ". Keep only one, or give a file with --operations");
     }
-    return found.stream().findFirst().map(only -> follow(jars, only));
+    ClassLoader previous = swapContextLoader(loader);
+    try {
+      return found.stream().findFirst().map(only -> follow(jars, only));
+    } finally {
+      swapContextLoader(previous);
+    }
   }
 
   private CommandException failure(Throwable cause) {

@@ -3,7 +3,11 @@ package io.hotpair.engine.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.example.helpdesk.Escalation;
+import com.example.helpdesk.HelpDesk;
+import com.example.helpdesk.Requests;
 import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.File;
 import java.io.IOException;
@@ -51,6 +55,20 @@ public final class ServiceJar {
     return jar;
   }
 
+  /** Returns a class path that declares {@link HelpDesk}, its generator and its dependency. */
+  public static String helpDesk(Path directory) throws IOException {
+    Path place = HOME.resolve("engine/tools/src/test/java/com/example/helpdesk");
+    try (Stream<Path> sources = Files.list(place)) {
+      return Stream.of(
+              of(directory, "helpdesk", sources.toList()),
+              naming(directory, ReplicatedService.class, HelpDesk.class.getName()),
+              naming(directory, OperationGenerator.class, Requests.class.getName()),
+              naming(directory, Escalation.class, Escalation.Standard.class.getName()))
+          .map(Path::toString)
+          .collect(Collectors.joining(File.pathSeparator));
+    }
+  }
+
   private static Path placeOf(Class<?> type) {
     return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
@@ -88,7 +106,8 @@ public final class ServiceJar {
 
   private static Path of(Path directory, String name, List<Path> sources) throws IOException {
     Path classes = Files.createTempDirectory(directory, "classes");
-    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString()));
     String needed =
         Stream.of(ReplicatedService.class, DirectBuffer.class, OrderBookService.class)
             .map(type -> placeOf(type).toString())

@@ -42,8 +42,8 @@ record ResourceGrowthCheck(List<SoakSample> samples, long segmentBytes) {
       ToLongFunction<NodeUsage> value,
       long allowedBytes,
       List<String> problems) {
-    long before = most(letter, value, samples.size() / THIRDS, samples.size() * 2 / THIRDS);
-    long last = most(letter, value, samples.size() * 2 / THIRDS, samples.size());
+    long before = most(letter, value, 1);
+    long last = most(letter, value, 2);
     if (last > before * ALLOWED_PERCENT / PERCENT + allowedBytes) {
       problems.add(
           "node "
@@ -54,12 +54,30 @@ record ResourceGrowthCheck(List<SoakSample> samples, long segmentBytes) {
               + Sizes.text(before)
               + " in the second third, "
               + Sizes.text(last)
-              + " in the last");
+              + " in the last"
+              + stateGrowth(letter));
     }
   }
 
-  private long most(String letter, ToLongFunction<NodeUsage> value, int from, int to) {
-    return samples.subList(from, to).stream()
+  /** Distinguishes a service whose state grows from a leak outside the state. */
+  private String stateGrowth(String letter) {
+    long before = most(letter, NodeUsage::snapshotBytes, 1);
+    long last = most(letter, NodeUsage::snapshotBytes, 2);
+    if (last <= before * ALLOWED_PERCENT / PERCENT) {
+      return "";
+    }
+    return ". The service's state is growing: its snapshots went from "
+        + Sizes.text(before)
+        + " to "
+        + Sizes.text(last)
+        + ". Soak with operations that remove as much state as they add";
+  }
+
+  /** Returns the maximum in a third of the samples. The thirds are numbered from 0. */
+  private long most(String letter, ToLongFunction<NodeUsage> value, int third) {
+    return samples
+        .subList(samples.size() * third / THIRDS, samples.size() * (third + 1) / THIRDS)
+        .stream()
         .mapToLong(sample -> value.applyAsLong(sample.nodes().get(letter)))
         .max()
         .orElse(0);

@@ -47,6 +47,18 @@ class ResourceGrowthCheckTest {
     List<String> problems = problems(i -> 100, i -> 300 + i * 10);
     assertEquals(1, problems.size());
     assertTrue(problems.get(0).contains("node A's memory"), problems.get(0));
+    assertTrue(problems.get(0).endsWith("in the last"), problems.get(0));
+  }
+
+  @Test
+  void shouldNameAGrowingStateAsTheCause() {
+    List<SoakSample> samples = new ArrayList<>();
+    for (int i = 0; i < SAMPLES; i++) {
+      NodeUsage usage = new NodeUsage(MIB, i * MIB, MIB, 0, 3, 2);
+      samples.add(new SoakSample(i, 100, new Histogram(3), Map.of("A", usage)));
+    }
+    String problem = new ResourceGrowthCheck(samples, MIB).problems().get(0);
+    assertTrue(problem.contains("The service's state is growing"), problem);
   }
 
   @Test
