@@ -37,7 +37,7 @@ final class NodeCommand extends Subcommand {
       List<String> components = options.chosen(system.componentsOn(host));
       // Validate first, so that invalid settings leave no files behind.
       components.forEach(each -> Host.of(system.replica(each, host)));
-      Lifetime lifetime = new Lifetime(isTied);
+      Lifetime lifetime = Lifetime.ofNode(isTied);
       try (ReplicaHost process = ReplicaHost.launch(system.common(), components.size())) {
         List<ServingNode> nodes = new ArrayList<>();
         for (String each : components) {
@@ -50,7 +50,7 @@ final class NodeCommand extends Subcommand {
     }
     Settings settings = serviceOptions.over(options.settings());
     Host.of(settings);
-    Servers.serveAlone(new ServingNode(settings, null, new Lifetime(isTied), out()));
+    Servers.serveAlone(new ServingNode(settings, null, Lifetime.ofNode(isTied), out()));
     return 0;
   }
 }

@@ -10,14 +10,14 @@ import sun.misc.Signal;
  */
 public final class EndSignals {
   /** Below the 30 s after which Kubernetes kills a process without a message. */
-  private static final Duration GRACE = Duration.ofSeconds(25);
+  static final Duration GRACE = Duration.ofSeconds(25);
 
   private static final long MESSAGE_TIMEOUT_MS = 1_000;
   private static final int SIGNAL_EXIT_BASE = 128;
 
   private EndSignals() {}
 
-  /** Like {@link #handle(Duration, Runnable)}, with enough time to stop a node or a drill. */
+  /** Like {@link #handle(Duration, Runnable)}, with enough time to stop a watchdog or a drill. */
   public static void handle(Runnable action) {
     handle(GRACE, action);
   }

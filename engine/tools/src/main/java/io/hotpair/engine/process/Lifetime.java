@@ -1,6 +1,7 @@
 package io.hotpair.engine.process;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
@@ -23,7 +24,11 @@ public final class Lifetime {
    *     outlive its parent
    */
   public Lifetime(boolean isTied) {
-    EndSignals.handle(this::end);
+    this(isTied, EndSignals.GRACE);
+  }
+
+  private Lifetime(boolean isTied, Duration grace) {
+    EndSignals.handle(grace, this::end);
     if (isTied) {
       Thread reader = new Thread(this::readToEnd, "standard-input");
       reader.setDaemon(true);
@@ -34,6 +39,11 @@ public final class Lifetime {
   private Lifetime(Lifetime whole) {
     whole.parts.add(this);
     whole.ends.stream().findFirst().ifPresent(end -> end());
+  }
+
+  /** Creates the lifetime of a node, which may write a large snapshot while it stops. */
+  public static Lifetime ofNode(boolean isTied) {
+    return new Lifetime(isTied, Duration.ofMinutes(10));
   }
 
   /**
