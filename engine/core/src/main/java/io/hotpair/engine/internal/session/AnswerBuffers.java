@@ -6,20 +6,20 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A pool of buffers for one session's answers, with sizes that are powers of two. An evicted answer
- * returns its buffer to the pool, so that occasional long answers do not gradually enlarge every
- * cache entry. For each size, the pool allocates at most twice the peak number of buffers in use.
- * Used only on the apply thread.
+ * A pool of buffers for the answers of all sessions, with sizes that are powers of two. An evicted
+ * answer returns its buffer to the pool, so that occasional long answers do not gradually enlarge
+ * every cache entry. For each size, the pool allocates at most twice the peak number of buffers in
+ * use. Used only on the apply thread.
  */
 public final class AnswerBuffers {
   private static final int SMALLEST = 64;
   private static final int MAX_GROWTH_BYTES = 1 << 16;
 
   /**
-   * A buffer is reused if it is at most four times the needed size (a shift by two bits).
-   * Exchanging such a buffer would cost more than the wasted space.
+   * A buffer up to this size is reused for any shorter answer. Exchanging such a buffer would cost
+   * more than the wasted space.
    */
-  private static final int WASTE_SHIFT = 2;
+  private static final int SMALL = 256;
 
   private static final class SizeClass {
     private final ArrayList<UnsafeBuffer> free = new ArrayList<>();
@@ -28,6 +28,7 @@ public final class AnswerBuffers {
 
   private final List<SizeClass> sizeClasses = new ArrayList<>();
   private long freeBytes;
+  private boolean hasOverflowed;
 
   /**
    * Returns a buffer that fits an answer of the given length.
@@ -38,7 +39,7 @@ public final class AnswerBuffers {
   public UnsafeBuffer exchange(UnsafeBuffer held, int length) {
     int needed = BitUtil.findNextPositivePowerOfTwo(Math.max(SMALLEST, length));
     if (held != null) {
-      if (held.capacity() >= needed && held.capacity() >> WASTE_SHIFT <= needed) {
+      if (held.capacity() >= needed && held.capacity() <= Math.max(SMALL, needed)) {
         return held;
       }
       release(held);
@@ -59,6 +60,8 @@ public final class AnswerBuffers {
     if (freeBytes + held.capacity() <= ReplyCache.MAX_BYTES) {
       freeBytes += held.capacity();
       sizeClass(held.capacity()).free.add(held);
+    } else {
+      hasOverflowed = true;
     }
   }
 
@@ -75,8 +78,14 @@ public final class AnswerBuffers {
    * and growing in such steps keeps allocations rare.
    */
   private void fill(SizeClass sizeClass, int capacity) {
+    if (hasOverflowed) {
+      // Sizes that are no longer in demand must not occupy the pool for ever.
+      sizeClasses.forEach(each -> each.free.clear());
+      freeBytes = 0;
+      hasOverflowed = false;
+    }
     int count = Math.max(1, Math.min(sizeClass.made, MAX_GROWTH_BYTES / capacity));
-    sizeClass.made += count;
+    sizeClass.made = Math.min(sizeClass.made + count, ReplyCache.MAX_BYTES / capacity);
     freeBytes += (long) count * capacity;
     sizeClass.free.ensureCapacity(sizeClass.made);
     for (int i = 0; i < count; i++) {

@@ -46,6 +46,9 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version that supports linearizable queries. */
   public static final int QUERIES_ARE_SEQUENCED = 5;
 
+  /** The first rules version that bounds the total size of the cached answers. */
+  private static final int ANSWERS_HAVE_A_BUDGET = 7;
+
   /** The first rules version in which a timer never fires before its deadline. */
   private static final int TIMERS_KEEP_THEIR_TIME = 2;
 
@@ -62,6 +65,7 @@ public final class ReplicatedState implements ServiceContext {
   private final OutputDigest digest = new OutputDigest();
   private final ClosedSessions closed = new ClosedSessions();
   private final SessionNames names;
+  private final ReplyBudget replies;
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_ANSWER_CAPACITY);
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
@@ -84,10 +88,15 @@ public final class ReplicatedState implements ServiceContext {
    *     two, and the same on all nodes.
    */
   public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
+    this(service, output, window, ReplyBudget.MAX_BYTES);
+  }
+
+  ReplicatedState(ReplicatedService service, AnswerOutput output, int window, long replyBytes) {
     this.service = service;
     this.output = output;
     this.window = window;
     names = new SessionNames(output, window);
+    replies = new ReplyBudget(sessions.values(), names, replyBytes);
     service.onStart(this);
   }
 
@@ -206,7 +215,7 @@ public final class ReplicatedState implements ServiceContext {
     long clientSequence = operation.clientSequence();
     long sequence = operation.sequence();
     if (session.cachesReplies()) {
-      session.replies().put(clientSequence, sequence, answer, length);
+      replies.put(session.replies(), clientSequence, sequence, answer, length);
     }
     session.onApplied(clientSequence);
     if (session.isLink()) {
@@ -244,6 +253,7 @@ public final class ReplicatedState implements ServiceContext {
     if (session == null) {
       session = new Session(sessionId, responseStreamId, responseChannel, window);
       sessions.put(sessionId, session);
+      replies.onCachesChanged();
       isServiceRunning = true;
       service.onSessionOpen(sessionId, timestampNs);
       isServiceRunning = false;
@@ -265,6 +275,7 @@ public final class ReplicatedState implements ServiceContext {
               ? Generations.next(names.lastGeneration(), record.timestampNs())
               : record.sequence();
       NameReply reply = names.apply(session, request, generation);
+      replies.onCachesChanged();
       // The reason is left out, because its wording may differ between builds.
       digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
       output.onNameReply(session, record.sequence(), reply);
@@ -275,6 +286,7 @@ public final class ReplicatedState implements ServiceContext {
     Session session = sessions.remove(sessionId);
     if (session != null) {
       closed.add(sessionId);
+      replies.onCachesChanged();
       isServiceRunning = true;
       service.onSessionClose(sessionId, timestampNs);
       isServiceRunning = false;
@@ -303,6 +315,7 @@ public final class ReplicatedState implements ServiceContext {
       isServiceRunning = false;
     }
     rules = next;
+    replies.enforce(next.hotpair() >= ANSWERS_HAVE_A_BUDGET);
     output.onRules(next.hotpair());
     updateOutputsEnabled();
   }
@@ -364,6 +377,7 @@ public final class ReplicatedState implements ServiceContext {
   public void readSnapshot(SnapshotInput input) {
     sessions.clear();
     names.clear();
+    replies.onCachesChanged();
     timers.clear();
     closed.clear();
     if (outputs != null) {

@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>The cache holds one session window of answers. A client never has more unanswered operations
  * than that, so the client has already received any answer that leaves the window. If the answers
- * are long, the oldest are evicted sooner, so that a client cannot exhaust a node's memory. An
+ * are long, the oldest are evicted sooner, and {@link ReplyBudget} bounds all caches together. An
  * answer that is too long to send is replaced by an error text.
  *
  * <p>The cache starts small, because most clients send few operations. It stops allocating once its
@@ -28,6 +28,9 @@ public final class ReplyCache {
    */
   static final int MAX_BYTES = 16 << 20;
 
+  /** What an entry adds to {@link #size} besides its answer. Empty answers take memory too. */
+  static final int ENTRY_BYTES = 64;
+
   private static final int FIRST_CAPACITY = 64;
 
   private final int window;
@@ -37,8 +40,9 @@ public final class ReplyCache {
   private int[] lengths;
   private boolean[] isRefusal;
   private UnsafeBuffer[] answers;
-  private final AnswerBuffers buffers = new AnswerBuffers();
   private long oldest = 1;
+  private long newest;
+  private int count;
   private long bytes;
 
   /** Creates a cache that holds {@code window} answers. The window must be a power of two. */
@@ -59,17 +63,14 @@ public final class ReplyCache {
     answers = new UnsafeBuffer[capacity];
   }
 
-  /**
-   * Doubles the capacity and rehashes the entries. Entries that had different slots before still
-   * have different slots afterwards.
-   */
-  private void grow() {
+  /** Rehashes the entries, which must all have different slots at the new capacity. */
+  private void resize(int capacity) {
     final long[] oldClientSequences = clientSequences;
     final long[] oldSequences = sequences;
     final int[] oldLengths = lengths;
     final boolean[] wasRefusal = isRefusal;
     final UnsafeBuffer[] oldAnswers = answers;
-    makeRoom(2 * oldAnswers.length);
+    makeRoom(capacity);
     for (int i = 0; i < oldAnswers.length; i++) {
       int index = (int) oldClientSequences[i] & mask;
       if (oldClientSequences[i] != 0) {
@@ -91,9 +92,10 @@ public final class ReplyCache {
    * Caches an operation's answer, which starts at index 0 of the buffer. This evicts the answer
    * whose client sequence is lower by one session window.
    */
-  public void put(long clientSequence, long sequence, DirectBuffer buffer, int length) {
+  void put(
+      long clientSequence, long sequence, DirectBuffer buffer, int length, AnswerBuffers buffers) {
     if (length <= ReplicatedService.MAX_ANSWER_LENGTH) {
-      keep(clientSequence, sequence, buffer, length, false);
+      keep(clientSequence, sequence, buffer, length, false, buffers);
     } else {
       // This text is replicated state, so it must be the same in every release.
       String why =
@@ -102,15 +104,20 @@ public final class ReplyCache {
               + " bytes, a client can be given "
               + ReplicatedService.MAX_ANSWER_LENGTH;
       byte[] text = why.getBytes(StandardCharsets.UTF_8);
-      keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true);
+      keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true, buffers);
     }
   }
 
   /** Caches an answer, or the reason why there is none. */
   void keep(
-      long clientSequence, long sequence, DirectBuffer buffer, int length, boolean isRefused) {
+      long clientSequence,
+      long sequence,
+      DirectBuffer buffer,
+      int length,
+      boolean isRefused,
+      AnswerBuffers buffers) {
     while (answers.length < window && collides(clientSequence)) {
-      grow();
+      resize(2 * answers.length);
     }
     int index = (int) clientSequence & mask;
     UnsafeBuffer entry = buffers.exchange(answers[index], length);
@@ -120,25 +127,63 @@ public final class ReplyCache {
     lengths[index] = length;
     isRefusal[index] = isRefused;
     sequences[index] = sequence;
+    count += clientSequences[index] == 0 ? 1 : 0;
     clientSequences[index] = clientSequence;
-    if (bytes > MAX_BYTES) {
-      evictBefore(clientSequence);
+    newest = clientSequence;
+    oldest = Math.max(oldest, clientSequence - window + 1);
+    while (bytes > MAX_BYTES && oldest < newest) {
+      evictOldest(buffers);
     }
   }
 
-  private void evictBefore(long clientSequence) {
-    oldest = Math.max(oldest, clientSequence - window + 1);
-    while (bytes > MAX_BYTES && oldest < clientSequence) {
-      int index = (int) oldest & mask;
-      if (clientSequences[index] == oldest) {
-        bytes -= lengths[index];
-        lengths[index] = 0;
-        clientSequences[index] = 0;
-        buffers.release(answers[index]);
-        answers[index] = null;
-      }
-      oldest++;
+  /** Evicts the oldest answers, or all of them, until {@link #size} is at most the given size. */
+  void trimTo(long size, AnswerBuffers buffers) {
+    while (size() > size && oldest < newest) {
+      evictOldest(buffers);
     }
+    if (size() > size) {
+      for (int i = 0; i < answers.length; i++) {
+        evict(i, buffers);
+      }
+    }
+    // With a large window, the empty slots could take more memory than the answers.
+    int capacity = BitUtil.findNextPositivePowerOfTwo(Math.max(FIRST_CAPACITY, 4 * count));
+    if (capacity < answers.length && isWithinLast(capacity)) {
+      resize(capacity);
+    }
+  }
+
+  /** Only gaps in the client sequences can spread the entries further than their count. */
+  private boolean isWithinLast(int operations) {
+    return LongStream.of(clientSequences).allMatch(kept -> kept == 0 || kept > newest - operations);
+  }
+
+  private void evictOldest(AnswerBuffers buffers) {
+    if (contains(oldest)) {
+      evict((int) oldest & mask, buffers);
+    }
+    oldest++;
+  }
+
+  private void evict(int index, AnswerBuffers buffers) {
+    if (clientSequences[index] != 0) {
+      count--;
+      bytes -= lengths[index];
+      lengths[index] = 0;
+      clientSequences[index] = 0;
+      buffers.release(answers[index]);
+      answers[index] = null;
+    }
+  }
+
+  /** Returns the bytes that this cache takes of the {@link ReplyBudget}. */
+  long size() {
+    return bytes + (long) count * ENTRY_BYTES;
+  }
+
+  /** Returns the record sequence of the latest answer. The cache must not be empty. */
+  long lastSequence() {
+    return sequence(newest);
   }
 
   /** Returns whether an operation's answer is still cached. */

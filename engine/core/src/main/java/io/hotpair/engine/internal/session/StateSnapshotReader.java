@@ -41,6 +41,7 @@ final class StateSnapshotReader {
   private final LastGenerationDecoder lastGeneration = new LastGenerationDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
+  private final AnswerBuffers buffers = new AnswerBuffers();
   private Session session;
   private int repliesLeft;
   private RuleVersions rules;
@@ -183,9 +184,9 @@ final class StateSnapshotReader {
     boolean isRefusal = replyState.isRefusal() == 1;
     replyState.wrapAnswer(answer);
     if (isRefusal) {
-      session.replies().keep(clientSequence, sequence, answer, answer.capacity(), true);
+      session.replies().keep(clientSequence, sequence, answer, answer.capacity(), true, buffers);
     } else if (session.cachesReplies()) {
-      session.replies().put(clientSequence, sequence, answer, answer.capacity());
+      session.replies().put(clientSequence, sequence, answer, answer.capacity(), buffers);
     }
     repliesLeft--;
   }

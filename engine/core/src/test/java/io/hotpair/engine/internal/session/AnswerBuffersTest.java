@@ -28,6 +28,19 @@ final class AnswerBuffersTest {
   }
 
   @Test
+  void shouldPoolANewSizeAfterAnotherSizeHasFilledThePool() {
+    AnswerBuffers buffers = new AnswerBuffers();
+    UnsafeBuffer small = buffers.exchange(null, 1);
+    buffers.release(buffers.exchange(null, ReplyCache.MAX_BYTES));
+    buffers.release(small);
+
+    UnsafeBuffer next = buffers.exchange(null, 1);
+    buffers.release(next);
+
+    assertSame(next, buffers.exchange(null, 1));
+  }
+
+  @Test
   void shouldNotEnlargeEveryEntryForOccasionalLongAnswers() {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);

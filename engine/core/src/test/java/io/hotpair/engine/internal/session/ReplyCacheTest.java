@@ -15,11 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplyCacheTest {
   private static final int WINDOW = 1024;
   private final UnsafeBuffer answer = new UnsafeBuffer(new byte[ReplyCache.MAX_BYTES / 16]);
+  private final AnswerBuffers buffers = new AnswerBuffers();
   private final ReplyCache cache = new ReplyCache(WINDOW);
 
   private void put(long clientSequence, int length) {
     answer.putLong(0, clientSequence);
-    cache.put(clientSequence, 2 * clientSequence, answer, length);
+    cache.put(clientSequence, 2 * clientSequence, answer, length, buffers);
   }
 
   private void assertKept(long from, long to) {
@@ -49,6 +50,19 @@ class ReplyCacheTest {
       put(i, Long.BYTES);
     }
     assertKept(5_000, 5_099);
+  }
+
+  @Test
+  void shouldKeepTheLatestWhenTrimmedAndThenGrowAgain() {
+    for (long i = 1; i <= 2_000; i++) {
+      put(i, Long.BYTES);
+    }
+    cache.trimTo(10 * (ReplyCache.ENTRY_BYTES + Long.BYTES), buffers);
+    assertKept(1_991, 2_000);
+    for (long i = 2_001; i <= 3_000; i++) {
+      put(i, Long.BYTES);
+    }
+    assertKept(1_991, 3_000);
   }
 
   @Test
