@@ -3,8 +3,10 @@ package io.hotpair.transport;
 import io.aeron.Aeron;
 import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
+import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.RegistrationException;
 import io.hotpair.transport.sbe.AnswerStatus;
+import java.io.File;
 import org.agrona.DirectBuffer;
 
 /**
@@ -33,6 +35,13 @@ public final class AnswerPublisher implements AnswerSender {
   private final Aeron aeron;
   private final ClusterId cluster;
   private final int nodeId;
+
+  /** Null if the driver's memory is not limited. */
+  private final StreamBudget budget;
+
+  private StreamBudget.Lease lease;
+  private int termLength = DriverSettings.ANSWER_TERM_LENGTH;
+  private boolean hasWarned;
   private ChannelSpec spec;
   private long registrationId;
   private boolean isReopened;
@@ -40,15 +49,17 @@ public final class AnswerPublisher implements AnswerSender {
   private AnswerWriter writer;
   private String failure;
   private boolean isRetryPending;
-  private long retryNs;
+  private long retryNs = System.nanoTime();
   private boolean closed;
 
-  AnswerPublisher(Aeron aeron, int nodeId, ChannelSpec spec, ClusterId cluster) {
+  AnswerPublisher(
+      Aeron aeron, int nodeId, ChannelSpec spec, ClusterId cluster, StreamBudget budget) {
     this.aeron = aeron;
     this.cluster = cluster;
     this.nodeId = nodeId;
     this.spec = spec;
-    registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
+    this.budget = budget;
+    isRetryPending = !tryOpen(termLength);
   }
 
   private AnswerPublisher(int nodeId, String failure) {
@@ -56,6 +67,7 @@ public final class AnswerPublisher implements AnswerSender {
     this.cluster = null;
     this.nodeId = nodeId;
     this.spec = null;
+    this.budget = null;
     this.registrationId = Aeron.NULL_VALUE;
     this.failure = failure;
   }
@@ -107,8 +119,9 @@ public final class AnswerPublisher implements AnswerSender {
       int length) {
     FrameCheck.requirePayload(length);
     if (publication != null
-        && AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()) {
-      openForLong(length);
+        && AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()
+        && !openForLong(length)) {
+      return publication.isConnected() ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
     }
     if (publication == null || isReopened) {
       State state = state();
@@ -131,19 +144,65 @@ public final class AnswerPublisher implements AnswerSender {
     } else if (failure == null && !isRetryPending) {
       aeron.asyncRemovePublication(registrationId);
     }
+    releaseMemory();
   }
 
   /**
    * Switches to a stream with longer terms, which can carry longer answers. The driver still sends
    * the rest of the old stream, possibly after answers on the new stream. This is safe because
    * clients accept answers in any order.
+   *
+   * @return false if there is no memory yet. The old stream then stays open.
    */
-  private void openForLong(int length) {
+  private boolean openForLong(int length) {
+    if (!tryOpen(DriverSettings.termLength(length))) {
+      if (!hasWarned) {
+        hasWarned = true;
+        String text =
+            "The "
+                + spec.purpose()
+                + " are waiting for shared memory, because one has "
+                + length
+                + " bytes: "
+                + BufferNeed.WAY_OUT;
+        aeron.context().errorHandler().onError(new AeronEvent(text));
+      }
+      return false;
+    }
     publication.close();
     publication = null;
     isReopened = true;
-    spec = spec.carrying(length);
+    return true;
+  }
+
+  /** Asks the driver for a new stream, unless a retry is not due or there is no memory. */
+  private boolean tryOpen(int newTermLength) {
+    if (System.nanoTime() - retryNs < 0) {
+      return false;
+    }
+    if (budget != null) {
+      StreamBudget.Lease next = budget.lease(StreamBudget.Pool.ANSWERS, 0, newTermLength);
+      if (next == null) {
+        retryNs = System.nanoTime() + RETRY_NS;
+        return false;
+      }
+      releaseMemory();
+      lease = next;
+    }
+    if (newTermLength != termLength) {
+      termLength = newTermLength;
+      spec = spec.withTerms(termLength);
+    }
     registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
+    return true;
+  }
+
+  private void releaseMemory() {
+    if (lease != null) {
+      String file = "publications/" + registrationId + ".logbuffer";
+      budget.release(lease, new File(aeron.context().aeronDirectory(), file));
+      lease = null;
+    }
   }
 
   /**
@@ -155,19 +214,17 @@ public final class AnswerPublisher implements AnswerSender {
   }
 
   private void lookUp() {
-    if (isRetryPending) {
-      if (System.nanoTime() - retryNs < 0) {
-        return;
-      }
-      isRetryPending = false;
-      registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
+    if (isRetryPending && !tryOpen(termLength)) {
+      return;
     }
+    isRetryPending = false;
     try {
       publication = aeron.getExclusivePublication(registrationId);
       if (publication != null) {
         writer = new AnswerWriter(nodeId, new PublicationSink(publication, cluster));
       }
     } catch (RegistrationException e) {
+      releaseMemory();
       if (isResourceShortage(e.errorCode())) {
         isRetryPending = true;
         retryNs = System.nanoTime() + RETRY_NS;

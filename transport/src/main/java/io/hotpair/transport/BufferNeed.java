@@ -1,6 +1,7 @@
 package io.hotpair.transport;
 
 import io.aeron.exceptions.StorageSpaceException;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +28,46 @@ public final class BufferNeed {
    */
   private static final long DRIVER = 13L << 20;
 
+  /** The two streams of a client with the default settings. */
+  static final long CLIENT =
+      logLength(DriverSettings.DATA_TERM_LENGTH) + logLength(DriverSettings.ANSWER_TERM_LENGTH);
+
+  /** As many clients as fit into a container's default of 64 MiB. */
+  private static final int RESERVED_CLIENTS = 4;
+
+  /**
+   * The memory in bytes that a {@link StreamBudget} sets aside. A peer that reconnects needs new
+   * buffers while its old ones linger, so the peers' reserves hold their streams more than once.
+   *
+   * @param own the driver's files and the streams that this process sends to its peers.
+   * @param firstClient the memory for one client, or 0 for a watchdog.
+   * @param steady the memory that the process needs with one client, while no peer reconnects.
+   */
+  record Reserves(long own, long control, long replication, long firstClient, long steady) {
+    /** Returns the clients' reserve on a file system with the given capacity. */
+    long clients(long capacity) {
+      long wanted = RESERVED_CLIENTS * Math.min(CLIENT, firstClient);
+      return Math.max(firstClient, Math.min(wanted, capacity - steady + firstClient));
+    }
+  }
+
+  private enum Kind {
+    NODE,
+    WATCHDOG,
+    CLIENT
+  }
+
+  private final Kind kind;
+  private final int groups;
   private final String process;
   private final long minBytes;
   private final long bytes;
   private final Topology topology;
 
-  private BufferNeed(String process, Topology topology, long minBytes, long bytes) {
+  private BufferNeed(
+      Kind kind, int groups, String process, Topology topology, long minBytes, long bytes) {
+    this.kind = kind;
+    this.groups = groups;
     this.process = process;
     this.topology = topology;
     this.minBytes = minBytes;
@@ -54,14 +89,14 @@ public final class BufferNeed {
             + of(StreamKind.INGRESS, topology)
             + of(StreamKind.ANSWERS, topology);
     long bytes = always + nodes * of(StreamKind.CATCH_UP, topology);
-    return new BufferNeed("a node with one client", topology, always, bytes);
+    return new BufferNeed(Kind.NODE, 1, "a node with one client", topology, always, bytes);
   }
 
   /** Returns the memory that a watchdog needs. */
   public static BufferNeed ofWatchdog(Topology topology) {
     long streams = 2L * topology.followerIds().size() + 1;
     long always = DRIVER + streams * of(StreamKind.CONTROL, topology);
-    return new BufferNeed("the watchdog", topology, always, always);
+    return new BufferNeed(Kind.WATCHDOG, 1, "the watchdog", topology, always, always);
   }
 
   /**
@@ -71,7 +106,7 @@ public final class BufferNeed {
   public static BufferNeed ofClient(Topology topology) {
     long least = DRIVER + of(StreamKind.INGRESS, topology);
     long answers = topology.nodeIds().size() * of(StreamKind.ANSWERS, topology);
-    return new BufferNeed("a client", topology, least, least + answers);
+    return new BufferNeed(Kind.CLIENT, 1, "a client", topology, least, least + answers);
   }
 
   /**
@@ -82,6 +117,8 @@ public final class BufferNeed {
    */
   public BufferNeed forGroups(int groups) {
     return new BufferNeed(
+        kind,
+        groups,
         process + " (for " + groups + " components)",
         topology,
         DRIVER + groups * (minBytes - DRIVER),
@@ -92,9 +129,37 @@ public final class BufferNeed {
     return TERMS * DriverSettings.termLength(kind, topology.longestOperation());
   }
 
-  /** Returns the ingress term length of a client that is configured like this process. */
-  int ingressTermLength() {
-    return DriverSettings.termLength(StreamKind.INGRESS, topology.longestOperation());
+  /** Returns the length of a stream's file. */
+  static long logLength(int termLength) {
+    return TERMS * termLength + LogBufferDescriptor.LOG_META_DATA_LENGTH;
+  }
+
+  /**
+   * Returns the reserves of a node or watchdog, or null for a client.
+   *
+   * @param countersLength the length of the driver's counter values buffer.
+   */
+  Reserves reserves(int countersLength) {
+    // The counters' labels take four times the length of their values.
+    long driver = DRIVER + 5L * (countersLength - DriverSettings.COUNTERS_LENGTH);
+    long control = inAllGroups(StreamKind.CONTROL);
+    long replication = inAllGroups(StreamKind.RECORDS) + inAllGroups(StreamKind.CATCH_UP);
+    int controlStreams = 2 * topology.followerIds().size();
+    return switch (kind) {
+      case NODE ->
+          new Reserves(
+              driver + 2 * control + replication,
+              3 * control * (controlStreams - 1),
+              2 * replication * Math.max(1, topology.nodeIds().size() - 1),
+              inAllGroups(StreamKind.INGRESS) + inAllGroups(StreamKind.ANSWERS),
+              bytes);
+      case WATCHDOG -> new Reserves(driver + control, 3 * control * controlStreams, 0, 0, bytes);
+      case CLIENT -> null;
+    };
+  }
+
+  private long inAllGroups(StreamKind stream) {
+    return groups * logLength(DriverSettings.termLength(stream, topology.longestOperation()));
   }
 
   long bytes() {

@@ -177,6 +177,13 @@ public final class Channels {
     if (ipc ? !uri.isIpc() : !uri.isUdp() || !HostEndpoints.isUnicastEndpoint(endpoint)) {
       throw badResponseChannel(responseChannel, null);
     }
+    // A client could otherwise make this node use up the memory that a peer reserves for nodes.
+    for (StreamKind other : StreamKind.values()) {
+      if (other != kind && other.streamId() == responseStreamId) {
+        throw new TransportException(
+            "the response stream id " + responseStreamId + " is reserved; use " + kind.streamId());
+      }
+    }
     String channel =
         ipc
             ? params.ipcSender(kind)

@@ -3,7 +3,6 @@ package io.hotpair.transport;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.aeron.Aeron;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import io.aeron.logbuffer.LogBufferDescriptor;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -26,10 +25,6 @@ import org.agrona.concurrent.status.CountersReader;
 final class ClientCapacity {
   /** The number of driver counters that a client's two streams use. */
   static final int COUNTERS_OF_CLIENT = 12;
-
-  /** The memory that a client's two streams use once their sparse files have been fully written. */
-  private static final long BYTES_OF_CLIENT =
-      3L * (DriverSettings.DATA_TERM_LENGTH + DriverSettings.ANSWER_TERM_LENGTH);
 
   /**
    * The number of new clients that may arrive between two samples, or be awaiting a refusal at the
@@ -61,14 +56,21 @@ final class ClientCapacity {
 
   private final ErrorHandler events;
   private final EpochClock clock;
-  private final int expectedTermLength;
+
+  /** Null for an external driver. */
+  private final SharedMemory memory;
+
+  /** Null unless this is a node's embedded driver. */
+  private final StreamBudget budget;
+
   private CountersReader counters;
   private Path directory;
+  private String memoryLack;
+  private String reportedLack;
   private long nextSampleNs = System.nanoTime();
   private long coveredNs = nextSampleNs;
   private final IntHashSet known = new IntHashSet();
   private volatile int countersLeft = Integer.MAX_VALUE;
-  private volatile long unmappedBytes = Long.MAX_VALUE;
   private volatile int clients;
   private volatile String lack;
 
@@ -76,12 +78,11 @@ final class ClientCapacity {
    * Creates a tracker, which reports free capacity until its first sample.
    *
    * @param clock the driver's clock.
-   * @param expectedTermLength the ingress term length of a client that is configured like this
-   *     process.
    * @param events receives an event when a shortage begins or ends.
    */
-  ClientCapacity(EpochClock clock, int expectedTermLength, ErrorHandler events) {
-    this.expectedTermLength = expectedTermLength;
+  ClientCapacity(EpochClock clock, SharedMemory memory, StreamBudget budget, ErrorHandler events) {
+    this.memory = memory;
+    this.budget = budget;
     this.clock = clock;
     this.events = events;
   }
@@ -90,6 +91,8 @@ final class ClientCapacity {
   void open(Aeron aeron) {
     counters = aeron.countersReader();
     directory = Path.of(aeron.context().aeronDirectoryName());
+    memoryLack =
+        "the shared memory in " + directory.getParent() + " is nearly full: " + BufferNeed.WAY_OUT;
   }
 
   /**
@@ -104,10 +107,15 @@ final class ClientCapacity {
     nextSampleNs = nowNs + SAMPLE_INTERVAL_NS;
     countersLeft = freeCounters(counters, clock.time());
     clients = (counters.maxCounterId() - countersLeft) / COUNTERS_OF_CLIENT;
-    unmappedBytes = directory.getParent().toFile().getTotalSpace() - mappedBytes();
-    String now = lack(countersLeft, nowNs);
-    if (!Objects.equals(now, lack)) {
-      lack = now;
+    if (budget != null) {
+      budget.sample();
+    } else if (memory != null) {
+      memory.claim(mappedBytes());
+    }
+    lack = lack(countersLeft, nowNs);
+    String now = lack();
+    if (!Objects.equals(now, reportedLack)) {
+      reportedLack = now;
       events.onError(new ClientRoomEvent(now));
     }
   }
@@ -121,24 +129,7 @@ final class ClientCapacity {
    * Returns why no further client can be served and how to fix that, or null if there is capacity.
    */
   String lack() {
-    return lack;
-  }
-
-  /**
-   * Returns whether shared memory has room for a stream's terms. The sender chooses the term
-   * length, and a write to a page without memory crashes the process. Terms that are longer than
-   * expected must therefore fit in full. Call this on the receiver thread.
-   */
-  boolean acceptsTerms(int termLength) {
-    if (termLength <= expectedTermLength) {
-      return true;
-    }
-    long left = unmappedBytes - (long) LogBufferDescriptor.PARTITION_COUNT * termLength;
-    if (left < 0) {
-      return false;
-    }
-    unmappedBytes = left; // an estimate until the next sample
-    return true;
+    return budget != null && budget.isFull() ? memoryLack : lack;
   }
 
   /**
@@ -168,21 +159,19 @@ final class ClientCapacity {
       return "its process is nearly out of file descriptors. Raise the limit (LimitNOFILE of the"
           + " unit, ulimit -n)";
     }
-    return isMemoryTaken(nowNs)
-        ? "the shared memory in " + directory.getParent() + " is nearly full: " + BufferNeed.WAY_OUT
-        : null;
+    return isMemoryTaken(nowNs) ? memoryLack : null;
   }
 
   /**
-   * Returns whether the existing clients could exhaust shared memory. A process crashes if it
-   * writes to a page that cannot be allocated.
+   * Returns whether the existing clients could exhaust shared memory. This estimate covers drivers
+   * without a budget, and memory that other programs have taken.
    */
   private boolean isMemoryTaken(long nowNs) {
-    File memory = directory.getParent().toFile();
-    if (mappedBytes() + BYTES_OF_CLIENT <= memory.getTotalSpace()) {
+    File base = directory.getParent().toFile();
+    if (mappedBytes() + BufferNeed.CLIENT <= base.getTotalSpace()) {
       coveredNs = nowNs;
     }
-    return memory.getUsableSpace() < BYTES_OF_CLIENT || nowNs - coveredNs > RESTART_NS;
+    return base.getUsableSpace() < BufferNeed.CLIENT || nowNs - coveredNs > RESTART_NS;
   }
 
   private long mappedBytes() {

@@ -8,6 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -69,7 +70,9 @@ final class IdleSignals {
    */
   static MediaDriver.Context configureTimeouts(MediaDriver.Context driver) {
     long livenessNs = driver.imageLivenessTimeoutNs();
-    CongestionControlSupplier images = new DefaultCongestionControlSupplier();
+    CongestionControlSupplier images =
+        Objects.requireNonNullElseGet(
+            driver.congestionControlSupplier(), DefaultCongestionControlSupplier::new);
     driver.congestControlSupplier(
         (id,
             channel,

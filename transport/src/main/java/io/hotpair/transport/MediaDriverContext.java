@@ -123,8 +123,9 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets the amount of shared memory to check for at startup. The default is null, which skips the
-   * check.
+   * Sets the amount of shared memory to check for at startup. The embedded driver of a node or
+   * watchdog also refuses later streams that do not fit. The default is null, which skips both
+   * checks.
    */
   public MediaDriverContext bufferNeed(BufferNeed value) {
     bufferNeed = value;

@@ -39,6 +39,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
   /** Null if this process serves no clients. */
   private final ClientCapacity room;
 
+  /** Null unless this is the embedded driver of a node or watchdog. */
+  private final StreamBudget budget;
+
   /** Null for an external driver. */
   private final DriverKeys keys;
 
@@ -50,7 +53,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
       Aeron aeron,
       ExternalDriverLink link,
       ClientCapacity room,
+      StreamBudget budget,
       DriverKeys keys) {
+    this.budget = budget;
     this.keys = keys;
     this.ownDirectory = ownDirectory;
     this.sockets = sockets;
@@ -84,9 +89,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
       checkMemory(context, context.externalDirectory);
       String directory = context.externalDirectory.toString();
       ExternalDriverLink link = new ExternalDriverLink(context.systemClock);
-      ClientCapacity room = roomOf(context, context.systemClock);
+      ClientCapacity room = roomOf(context, context.systemClock, null, null);
       Aeron aeron = connect(context, directory, null, link);
-      return new MediaDriverLauncher(context, null, null, null, aeron, link, room, null);
+      return new MediaDriverLauncher(context, null, null, null, aeron, link, room, null, null);
     }
     DriverDirectory directory = DriverDirectory.claim(context.baseDirectory, context.name);
     ReadySockets sockets =
@@ -98,10 +103,20 @@ public final class MediaDriverLauncher implements AutoCloseable {
       checkMemory(context, directory.path().getParent());
       keys = DriverKeys.open(context);
       EpochClock clock = new SteadyEpochClock(context.systemClock.time());
-      ClientCapacity room = roomOf(context, clock);
-      driver = launchEmbedded(context, directory.path(), sockets, clock, room, keys);
+      int counters = DriverSettings.countersLength(context.clients, directory.path().getParent());
+      SharedMemory memory = new SharedMemory(directory.path());
+      StreamBudget budget = budgetOf(context.bufferNeed, counters, memory);
+      ClientCapacity room = roomOf(context, clock, memory, budget);
+      driver =
+          launchEmbedded(context, directory.path(), sockets, clock, counters, room, budget, keys);
+      if (budget != null) {
+        budget.sample();
+      } else if (context.bufferNeed != null) {
+        memory.claim(context.bufferNeed.bytes());
+      }
       aeron = connect(context, driver.aeronDirectoryName(), driver.sharedAgentInvoker(), clock);
-      return new MediaDriverLauncher(context, directory, sockets, driver, aeron, null, room, keys);
+      return new MediaDriverLauncher(
+          context, directory, sockets, driver, aeron, null, room, budget, keys);
     } catch (RuntimeException e) {
       CloseHelper.quietCloseAll(aeron, driver, keys, sockets, directory);
       failIfInterrupted(e);
@@ -112,6 +127,10 @@ public final class MediaDriverLauncher implements AutoCloseable {
   /** Returns the Aeron client, which stays open until this launcher is closed. */
   public Aeron aeron() {
     return aeron;
+  }
+
+  StreamBudget budget() {
+    return budget;
   }
 
   /** Returns the driver's directory, which contains its counters. */
@@ -348,8 +367,11 @@ public final class MediaDriverLauncher implements AutoCloseable {
       Path directory,
       ReadySockets sockets,
       EpochClock clock,
+      int countersLength,
       ClientCapacity room,
+      StreamBudget budget,
       DriverKeys keys) {
+    ImageAdmission images = budget == null ? null : new ImageAdmission(budget);
     Gate senders = keys.newGate();
     Gate receivers = keys.newGate();
     Speakers speakers = keys.speakers();
@@ -360,8 +382,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
             .dirDeleteOnShutdown(true)
             .warnIfDirectoryExists(false)
             .epochClock(clock)
-            .counterValuesBufferLength(
-                DriverSettings.countersLength(context.clients, directory.getParent()))
+            .counterValuesBufferLength(countersLength)
+            .congestControlSupplier(images)
             .errorHandler(error -> report(context.errorHandler, error))
             .nameResolver(
                 new HostNames(
@@ -379,7 +401,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
           .receiveChannelEndpointSupplier(
               (channel, dispatcher, status, driver) ->
                   new ReceiveEndpoint(
-                      channel, dispatcher, status, driver, room, receivers, speakers))
+                      channel, dispatcher, status, driver, room, images, receivers, speakers))
           .sendChannelEndpointSupplier(
               (channel, status, driver) -> new SendEndpoint(channel, status, driver, senders));
     } else {
@@ -387,7 +409,15 @@ public final class MediaDriverLauncher implements AutoCloseable {
           .receiveChannelEndpointSupplier(
               (channel, dispatcher, status, driver) ->
                   new WatchedReceiveEndpoint(
-                      channel, dispatcher, status, driver, room, receivers, speakers, sockets))
+                      channel,
+                      dispatcher,
+                      status,
+                      driver,
+                      room,
+                      images,
+                      receivers,
+                      speakers,
+                      sockets))
           .sendChannelEndpointSupplier(
               (channel, status, driver) ->
                   new WatchedSendEndpoint(channel, status, driver, senders, sockets));
@@ -406,13 +436,16 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  private static ClientCapacity roomOf(MediaDriverContext context, EpochClock clock) {
-    if (context.clients == 0) {
-      return null;
-    }
-    BufferNeed need = context.bufferNeed;
-    int termLength = need == null ? DriverSettings.MAX_TERM_LENGTH : need.ingressTermLength();
-    return new ClientCapacity(clock, termLength, context.errorHandler);
+  private static StreamBudget budgetOf(BufferNeed need, int countersLength, SharedMemory memory) {
+    BufferNeed.Reserves reserves = need == null ? null : need.reserves(countersLength);
+    return reserves == null ? null : new StreamBudget(reserves, memory, System::nanoTime);
+  }
+
+  private static ClientCapacity roomOf(
+      MediaDriverContext context, EpochClock clock, SharedMemory memory, StreamBudget budget) {
+    return context.clients == 0
+        ? null
+        : new ClientCapacity(clock, memory, budget, context.errorHandler);
   }
 
   /**

@@ -32,6 +32,9 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   private final SubscriptionGroup catchUpFeeds;
   private final IngressSubscription ingress;
 
+  /** Null unless {@link #limitAnswers} has found one. */
+  private volatile StreamBudget budget;
+
   private NodeTransport(
       Aeron aeron,
       Topology topology,
@@ -177,6 +180,11 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
     return catchUps;
   }
 
+  /** Makes later answer streams wait until the node's driver has shared memory for them. */
+  public void limitAnswers(MediaDriverLauncher driver) {
+    budget = driver.budget();
+  }
+
   /**
    * Starts opening a client's answer stream, without blocking. Any thread that may use the Aeron
    * client can call this.
@@ -187,7 +195,11 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   public AnswerPublisher openAnswers(String responseChannel, int responseStreamId) {
     try {
       return new AnswerPublisher(
-          aeron, nodeId, channels.answerPublication(responseChannel, responseStreamId), cluster);
+          aeron,
+          nodeId,
+          channels.answerPublication(responseChannel, responseStreamId),
+          cluster,
+          budget);
     } catch (TransportException e) {
       return AnswerPublisher.failed(nodeId, e.getMessage());
     }

@@ -18,9 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for inbound streams. It ignores a new client stream while there is no
- * capacity for it. The client repeats its setup frame ten times a second until the stream is
- * accepted.
+ * A media driver's socket for inbound streams. It ignores a new stream while there is no capacity
+ * for it. The sender repeats its setup frame ten times a second until the stream is accepted.
  *
  * <p>The driver reads one datagram per socket in each duty cycle, and each cycle visits every
  * stream. That is too slow for a thousand clients, so this class also reads the datagrams that are
@@ -40,6 +39,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   /** Null if the number of clients is not limited. */
   private final ClientCapacity room;
+
+  /** Null unless this process is a node or watchdog. */
+  private final ImageAdmission images;
 
   private final Gate gate;
 
@@ -76,10 +78,12 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       AtomicCounter status,
       MediaDriver.Context context,
       ClientCapacity room,
+      ImageAdmission images,
       Gate gate,
       Speakers speakers) {
     super(channel, dispatcher, status, context);
     this.room = room;
+    this.images = images;
     this.gate = gate;
     signals = new IdleSignals(context.receiverCachedNanoClock());
     this.speakers = speakers;
@@ -244,6 +248,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       int length,
       InetSocketAddress source,
       int transportIndex) {
+    if (images != null && images.isStarved(header.sessionId(), header.streamId())) {
+      return 0;
+    }
     InboundStream stream = streams.get(header.sessionId(), header.streamId());
     if (stream == null) {
       // The driver has no image to write to, and only asks the sender for a setup frame.
@@ -260,6 +267,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     }
     if (DataHeaderFlyweight.isHeartbeat(buffer, length)) {
       signals.onHeard(header.sessionId(), header.streamId(), header.flags());
+      if (images != null && isIngress(header.streamId())) {
+        images.onIngressHeartbeat(header);
+      }
     }
     // The result shows whether there is an image. Only the counter shows that the image dropped
     // the datagram for being too far ahead.
@@ -322,13 +332,16 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       gate.reject(Reason.STREAM, source);
       return null;
     }
+    if (images != null && !images.admits(setup)) {
+      gate.reject(Reason.CAPACITY, source);
+      return null;
+    }
     boolean isOfClient = isIngress(setup.streamId());
     if (isOfClient && room != null && !room.acceptsStream(setup.sessionId())) {
       return null; // the room raises its own notice
     }
     if (stream == null) {
-      boolean hasMemory = !isOfClient || room == null || room.acceptsTerms(setup.termLength());
-      stream = hasMemory ? streams.add(setup) : null;
+      stream = streams.add(setup);
     }
     if (stream == null
         || (isOfClient && speakers != null && !speakers.assign(setup.sessionId(), gate.signer()))) {

@@ -17,10 +17,11 @@ final class WatchedReceiveEndpoint extends ReceiveEndpoint {
       AtomicCounter status,
       MediaDriver.Context context,
       ClientCapacity room,
+      ImageAdmission images,
       Gate gate,
       Speakers speakers,
       ReadySockets sockets) {
-    super(channel, dispatcher, status, context, room, gate, speakers);
+    super(channel, dispatcher, status, context, room, images, gate, speakers);
     socket = new ReadySocket(sockets, false);
   }
 

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aeron.Aeron;
+import io.aeron.Publication;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.StorageSpaceException;
+import io.hotpair.transport.FrameRejections.Reason;
+import io.hotpair.transport.sbe.AnswerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests with a small shared memory file system, as in a container. Mounting it requires root, so
@@ -38,11 +46,13 @@ class BufferNeedTest {
       Topology.builder(Topology.Mode.MULTICAST)
           .node(0, "127.0.0.1")
           .node(1, "127.0.0.1")
+          .portBase(Group.freePortBase())
           .longestOperation(2048)
           .build();
 
   @TempDir private Path memory;
   private final List<Throwable> errors = new ArrayList<>();
+  private final UnsafeBuffer payload = new UnsafeBuffer(new byte[1 << 20]);
   private boolean isMounted;
 
   private void mount(int mebibytes) throws IOException, InterruptedException {
@@ -133,6 +143,82 @@ class BufferNeedTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void shouldServePeersAndConnectedClientsWhileAClientOpensTooManyStreams(boolean hasKey)
+      throws Exception {
+    mount(96);
+    try (Group group = new Group(TOPOLOGY)) {
+      List<WireKey> keys = List.of(new WireKey(new byte[WireKey.LENGTH]));
+      group.useKeys(hasKey ? () -> keys : null);
+      TestClient served = new TestClient(group);
+      Aeron greedy = group.driver("greedy").aeron();
+      group.useMemory(memory, BufferNeed.ofNode(group.topology));
+      group.serve(8);
+      if (!hasKey) {
+        // The receiver then admits a burst of streams before the conductor has created the first.
+        group.useThreads(new SleepingMillisIdleStrategy(10));
+      }
+      TestNode node = new TestNode(group, 0);
+      group.useMemory(null, null);
+      AnswerPublisher answers = answersTo(node, served);
+      group.await(
+          "it is served", () -> images(node.driver) == 1 && answer(answers, 1) == SendResult.SENT);
+
+      ChannelSpec ingress = new Channels(group.topology).ingressPublication();
+      List<Publication> streams = new ArrayList<>();
+      for (int i = 0; i < 40; i++) {
+        streams.add(greedy.addExclusivePublication(ingress.channel(), ingress.streamId()));
+      }
+      group.await(
+          "streams are refused", () -> node.driver.rejectedDatagrams().count(Reason.CAPACITY) > 80);
+      group.await("only six have buffers", () -> images(node.driver) == 6);
+      group.await("sessions are refused", () -> node.driver.lackForClients() != null);
+      assertEquals(SendResult.BACK_PRESSURED, answer(answers, 1 << 20));
+      assertEquals(SendResult.SENT, answer(answers, 1));
+      for (int i = 0; i < 100; i++) {
+        answersTo(node, served);
+      }
+      TestNode peer = new TestNode(group, 1);
+      group.await("the peer's streams are accepted", () -> images(node.driver) == 6 + 4);
+      assertTrue(length(node.driver) < 96 << 20);
+      peer.kill();
+
+      assertEquals(0, run("mount", "-o", "remount,size=512m", path()));
+      group.await(
+          "all streams are accepted",
+          () -> images(node.driver) == 41 && streams.stream().allMatch(Publication::isConnected));
+      group.await("the long answer is sent", () -> answer(answers, 1 << 20) == SendResult.SENT);
+    }
+  }
+
+  private static AnswerPublisher answersTo(TestNode node, TestClient client) {
+    return node.transport.openAnswers(
+        client.transport.responseChannel(), client.transport.responseStreamId());
+  }
+
+  private SendResult answer(AnswerPublisher answers, int length) {
+    return answers.publish(AnswerStatus.OK, 1, 1, 1, payload, 0, length);
+  }
+
+  @Test
+  void shouldCountOtherDriversAndOtherFiles() throws Exception {
+    mount(64);
+    Path foreign = Files.write(memory.resolve("foreign"), new byte[1 << 20]);
+    SharedMemory own = new SharedMemory(Files.createDirectory(memory.resolve("hotpair-own")));
+    own.claim(5 << 20);
+    BufferNeed need = BufferNeed.ofClient(TOPOLOGY);
+    MediaDriverLauncher other = launch(need);
+    try (other) {
+      assertEquals(need.bytes(), own.claimedByOthers());
+      assertEquals(63 << 20, own.capacity());
+    }
+    Files.delete(foreign);
+    assertEquals(0, own.claimedByOthers());
+    assertEquals(64 << 20, own.capacity());
+  }
+
   @Test
   void shouldKnowWhatTheStreamsOfEachProcessTake() throws IOException {
     try (Group group = new Group(Topology.Mode.MULTICAST, 2)) {
@@ -164,14 +250,19 @@ class BufferNeedTest {
   }
 
   /** The files are sparse, so their lengths give the memory that they use once fully written. */
-  private static void assertIsNeeded(BufferNeed need, MediaDriverLauncher driver)
-      throws IOException {
+  private static long length(MediaDriverLauncher driver) throws IOException {
     long length = 0;
     try (var files = Files.walk(Path.of(driver.directory()))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         length += Files.size(file);
       }
     }
+    return length;
+  }
+
+  private static void assertIsNeeded(BufferNeed need, MediaDriverLauncher driver)
+      throws IOException {
+    long length = length(driver);
     assertTrue(
         length <= need.bytes() && length > need.bytes() - SPARE_BYTES,
         need.bytes() + " for " + length);

@@ -9,6 +9,7 @@ import io.aeron.driver.ext.LossGenerator;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,6 +35,8 @@ final class Group implements AutoCloseable {
   private UnaryOperator<MediaDriver.Context> adjustment = UnaryOperator.identity();
   private final List<Runnable> polls = new ArrayList<>();
   private int clients;
+  private Path memory;
+  private BufferNeed need;
   private Supplier<List<WireKey>> keys;
   private Supplier<List<KnownClient>> knownClients;
 
@@ -51,6 +54,10 @@ final class Group implements AutoCloseable {
       builder.node(i, host);
     }
     topology = builder.build();
+  }
+
+  Group(Topology topology) {
+    this.topology = topology;
   }
 
   /** Gives each subsequently started driver its own threads. */
@@ -79,6 +86,12 @@ final class Group implements AutoCloseable {
     clients = most;
   }
 
+  /** Puts subsequently started drivers on a file system, or on the default one for null. */
+  void useMemory(Path directory, BufferNeed bufferNeed) {
+    memory = directory;
+    need = bufferNeed;
+  }
+
   /** Sets the key source of subsequently started drivers, or null for no keys. */
   void useKeys(Supplier<List<WireKey>> source) {
     keys = source;
@@ -102,6 +115,9 @@ final class Group implements AutoCloseable {
             .keys(keys)
             .knownClients(knownClients)
             .errorHandler(error -> errors.add(name + ": " + error));
+    if (memory != null) {
+      context.baseDirectory(memory).bufferNeed(need);
+    }
     context.driverAdjustment = adjustment;
     MediaDriverLauncher driver = MediaDriverLauncher.launch(context);
     drivers.add(driver);

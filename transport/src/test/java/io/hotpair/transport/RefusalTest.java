@@ -137,6 +137,12 @@ class RefusalTest {
         assertEquals(AnswerPublisher.State.FAILED, answers.state(), channel);
         assertTrue(answers.failure().contains(channel));
       }
+      assertEquals(
+          "the response stream id 101 is reserved; use 105",
+          node.openAnswers(
+                  "aeron:udp?endpoint=127.0.0.1:" + group.topology.feedPort(0),
+                  StreamKind.CONTROL.streamId())
+              .failure());
       AnswerPublisher answers = node.openAnswers("aeron:udp?endpoint=127.0.0.1:99999", 1);
       group.await("it fails", () -> answers.state() == AnswerPublisher.State.FAILED);
       assertTrue(answers.failure().contains("99999"), answers.failure());

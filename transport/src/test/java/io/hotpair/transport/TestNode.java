@@ -47,6 +47,7 @@ final class TestNode implements ControlHandler, RecordHandler, CatchUpHandler, I
             group.rejections,
             cluster,
             driver.speakers());
+    transport.limitAnswers(driver);
     group.onTurn(poll);
   }
 

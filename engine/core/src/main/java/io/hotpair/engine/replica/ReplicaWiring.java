@@ -246,6 +246,7 @@ final class ReplicaWiring {
                     new FrameRejections(new OtherVersions(log.notices())),
                     cluster,
                     driver.speakers()));
+    transport.limitAnswers(driver);
     output.open(transport, node.protocol());
     node.sharedRole().limitClients(driver::lackForClients);
     if (!settings.isObserver) {

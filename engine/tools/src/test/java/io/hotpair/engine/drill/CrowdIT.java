@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a cluster at its limit of sessions and subscribers. When run as root, each node gets only
- * the shared memory that docs/tuning.md specifies. {@code hotpair bench crowd} runs the same test
+ * the shared memory that docs/deploy.md specifies. {@code hotpair bench crowd} runs the same test
  * with 1,024 sessions and subscribers.
  */
 class CrowdIT implements Testbed {
   private static final int LIMIT = 8;
 
-  /** 51 MB with one client, 4 MB for each further one, and 1 MB for each subscriber. */
-  private static final long SHARED_MEMORY_BYTES = (51L + 4 * (LIMIT - 1) + LIMIT) << 20;
+  /** 67 MiB, and 5 MiB for each client with a subscriber, plus the headroom and the refusals. */
+  private static final long SHARED_MEMORY_BYTES = (67L + 5 * (LIMIT + 2) * 8 / 7) << 20;
 
   @TempDir private Path directory;
   private final List<TmpfsDisk> sharedMemories = new ArrayList<>();
