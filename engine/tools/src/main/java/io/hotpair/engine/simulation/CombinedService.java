@@ -8,7 +8,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.nio.charset.StandardCharsets;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -35,7 +35,7 @@ final class CombinedService implements ReplicatedService {
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
 
   /** The last output number of each stream to which the user's service has published. */
-  private final SortedMap<Long, Long> numbers = new TreeMap<>();
+  private final NavigableMap<Long, Long> numbers = new TreeMap<>();
 
   private UserTimers timers;
   private long hash;

@@ -14,10 +14,14 @@ final class SimSnapshots {
 
   /** The part of a snapshot file that has been received so far. */
   record Partial(long sequence, long epoch, byte[] bytes, int length) {
+    /** Appends in place, because a user's snapshot can have thousands of pieces. */
     Partial with(byte[] piece) {
-      byte[] longer = bytes.clone();
-      System.arraycopy(piece, 0, longer, length, piece.length);
-      return new Partial(sequence, epoch, longer, length + piece.length);
+      System.arraycopy(piece, 0, bytes, length, piece.length);
+      return new Partial(sequence, epoch, bytes, length + piece.length);
+    }
+
+    Partial copy() {
+      return new Partial(sequence, epoch, bytes.clone(), length);
     }
 
     boolean isOf(long ofSequence, long ofEpoch, long totalLength) {
@@ -74,7 +78,7 @@ final class SimSnapshots {
     List<SimSnapshot> copied = List.copyOf(other.whole);
     whole.clear();
     whole.addAll(copied);
-    partial = other.partial;
+    partial = other.partial == null ? null : other.partial.copy();
   }
 
   /**

@@ -63,6 +63,7 @@ class OrdinaryServiceIT {
   }
 
   @Test
+  @SuppressWarnings("try") // closing waits for the processes
   void shouldAnswerALoad() throws Exception {
     Settings settings = Settings.defaults().with(Setting.SERVICE_JAR, classPath);
     try (ProcessPair pair = new ProcessPair(directory, settings)) {
