@@ -11,6 +11,7 @@ import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.watchdog.Watchdog;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Map;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -29,7 +30,7 @@ class HotpairConfiguration {
   @Bean
   Settings settings(Environment env) {
     var everything = Bindable.mapOf(String.class, String.class); // so that a misspelt key fails
-    return Settings.bind(Binder.get(env).bindOrCreate("hotpair", everything));
+    return Settings.bind(Binder.get(env).bind("hotpair", everything).orElse(Map.of()));
   }
 
   @Bean @Profile("watchdog")

@@ -7,7 +7,9 @@ import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.RegistrationException;
 import io.hotpair.transport.sbe.AnswerStatus;
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends answers to one client. The stream is opened asynchronously, so the publisher never blocks.
@@ -118,17 +120,16 @@ public final class AnswerPublisher implements AnswerSender {
       int offset,
       int length) {
     FrameCheck.requirePayload(length);
-    if (publication != null
-        && AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()
-        && !openForLong(length)) {
-      return publication.isConnected() ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
-    }
+
     if (publication == null || isReopened) {
       State state = state();
       if (state != State.OPEN) {
         return state == State.CONNECTING ? notYet() : SendResult.CLOSED;
       }
       isReopened = false;
+    }
+    if (AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()) {
+      return openForLong(sessionId, length);
     }
     return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
   }
@@ -150,29 +151,33 @@ public final class AnswerPublisher implements AnswerSender {
   /**
    * Switches to a stream with longer terms, which can carry longer answers. The driver still sends
    * the rest of the old stream, possibly after answers on the new stream. This is safe because
-   * clients accept answers in any order.
-   *
-   * @return false if there is no memory yet. The old stream then stays open.
+   * clients accept answers in any order. Until there is memory, the old stream stays open, and
+   * carries the reason for the wait.
    */
-  private boolean openForLong(int length) {
-    if (!tryOpen(DriverSettings.termLength(length))) {
-      if (!hasWarned) {
-        hasWarned = true;
-        String text =
-            "The "
-                + spec.purpose()
-                + " are waiting for shared memory, because one has "
-                + length
-                + " bytes: "
-                + BufferNeed.WAY_OUT;
-        aeron.context().errorHandler().onError(new AeronEvent(text));
-      }
-      return false;
+  private SendResult openForLong(long sessionId, int length) {
+    boolean isRetryDue = System.nanoTime() - retryNs >= 0;
+    if (tryOpen(DriverSettings.termLength(length))) {
+      publication.close();
+      publication = null;
+      isReopened = true;
+      return SendResult.BACK_PRESSURED;
     }
-    publication.close();
-    publication = null;
-    isReopened = true;
-    return true;
+    if (isRetryDue) {
+      reportShortage(sessionId, length);
+    }
+    return publication.isConnected() ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
+  }
+
+  private void reportShortage(long sessionId, int length) {
+    String text =
+        "Node %s lacks the shared memory to send %s bytes, so the %s are waiting. On that node, %s"
+            .formatted(nodeId, length, spec.purpose(), BufferNeed.WAY_OUT);
+    UnsafeBuffer reason = new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
+    writer.publish(AnswerStatus.TAKES_NOTHING, sessionId, 0, 0, reason, 0, reason.capacity());
+    if (!hasWarned) {
+      hasWarned = true;
+      aeron.context().errorHandler().onError(new AeronEvent(text));
+    }
   }
 
   /** Asks the driver for a new stream, unless a retry is not due or there is no memory. */

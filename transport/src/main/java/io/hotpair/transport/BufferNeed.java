@@ -17,7 +17,7 @@ import org.agrona.ErrorHandler;
 public final class BufferNeed {
   /** The remedy for a lack of shared memory, for use in messages. */
   public static final String WAY_OUT =
-      "enlarge /dev/shm (docker run --shm-size=256m; Kubernetes: an emptyDir of medium Memory at"
+      "enlarge /dev/shm (docker run --shm-size=512m; Kubernetes: an emptyDir of medium Memory at"
           + " /dev/shm), or set hotpair.aeron.dir to a directory with more room";
 
   private static final long TERMS = 3;

@@ -177,6 +177,8 @@ class BufferNeedTest {
       group.await("sessions are refused", () -> node.driver.lackForClients() != null);
       assertEquals(SendResult.BACK_PRESSURED, answer(answers, 1 << 20));
       assertEquals(SendResult.SENT, answer(answers, 1));
+      group.await(
+          "the client gets the reason", () -> served.answers.contains("0 TAKES_NOTHING 1 0 0"));
       for (int i = 0; i < 100; i++) {
         answersTo(node, served);
       }
@@ -190,6 +192,22 @@ class BufferNeedTest {
           "all streams are accepted",
           () -> images(node.driver) == 41 && streams.stream().allMatch(Publication::isConnected));
       group.await("the long answer is sent", () -> answer(answers, 1 << 20) == SendResult.SENT);
+    }
+  }
+
+  @Test
+  void shouldSendALongAnswerAsTheFirstMessageOfAStreamThatHasConnected() {
+    try (Group group = new Group(TOPOLOGY)) {
+      TestNode node = new TestNode(group, 0);
+      TestClient client = new TestClient(group);
+      AnswerPublisher first = answersTo(node, client);
+      for (int i = 0; i < 2; i++) { // asking for the first stream's state would hide the fault
+        AnswerPublisher later = answersTo(node, client);
+        group.await("a later stream is open", () -> later.state() == AnswerPublisher.State.OPEN);
+      }
+      group.await("the answer is sent", () -> answer(first, 100_000) == SendResult.SENT);
+      group.await("it arrives", () -> !client.payloads.isEmpty());
+      assertEquals(100_000, client.payloads.get(0).length);
     }
   }
 

@@ -272,7 +272,8 @@ final class OperationQueue {
     while (!sent.isEmpty()) {
       Request operation = sent.removeFirst();
       long number = operation.clientSequence;
-      if (lastApplied == UNKNOWN) {
+      // The next holder of the name has the response to a request id, so the caller should retry.
+      if (lastApplied == UNKNOWN || operation.id != null) {
         operation.fail(completer, new OutcomeUnknownException(number, detail, null));
       } else if (number <= lastApplied) {
         operation.fail(completer, new ResponseUnavailableException(number, detail));

@@ -118,7 +118,7 @@ class RequestIdsTest {
     CompletableFuture<Response> fenced = submit("a");
     awaitOffered("1 a:");
     mayTakeOver = false;
-    connection.then(listener -> listener.onFenced(0, "fenced"));
+    connection.then(listener -> listener.onFenced(1, "fenced"));
     failure(OutcomeUnknownException.class, fenced);
     await("the fencing", () -> client.status().state() == ClientStatus.State.FENCED);
     failure(OutcomeUnknownException.class, submit("a"));

@@ -6,10 +6,10 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A pool of buffers for the answers of all sessions, with sizes that are powers of two. An evicted
- * answer returns its buffer to the pool, so that occasional long answers do not gradually enlarge
- * every cache entry. For each size, the pool allocates at most twice the peak number of buffers in
- * use. Used only on the apply thread.
+ * A pool of buffers for the answers of all sessions or the requests of a client, with sizes that
+ * are powers of two. An evicted answer returns its buffer to the pool, so that occasional long
+ * answers do not gradually enlarge every cache entry. For each size, the pool allocates at most
+ * twice the peak number of buffers in use. Not thread-safe.
  */
 public final class AnswerBuffers {
   private static final int SMALLEST = 64;
