@@ -325,7 +325,7 @@
           <quiet>true</quiet>
           <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
           <doclint>all,-missing</doclint>
-          <excludePackageNames>*.internal:*.internal.*:*.sbe</excludePackageNames>
+          <excludePackageNames>*.internal:*.internal.*:*.kernel:*.kernel.*:*.sbe</excludePackageNames>
           <detectJavaApiLink>false</detectJavaApiLink>
           <notimestamp>true</notimestamp>
           <failOnError>false</failOnError>

@@ -14,7 +14,7 @@
   A file has the version of this schema. A reader accepts older versions and rejects newer ones.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.hotpair.engine.internal.state.sbe"
+                   package="io.hotpair.engine.kernel.state.sbe"
                    id="105"
                    version="3"
                    semanticVersion="3.0"

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.engine.cli.OneLineErrors;
+import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.config.SettingsException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

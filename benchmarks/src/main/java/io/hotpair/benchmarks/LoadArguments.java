@@ -9,7 +9,7 @@ import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RatisSystem;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.transport.DriverSettings;
+import io.hotpair.transport.channel.DriverSettings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

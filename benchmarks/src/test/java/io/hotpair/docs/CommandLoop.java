@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hotpair.benchmarks.Bench;
 import io.hotpair.engine.cli.Hotpair;
-import io.hotpair.engine.cli.OneLineErrors;
+import io.hotpair.engine.command.OneLineErrors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

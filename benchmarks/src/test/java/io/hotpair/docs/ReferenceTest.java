@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.benchmarks.Bench;
 import io.hotpair.engine.cli.Hotpair;
-import io.hotpair.engine.console.Metric;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.operator.console.Metric;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,22 +6,22 @@ import java.util.concurrent.atomic.AtomicReference;
  * Remembers the newest record that a cursor has found corrupt. Any older corrupt record is pruned
  * before this record. Thread-safe.
  */
-final class CorruptRecord {
+public final class CorruptRecord {
   private record Found(JournalException error, long sequence) {}
 
   private final AtomicReference<Found> newest = new AtomicReference<>();
 
-  void add(JournalException error, long sequence) {
+  public void add(JournalException error, long sequence) {
     newest.updateAndGet(
         known -> known == null || known.sequence() < sequence ? new Found(error, sequence) : known);
   }
 
-  void onTruncated(long lastSequence) {
+  public void onTruncated(long lastSequence) {
     newest.updateAndGet(known -> known != null && known.sequence() > lastSequence ? null : known);
   }
 
   /** Returns the error if the journal has not pruned the record, otherwise null. */
-  JournalException within(Journal journal) {
+  public JournalException within(Journal journal) {
     Found known = newest.get();
     return known == null || known.sequence() < journal.firstSequence() ? null : known.error();
   }

@@ -1,5 +1,9 @@
 package io.hotpair.journal;
 
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.SkipTable;
 import org.agrona.DirectBuffer;
 
 /**

@@ -75,7 +75,8 @@ public final class JournalException extends RuntimeException {
    * @param how a description of the damage.
    * @param cause the underlying exception, or null.
    */
-  static JournalException ofDamage(long sequence, Path segment, String how, Throwable cause) {
+  public static JournalException ofDamage(
+      long sequence, Path segment, String how, Throwable cause) {
     return ofCorruption(
         "record " + sequence + " in segment " + segment + " is damaged (" + how + ")", cause);
   }

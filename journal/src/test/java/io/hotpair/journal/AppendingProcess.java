@@ -1,5 +1,6 @@
 package io.hotpair.journal;
 
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 
 /** A separate process that appends until it is killed or halts itself. */

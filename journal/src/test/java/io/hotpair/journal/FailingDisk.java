@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * tmpfs, and writes fail while the tmpfs is full. As with a real disk, the kernel reports the
  * failure once, and keeps the page cached as if it had been written.
  */
-final class FailingDisk implements AutoCloseable {
+public final class FailingDisk implements AutoCloseable {
   private static final long MEMORY_BYTES = 48 << 20;
   private static final long DISK_BYTES = 512 << 20;
 
@@ -31,7 +31,7 @@ final class FailingDisk implements AutoCloseable {
   }
 
   /** Mounts a disk. Returns empty if that is not possible, because it requires Linux and root. */
-  static Optional<FailingDisk> mount(Path memory) throws IOException {
+  public static Optional<FailingDisk> mount(Path memory) throws IOException {
     Files.createDirectories(memory);
     if (!isDone(
         "mount",
@@ -67,12 +67,12 @@ final class FailingDisk implements AutoCloseable {
         "mount", "-o", "loop,errors=continue,dioread_lock", image.toString(), directory.toString());
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
   /** Starts failing writes to unallocated blocks. */
-  void refuse() throws IOException {
+  public void refuse() throws IOException {
     try (FileChannel ballast =
         FileChannel.open(
             memory.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -88,7 +88,7 @@ final class FailingDisk implements AutoCloseable {
   }
 
   /** Stops failing writes. */
-  void accept() throws IOException {
+  public void accept() throws IOException {
     Files.delete(memory.resolve("ballast"));
   }
 
@@ -96,12 +96,12 @@ final class FailingDisk implements AutoCloseable {
    * Triggers writeback of all dirty pages and ignores errors, as the kernel's periodic writeback
    * does.
    */
-  void write() {
+  public void write() {
     isDone("sync", "-f", directory.toString());
   }
 
   /** Simulates a reboot, so that later reads return what the disk holds. */
-  void restart() {
+  public void restart() {
     if (!isDone("umount", directory.toString()) || !mountImage()) {
       throw new IllegalStateException(directory + " cannot be mounted again");
     }

@@ -2,6 +2,13 @@ package io.hotpair.journal;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.segment.SegmentHeader;
+import io.hotpair.journal.segment.SegmentId;
+import io.hotpair.journal.segment.SegmentQueues;
+import io.hotpair.journal.segment.SegmentScanner;
+import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -10,11 +17,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Modifies a journal's files to simulate a crash, a power failure or a bad disk. */
-final class JournalFiles {
+public final class JournalFiles {
   private JournalFiles() {}
 
   /** Returns the segment directories in order, excluding temporary directories. */
-  static List<Path> segments(Path journal) throws IOException {
+  public static List<Path> segments(Path journal) throws IOException {
     return DurableFiles.list(journal.resolve(SegmentStore.DIRECTORY_NAME)).stream()
         .filter(entry -> SegmentId.parse(entry.getFileName().toString()) != null)
         .toList();
@@ -24,7 +31,7 @@ final class JournalFiles {
    * Copies a directory without overwriting existing files. A copy of an open journal simulates a
    * killed process.
    */
-  static Path copy(Path from, Path to) throws IOException {
+  public static Path copy(Path from, Path to) throws IOException {
     try (Stream<Path> paths = Files.walk(from)) {
       for (Path path : paths.toList()) {
         Path copy = to.resolve(from.relativize(path).toString());
@@ -37,7 +44,7 @@ final class JournalFiles {
   }
 
   /** Returns the position of a record's entry in its segment's data file. */
-  static long positionOf(Path segment, long sequence) throws IOException {
+  public static long positionOf(Path segment, long sequence) throws IOException {
     long first = SegmentId.parse(segment.getFileName().toString()).firstSequence();
     try (SegmentScanner scanner = new SegmentScanner(SegmentQueues.dataFile(segment), first)) {
       EpochTable epochs = new EpochTable();
@@ -49,7 +56,7 @@ final class JournalFiles {
   }
 
   /** Flips one bit at the given offset in a record's entry. */
-  static void flip(Path segment, long sequence, int offset) throws IOException {
+  public static void flip(Path segment, long sequence, int offset) throws IOException {
     long position = positionOf(segment, sequence) + offset;
     try (RandomAccessFile file = open(segment)) {
       file.seek(position);
@@ -59,7 +66,7 @@ final class JournalFiles {
     }
   }
 
-  static void zero(Path segment, long position, int length) throws IOException {
+  public static void zero(Path segment, long position, int length) throws IOException {
     try (RandomAccessFile file = open(segment)) {
       file.seek(position);
       file.write(new byte[length]);
@@ -71,7 +78,7 @@ final class JournalFiles {
   }
 
   /** Simulates a reboot since the journal was written. */
-  static void pretendRestartOfHost(Path journal) throws IOException {
+  public static void pretendRestartOfHost(Path journal) throws IOException {
     for (Path segment : segments(journal)) {
       Path header = segment.resolve(SegmentHeader.FILE_NAME);
       Files.writeString(header, Files.readString(header).replaceFirst("boot=.*", "boot=earlier"));

@@ -2,7 +2,16 @@ package io.hotpair.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.segment.Recovery;
+import io.hotpair.journal.segment.SegmentId;
+import io.hotpair.journal.segment.SegmentStore;
+import io.hotpair.journal.segment.WriteErrors;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.WritableSegments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,14 +23,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Builds small journals for tests. Each record's payload is derived from its epoch and sequence
  * number.
  */
-final class JournalFixture {
-  static final int BLOCK_BYTES = 256 << 10;
+public final class JournalFixture {
+  public static final int BLOCK_BYTES = 256 << 10;
 
   private final RecordWriter writer = new RecordWriter();
   private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
   private final UnsafeBuffer payload = new UnsafeBuffer(new byte[64 << 10]);
 
-  static ChronicleJournal.Context context(Path directory) {
+  public static ChronicleJournal.Context context(Path directory) {
     return new ChronicleJournal.Context()
         .directory(directory)
         .clusterName("test")
@@ -29,12 +38,12 @@ final class JournalFixture {
         .blockBytes(BLOCK_BYTES);
   }
 
-  static ChronicleJournal open(Path directory) {
+  public static ChronicleJournal open(Path directory) {
     return ChronicleJournal.open(context(directory));
   }
 
   /** Opens the segments of a directory for writing, without a free-space reserve. */
-  static WritableSegments segments(Path directory, int blockBytes) throws IOException {
+  public static WritableSegments segments(Path directory, int blockBytes) throws IOException {
     SegmentStore store = new SegmentStore(directory);
     store.prepare();
     return new WritableSegments(
@@ -47,24 +56,24 @@ final class JournalFixture {
   }
 
   /** Returns the path of a segment in a journal directory. */
-  static Path path(Path directory, SegmentId segment) {
+  public static Path path(Path directory, SegmentId segment) {
     return new SegmentStore(directory).path(segment);
   }
 
   /** Appends the next record of an epoch. */
-  void append(Journal journal, long epoch, int payloadLength) {
+  public void append(Journal journal, long epoch, int payloadLength) {
     long sequence = journal.lastSequence() + 1;
     int length = encode(epoch, sequence, payloadLength);
     journal.append(buffer, 0, length);
   }
 
-  void append(Journal journal, long epoch, int payloadLength, int count) {
+  public void append(Journal journal, long epoch, int payloadLength, int count) {
     for (int i = 0; i < count; i++) {
       append(journal, epoch, payloadLength);
     }
   }
 
-  int encode(long epoch, long sequence, int payloadLength) {
+  public int encode(long epoch, long sequence, int payloadLength) {
     for (int i = 0; i < payloadLength; i++) {
       payload.putByte(i, payloadByte(epoch, sequence, i));
     }
@@ -74,7 +83,7 @@ final class JournalFixture {
     return length;
   }
 
-  ExpandableArrayBuffer buffer() {
+  public ExpandableArrayBuffer buffer() {
     return buffer;
   }
 
@@ -83,7 +92,7 @@ final class JournalFixture {
   }
 
   /** Reads a cursor to the end, verifies each payload, and returns the epochs of the records. */
-  static List<Long> readEpochs(JournalCursor cursor) {
+  public static List<Long> readEpochs(JournalCursor cursor) {
     List<Long> epochs = new ArrayList<>();
     RecordFlyweight record = new RecordFlyweight();
     while (cursor.next()) {
@@ -101,7 +110,7 @@ final class JournalFixture {
     return epochs;
   }
 
-  static List<Long> readEpochs(Journal journal) {
+  public static List<Long> readEpochs(Journal journal) {
     try (JournalCursor cursor = journal.cursor(journal.firstSequence())) {
       return readEpochs(cursor);
     }

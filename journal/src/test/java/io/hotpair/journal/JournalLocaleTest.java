@@ -2,6 +2,9 @@ package io.hotpair.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.segment.SegmentStore;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

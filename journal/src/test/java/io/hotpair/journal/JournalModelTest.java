@@ -2,6 +2,8 @@ package io.hotpair.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.segment.ForcedMark;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

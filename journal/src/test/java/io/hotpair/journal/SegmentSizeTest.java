@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.aeron.ErrorCode;
 import io.aeron.exceptions.RegistrationException;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.Topology;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;

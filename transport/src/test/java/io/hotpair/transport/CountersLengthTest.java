@@ -3,6 +3,8 @@ package io.hotpair.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.driver.ThreadingMode;
+import io.hotpair.transport.driver.MediaDriverContext;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

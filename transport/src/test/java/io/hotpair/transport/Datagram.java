@@ -2,17 +2,20 @@ package io.hotpair.transport;
 
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.hotpair.transport.channel.StreamKind;
+import io.hotpair.transport.frame.ClusterId;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
 
 /** Builds Aeron datagrams of one ingress stream, in the state in which a socket has read them. */
-final class Datagram {
+public final class Datagram {
   static final int SESSION_ID = 7;
-  static final int STREAM_ID = StreamKind.INGRESS.streamId();
-  static final int INITIAL_TERM_ID = Integer.MAX_VALUE; // so that the second term id wraps around
-  static final int TERM_LENGTH = 64 << 10;
-  static final int MTU = 1408;
+  public static final int STREAM_ID = StreamKind.INGRESS.streamId();
+  public static final int INITIAL_TERM_ID =
+      Integer.MAX_VALUE; // so that the second term id wraps around
+  public static final int TERM_LENGTH = 64 << 10;
+  public static final int MTU = 1408;
 
   private final ByteBuffer bytes = ByteBuffer.allocateDirect(4096).order(ByteOrder.LITTLE_ENDIAN);
   private final long position;
@@ -23,11 +26,11 @@ final class Datagram {
   }
 
   /** Begins a datagram of data at a stream position. */
-  static Datagram at(long position) {
+  public static Datagram at(long position) {
     return new Datagram(position);
   }
 
-  static Datagram setup() {
+  public static Datagram setup() {
     Datagram setup = new Datagram(0);
     setup
         .asSetup()
@@ -43,41 +46,41 @@ final class Datagram {
   }
 
   /** A single frame of a type, with all other fields zero. */
-  static Datagram ofType(int type, int length) {
+  public static Datagram ofType(int type, int length) {
     return new Datagram(0).withInt(0, length).withInt(4, type << 16).withLength(length);
   }
 
-  Datagram data(int frameLength) {
+  public Datagram data(int frameLength) {
     return frame(HeaderFlyweight.HDR_TYPE_DATA, frameLength, BitUtil.align(frameLength, 32));
   }
 
-  Datagram padding(int frameLength) {
+  public Datagram padding(int frameLength) {
     return frame(HeaderFlyweight.HDR_TYPE_PAD, frameLength, 32);
   }
 
-  Datagram heartbeat() {
+  public Datagram heartbeat() {
     return frame(HeaderFlyweight.HDR_TYPE_DATA, 0, 32);
   }
 
-  Datagram withInt(int index, int value) {
+  public Datagram withInt(int index, int value) {
     bytes.putInt(index, value);
     return this;
   }
 
-  Datagram withLength(int value) {
+  public Datagram withLength(int value) {
     length = value;
     return this;
   }
 
-  SetupFlyweight asSetup() {
+  public SetupFlyweight asSetup() {
     return new SetupFlyweight(bytes);
   }
 
-  ByteBuffer received() {
+  public ByteBuffer received() {
     return bytes.duplicate().position(length);
   }
 
-  ByteBuffer toSend() {
+  public ByteBuffer toSend() {
     return received().flip();
   }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Subscription;
 import io.aeron.driver.ThreadingMode;
+import io.hotpair.transport.driver.MediaDriverContext;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,6 +6,14 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.ext.DebugReceiveChannelEndpoint;
 import io.aeron.driver.ext.LossGenerator;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.channel.TopologyBuilder;
+import io.hotpair.transport.driver.MediaDriverContext;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.keys.KnownClient;
+import io.hotpair.transport.keys.WireKey;
+import io.hotpair.transport.memory.BufferNeed;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -23,13 +31,13 @@ import org.agrona.concurrent.IdleStrategy;
  * Runs the processes of one cluster inside a test. Each process has its own media driver, except
  * that all share one driver in IPC mode. The test's thread runs all drivers.
  */
-final class Group implements AutoCloseable {
+public final class Group implements AutoCloseable {
   private static final long TIMEOUT_NS = 60_000_000_000L;
   private static final int PORTS = 92;
 
-  final List<String> errors = new CopyOnWriteArrayList<>();
-  final FrameRejections rejections = new FrameRejections();
-  final Topology topology;
+  public final List<String> errors = new CopyOnWriteArrayList<>();
+  public final FrameRejections rejections = new FrameRejections();
+  public final Topology topology;
   private final List<MediaDriverLauncher> drivers = new ArrayList<>();
   private final List<MediaDriverLauncher> stopped = new ArrayList<>();
   private UnaryOperator<MediaDriver.Context> adjustment = UnaryOperator.identity();
@@ -40,7 +48,7 @@ final class Group implements AutoCloseable {
   private Supplier<List<WireKey>> keys;
   private Supplier<List<KnownClient>> knownClients;
 
-  Group(Topology.Mode mode, int nodes) {
+  public Group(Topology.Mode mode, int nodes) {
     this(mode, nodes, freePortBase());
   }
 
@@ -56,12 +64,12 @@ final class Group implements AutoCloseable {
     topology = builder.build();
   }
 
-  Group(Topology topology) {
+  public Group(Topology topology) {
     this.topology = topology;
   }
 
   /** Gives each subsequently started driver its own threads. */
-  void useThreads(IdleStrategy receiving) {
+  public void useThreads(IdleStrategy receiving) {
     adjustment =
         context -> context.threadingMode(ThreadingMode.DEDICATED).receiverIdleStrategy(receiving);
   }
@@ -82,27 +90,27 @@ final class Group implements AutoCloseable {
   }
 
   /** Sets the client capacity of subsequently started drivers. */
-  void serve(int most) {
+  public void serve(int most) {
     clients = most;
   }
 
   /** Puts subsequently started drivers on a file system, or on the default one for null. */
-  void useMemory(Path directory, BufferNeed bufferNeed) {
+  public void useMemory(Path directory, BufferNeed bufferNeed) {
     memory = directory;
     need = bufferNeed;
   }
 
   /** Sets the key source of subsequently started drivers, or null for no keys. */
-  void useKeys(Supplier<List<WireKey>> source) {
+  public void useKeys(Supplier<List<WireKey>> source) {
     keys = source;
   }
 
   /** Sets the source of client keys for subsequently started drivers, or null for none. */
-  void know(Supplier<List<KnownClient>> source) {
+  public void know(Supplier<List<KnownClient>> source) {
     knownClients = source;
   }
 
-  MediaDriverLauncher driver(String name) {
+  public MediaDriverLauncher driver(String name) {
     if (topology.mode() == Topology.Mode.IPC && !drivers.isEmpty()) {
       return drivers.get(0);
     }
@@ -124,7 +132,7 @@ final class Group implements AutoCloseable {
     return driver;
   }
 
-  void kill(MediaDriverLauncher driver) {
+  public void kill(MediaDriverLauncher driver) {
     drivers.remove(driver);
     driver.close();
   }
@@ -140,7 +148,7 @@ final class Group implements AutoCloseable {
     drivers.add(driver);
   }
 
-  void onTurn(Runnable poll) {
+  public void onTurn(Runnable poll) {
     polls.add(poll);
   }
 
@@ -152,7 +160,7 @@ final class Group implements AutoCloseable {
    * Runs one duty cycle of every process. Drivers are invoked in batches, as in a node. A driver
    * that read only one datagram for each datagram sent would never catch up after a pause.
    */
-  void turn() {
+  public void turn() {
     for (int i = 0; i < drivers.size(); i++) {
       drivers.get(i).invokeInARow();
     }
@@ -161,7 +169,7 @@ final class Group implements AutoCloseable {
     }
   }
 
-  void await(String what, BooleanSupplier condition) {
+  public void await(String what, BooleanSupplier condition) {
     long startNs = System.nanoTime();
     while (!condition.getAsBoolean()) {
       turn();
@@ -172,7 +180,7 @@ final class Group implements AutoCloseable {
   }
 
   /** Runs all processes for the given duration. */
-  void turnFor(long durationNs, Runnable each) {
+  public void turnFor(long durationNs, Runnable each) {
     long startNs = System.nanoTime();
     while (System.nanoTime() - startNs < durationNs) {
       turn();
@@ -187,7 +195,7 @@ final class Group implements AutoCloseable {
     stopped.forEach(MediaDriverLauncher::close);
   }
 
-  static int freePortBase() {
+  public static int freePortBase() {
     // Each test JVM of a build has its own range.
     String[] range = System.getenv().getOrDefault("HOTPAIR_PORTS", "10000-31999").split("-", 2);
     for (int i = 0; i < 100; i++) {

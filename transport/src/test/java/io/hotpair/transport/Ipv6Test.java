@@ -4,7 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.StreamKind;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.channel.TopologyBuilder;
+import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.AnswerPublisher;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketException;

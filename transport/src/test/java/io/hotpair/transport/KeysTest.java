@@ -3,7 +3,13 @@ package io.hotpair.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.keys.DatagramSealTest;
+import io.hotpair.transport.keys.WireKey;
+import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.AnswerPublisher;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;

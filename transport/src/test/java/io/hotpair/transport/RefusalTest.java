@@ -6,6 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.ThreadingMode;
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.StreamKind;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.channel.TopologyBuilder;
+import io.hotpair.transport.driver.MediaDriverContext;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.message.ControlHandler;
+import io.hotpair.transport.streams.AnswerPublisher;
+import io.hotpair.transport.streams.NodeHandlers;
+import io.hotpair.transport.streams.NodeTransport;
+import io.hotpair.transport.streams.WatchdogTransport;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -2,6 +2,12 @@ package io.hotpair.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.ControlHandler;
+import io.hotpair.transport.streams.NodeHandlers;
+import io.hotpair.transport.streams.NodeTransport;
+import io.hotpair.transport.streams.WatchdogTransport;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

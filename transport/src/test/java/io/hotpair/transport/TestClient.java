@@ -1,6 +1,10 @@
 package io.hotpair.transport;
 
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.ClientTransport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,16 +12,16 @@ import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 
 /** A client that records every answer. */
-final class TestClient implements AnswerHandler {
-  final List<String> answers = new ArrayList<>();
-  final List<byte[]> payloads = new ArrayList<>();
+public final class TestClient implements AnswerHandler {
+  public final List<String> answers = new ArrayList<>();
+  public final List<byte[]> payloads = new ArrayList<>();
   final Set<Long> clusters = new TreeSet<>();
-  final MediaDriverLauncher driver;
-  final ClientTransport transport;
+  public final MediaDriverLauncher driver;
+  public final ClientTransport transport;
   private final Group group;
   private final Runnable poll;
 
-  TestClient(Group group) {
+  public TestClient(Group group) {
     this(group, "127.0.0.1", ClusterId.common());
   }
 

@@ -1,5 +1,11 @@
 package io.hotpair.transport;
 
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.message.CatchUpHandler;
+import io.hotpair.transport.message.ControlHandler;
+import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.RecordHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
@@ -7,6 +13,8 @@ import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WireRole;
+import io.hotpair.transport.streams.NodeHandlers;
+import io.hotpair.transport.streams.NodeTransport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -15,21 +23,22 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /** A node that records every message that it receives. */
-final class TestNode implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
-  final Set<String> control = new LinkedHashSet<>();
-  final List<byte[]> records = new ArrayList<>();
+public final class TestNode
+    implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
+  public final Set<String> control = new LinkedHashSet<>();
+  public final List<byte[]> records = new ArrayList<>();
   final List<String> catchUps = new ArrayList<>();
-  final List<String> ingress = new ArrayList<>();
+  public final List<String> ingress = new ArrayList<>();
   final List<byte[]> operations = new ArrayList<>();
   final int nodeId;
-  final MediaDriverLauncher driver;
-  final NodeTransport transport;
+  public final MediaDriverLauncher driver;
+  public final NodeTransport transport;
   boolean takesRecords = true;
   boolean takesIngress = true;
   private final Group group;
   private final Runnable poll = this::poll;
 
-  TestNode(Group group, int nodeId) {
+  public TestNode(Group group, int nodeId) {
     this(group, nodeId, ClusterId.common());
   }
 
@@ -51,7 +60,7 @@ final class TestNode implements ControlHandler, RecordHandler, CatchUpHandler, I
     group.onTurn(poll);
   }
 
-  void kill() {
+  public void kill() {
     group.forget(poll);
     group.kill(driver);
   }
@@ -73,7 +82,7 @@ final class TestNode implements ControlHandler, RecordHandler, CatchUpHandler, I
     transport.pollIngress(10);
   }
 
-  boolean beat(long incarnation) {
+  public boolean beat(long incarnation) {
     HeartbeatEncoder heartbeat = transport.control().beginHeartbeat();
     heartbeat.nodeId(nodeId).role(WireRole.HOT).incarnation(incarnation).version(3).epoch(4);
     heartbeat.lastEpoch(5).held(6).committed(7).applied(8).digestSequence(9).digest(10);

@@ -3,6 +3,9 @@ package io.hotpair.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.IngressPublisher;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,6 +2,10 @@ package io.hotpair.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.ControlAdapter;
+import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.ViewEncoder;

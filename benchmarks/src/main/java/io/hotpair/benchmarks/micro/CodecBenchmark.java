@@ -1,8 +1,8 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.journal.RecordCheck;
-import io.hotpair.journal.RecordFlyweight;
-import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.sbe.AckDecoder;
 import io.hotpair.transport.sbe.AckEncoder;

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.micro;
 
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,9 +1,9 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordFlyweight;
 import org.agrona.DirectBuffer;
 
 /**

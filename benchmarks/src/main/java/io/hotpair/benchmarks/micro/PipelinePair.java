@@ -1,15 +1,15 @@
 package io.hotpair.benchmarks.micro;
 
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.NodeClocks;
-import io.hotpair.engine.internal.node.NodeSettings;
-import io.hotpair.engine.internal.node.PipelineSettings;
-import io.hotpair.engine.internal.node.ProtocolSettings;
-import io.hotpair.engine.internal.session.AnswerChannel;
-import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.warmup.DirectNetwork;
 import io.hotpair.engine.internal.warmup.QuietEvents;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodeSettings;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;

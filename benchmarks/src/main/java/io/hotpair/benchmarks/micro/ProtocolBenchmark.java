@@ -1,11 +1,11 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.engine.internal.node.ClientSequences;
-import io.hotpair.engine.internal.node.ProtocolSettings;
-import io.hotpair.engine.internal.node.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.record.EpochTable;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;

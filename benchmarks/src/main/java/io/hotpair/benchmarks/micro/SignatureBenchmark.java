@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.WireKey;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

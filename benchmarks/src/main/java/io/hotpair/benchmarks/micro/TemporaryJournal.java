@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.engine.internal.session.TimerTable;
+import io.hotpair.engine.kernel.state.TimerTable;
 import java.util.Random;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;

@@ -3,7 +3,7 @@ package io.hotpair.benchmarks.page;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
-import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.lab.harness.load.Latencies;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Ratio;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
-import io.hotpair.engine.harness.runqueue.RunQueueLatency;
+import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.result;
 
-import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.lab.harness.load.Latencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

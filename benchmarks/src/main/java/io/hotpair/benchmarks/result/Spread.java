@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.result;
 
-import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.lab.harness.load.Latencies;
 import java.util.Collection;
 import java.util.Collections;
 

@@ -4,7 +4,7 @@ import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
-import io.hotpair.engine.harness.load.Crowd;
+import io.hotpair.engine.lab.harness.load.Crowd;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

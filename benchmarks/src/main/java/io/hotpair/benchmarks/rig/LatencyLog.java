@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.engine.harness.load.LoadObserver;
-import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadObserver;
+import io.hotpair.engine.lab.harness.load.LoadPlan;
 import org.HdrHistogram.Histogram;
 
 /**

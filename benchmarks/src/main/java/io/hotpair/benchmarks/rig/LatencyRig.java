@@ -2,7 +2,7 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
-import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadPlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

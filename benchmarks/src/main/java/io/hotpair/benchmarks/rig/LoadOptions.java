@@ -3,7 +3,7 @@ package io.hotpair.benchmarks.rig;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadPlan;
 import java.nio.file.Path;
 import java.util.Optional;
 

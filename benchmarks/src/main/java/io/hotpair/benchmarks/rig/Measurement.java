@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.engine.harness.load.LoadResult;
-import io.hotpair.engine.harness.runqueue.RunQueueLatency;
+import io.hotpair.engine.lab.harness.load.LoadResult;
+import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.hotpair.benchmarks.system.Recipients;
 import io.hotpair.benchmarks.system.ServiceCall;
 import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.process.CommandException;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.operator.inspect.DiskUsage;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.tools.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
-import io.hotpair.engine.harness.load.LoadPlan;
-import io.hotpair.engine.harness.load.LoadResult;
+import io.hotpair.engine.lab.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.FreePorts;
 import java.util.LinkedHashMap;
 import java.util.List;

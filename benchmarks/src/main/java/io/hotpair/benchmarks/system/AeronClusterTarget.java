@@ -6,7 +6,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.hotpair.benchmarks.system;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.hotpair.engine.internal.host.IdleMode;
-import io.hotpair.transport.DriverSettings;
+import io.hotpair.transport.channel.DriverSettings;
 import java.util.Locale;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;

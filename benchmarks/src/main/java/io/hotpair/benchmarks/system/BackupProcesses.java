@@ -1,10 +1,10 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.ChildProcess;
-import io.hotpair.engine.harness.JavaCommand;
-import io.hotpair.engine.harness.NodeProgress;
-import io.hotpair.engine.harness.Site;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.lab.harness.NodeProgress;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

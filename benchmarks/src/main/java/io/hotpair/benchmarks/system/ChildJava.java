@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.JavaCommand;
+import io.hotpair.engine.lab.harness.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

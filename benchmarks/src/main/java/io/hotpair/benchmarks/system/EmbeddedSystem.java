@@ -2,8 +2,8 @@ package io.hotpair.benchmarks.system;
 
 import com.sun.management.ThreadMXBean;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;

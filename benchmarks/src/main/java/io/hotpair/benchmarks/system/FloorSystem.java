@@ -2,9 +2,9 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.PairObserver;
-import io.hotpair.engine.harness.ProcessFleet;
-import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.lab.harness.PairObserver;
+import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

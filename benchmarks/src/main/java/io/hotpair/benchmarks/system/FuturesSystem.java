@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import java.util.Map;
 
 /** A Hotpair cluster whose load comes through the futures client. */

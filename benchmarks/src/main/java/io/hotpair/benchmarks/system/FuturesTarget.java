@@ -4,7 +4,7 @@ import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;

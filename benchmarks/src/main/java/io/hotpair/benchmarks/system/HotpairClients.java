@@ -5,8 +5,8 @@ import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.load.HotpairTarget;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.load.HotpairTarget;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import org.agrona.CloseHelper;
 
 /** Connects clients to a Hotpair cluster. The polling thread also runs their media drivers. */

@@ -1,16 +1,16 @@
 package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.EventLogs;
-import io.hotpair.engine.harness.LoggedEvent;
-import io.hotpair.engine.harness.PairObserver;
-import io.hotpair.engine.harness.ProcessFleet;
-import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.lab.LinkState;
-import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.internal.operator.MoveRequests;
-import io.hotpair.engine.tools.Records;
-import io.hotpair.journal.JournalReader;
+import io.hotpair.engine.lab.harness.EventLogs;
+import io.hotpair.engine.lab.harness.PairObserver;
+import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.network.LinkState;
+import io.hotpair.engine.operator.inspect.Records;
+import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.JavaCommand;
-import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.Testbed;
-import io.hotpair.engine.harness.lab.NetworkLab;
+import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.Testbed;
+import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;

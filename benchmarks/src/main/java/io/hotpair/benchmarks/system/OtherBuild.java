@@ -1,9 +1,9 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.JavaCommand;
-import io.hotpair.engine.harness.LoggedEvent;
-import io.hotpair.engine.harness.ProcessFleet;
-import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.process.LoggedEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

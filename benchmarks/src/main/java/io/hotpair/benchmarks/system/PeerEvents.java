@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.process.ProcessLog;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.EventLogs;
-import io.hotpair.engine.harness.LoggedEvent;
-import io.hotpair.engine.harness.PairObserver;
-import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.EventLogs;
+import io.hotpair.engine.lab.harness.PairObserver;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
+import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.ProcessLog;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;

@@ -1,12 +1,12 @@
 package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.harness.ChildProcess;
-import io.hotpair.engine.harness.Polling;
-import io.hotpair.engine.harness.ProcessFleet;
-import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.Polling;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

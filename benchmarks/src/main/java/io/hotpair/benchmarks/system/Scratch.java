@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.harness.ChildProcess;
-import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.trace;
 
-import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.lab.harness.load.Latencies;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.HdrHistogram.Histogram;

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.trace;
 
-import io.hotpair.engine.internal.node.StageObserver;
-import io.hotpair.engine.internal.node.StageObserver.Stage;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ports.StageObserver.Stage;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;

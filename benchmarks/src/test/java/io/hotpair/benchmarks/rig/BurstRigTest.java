@@ -3,7 +3,7 @@ package io.hotpair.benchmarks.rig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.process.CommandException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.hotpair.benchmarks.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

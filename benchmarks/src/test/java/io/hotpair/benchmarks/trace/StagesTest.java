@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.benchmarks.system.CountingService;
-import io.hotpair.engine.internal.node.StageObserver.Stage;
+import io.hotpair.engine.kernel.node.ports.StageObserver.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

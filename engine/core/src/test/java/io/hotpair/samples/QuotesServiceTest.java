@@ -2,7 +2,7 @@ package io.hotpair.samples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.util.ArrayDeque;

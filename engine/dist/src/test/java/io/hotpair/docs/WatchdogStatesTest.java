@@ -2,7 +2,7 @@ package io.hotpair.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
+import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -39,13 +39,17 @@ class ArchitectureTest {
           .should(new ShowOnlyUserTypes());
 
   @ArchTest
-  static final ArchRule productionShouldNotKnowTheSimulator =
+  static final ArchRule productionShouldNotKnowTheLaboratory =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.hotpair.engine.simulation..", "io.hotpair.engine.cli..")
+          .resideOutsideOfPackages(
+              "io.hotpair.benchmarks..",
+              "io.hotpair.engine.lab..",
+              "io.hotpair.engine.simulation..",
+              "io.hotpair.engine.cli..")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("io.hotpair.engine.simulation..");
+          .resideInAnyPackage("io.hotpair.engine.lab..", "io.hotpair.engine.simulation..");
 
   @ArchTest
   static final ArchRule simulatorShouldReadNoFilesAndUseNoNetwork =
@@ -57,41 +61,14 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "java.io", "java.nio.file..", "java.net..", "io.aeron..", "net.openhft..");
 
+  /** The kernel has no threads, sockets, files, clocks or settings, so the simulator can run it. */
   @ArchTest
-  static final ArchRule protocolShouldBePlainCode =
+  static final ArchRule kernelShouldBePlainCode =
       classes()
           .that()
-          .resideInAnyPackage(
-              "io.hotpair.engine.protocol..", "io.hotpair.engine.internal.protocol..")
-          .should()
-          .onlyDependOnClassesThat(
-              JavaClass.Predicates.resideInAnyPackage(
-                      "io.hotpair.engine.protocol..",
-                      "io.hotpair.engine.internal.protocol..",
-                      "java.lang..",
-                      "java.util",
-                      "java.util.function",
-                      "java.util.stream",
-                      "org.agrona.collections",
-                      "org.HdrHistogram")
-                  .or(DescribedPredicate.describe("EpochTable", ProtocolFreedom::isEpochTable)));
-
-  @ArchTest
-  static final ArchRule protocolShouldUseNoClockThreadOrRandomness =
-      noClasses()
-          .that()
-          .resideInAnyPackage(
-              "io.hotpair.engine.protocol..", "io.hotpair.engine.internal.protocol..")
-          .should()
-          .callMethodWhere(
-              DescribedPredicate.describe(
-                  "reads a clock", call -> ProtocolFreedom.isClock(call.getTarget().getFullName())))
-          .orShould()
-          .dependOnClassesThat()
-          .haveFullyQualifiedName("java.lang.Thread")
-          .orShould()
-          .dependOnClassesThat()
-          .haveSimpleNameEndingWith("Random");
+          .resideInAnyPackage(PlainCode.packages())
+          .and(DescribedPredicate.not(GENERATED))
+          .should(new PlainCode());
 
   @ArchTest
   static final ArchRule serviceContractShouldDependOnNothingOfHotpair =
@@ -104,45 +81,6 @@ class ArchitectureTest {
                   .and(
                       DescribedPredicate.not(
                           JavaClass.Predicates.resideInAPackage("io.hotpair.engine.service.."))));
-
-  @ArchTest
-  static final ArchRule pipelineShouldKnowNeitherAeronNorChronicle =
-      noClasses()
-          .that()
-          .resideInAnyPackage(
-              "io.hotpair.engine.pipeline..",
-              "io.hotpair.engine.internal.node..",
-              "io.hotpair.engine.internal.catchup..",
-              "io.hotpair.engine.internal.query..",
-              "io.hotpair.engine.internal.link..",
-              "io.hotpair.engine.internal.session..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("io.aeron..", "net.openhft..", "io.hotpair.transport..");
-
-  /** This rule lets the simulator run the production node code. */
-  @ArchTest
-  static final ArchRule nodeShouldUseNoClockThreadFileOrRandomness =
-      noClasses()
-          .that()
-          .resideInAnyPackage(
-              "io.hotpair.engine.internal.node..",
-              "io.hotpair.engine.internal.catchup..",
-              "io.hotpair.engine.internal.query..",
-              "io.hotpair.engine.internal.link..")
-          .should()
-          .callMethodWhere(
-              DescribedPredicate.describe(
-                  "reads a clock", call -> ProtocolFreedom.isClock(call.getTarget().getFullName())))
-          .orShould()
-          .dependOnClassesThat()
-          .haveFullyQualifiedName("java.lang.Thread")
-          .orShould()
-          .dependOnClassesThat()
-          .resideInAnyPackage("java.io..", "java.nio.file..", "java.time..")
-          .orShould()
-          .dependOnClassesThat()
-          .haveSimpleNameEndingWith("Random");
 
   @ArchTest
   static final ArchRule journalShouldNotKnowTransport =
@@ -186,7 +124,7 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage("io.hotpair.engine..", "io.hotpair.journal..")
           .and()
-          .resideOutsideOfPackages("io.hotpair.engine.drill..", "io.hotpair.engine.harness")
+          .resideOutsideOfPackages("io.hotpair.engine.lab.drill..", "io.hotpair.engine.lab.harness")
           .and()
           .doNotHaveSimpleName("DurableFiles")
           .should()
@@ -197,15 +135,4 @@ class ArchitectureTest {
                       call.getTarget()
                           .getFullName()
                           .startsWith("java.nio.file.Files.createDirectories")));
-
-  private static final class ProtocolFreedom {
-    private static boolean isEpochTable(JavaClass type) {
-      return type.getName().equals("io.hotpair.journal.EpochTable");
-    }
-
-    private static boolean isClock(String method) {
-      return method.startsWith("java.lang.System.nanoTime")
-          || method.startsWith("java.lang.System.currentTimeMillis");
-    }
-  }
 }

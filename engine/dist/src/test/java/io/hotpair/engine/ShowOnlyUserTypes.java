@@ -66,6 +66,7 @@ final class ShowOnlyUserTypes extends ArchCondition<JavaClass> {
 
   private static boolean isInternal(String packageName) {
     return packageName.startsWith("io.hotpair.engine.internal")
+        || packageName.startsWith("io.hotpair.engine.kernel")
         || packageName.startsWith("io.hotpair.transport")
         || packageName.startsWith("io.hotpair.journal");
   }

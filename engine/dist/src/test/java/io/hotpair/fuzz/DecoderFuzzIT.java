@@ -49,7 +49,7 @@ class DecoderFuzzIT {
       String.join(
           File.pathSeparator,
           "io.hotpair.engine.clearing.sbe.*",
-          "io.hotpair.engine.internal.state.sbe.*",
+          "io.hotpair.engine.kernel.state.sbe.*",
           "io.hotpair.engine.kv.sbe.*",
           "io.hotpair.engine.orderbook.sbe.*",
           "io.hotpair.engine.risk.sbe.*",

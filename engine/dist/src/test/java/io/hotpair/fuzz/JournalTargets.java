@@ -2,16 +2,16 @@ package io.hotpair.fuzz;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.JournalReader;
-import io.hotpair.journal.JournalScan;
-import io.hotpair.journal.Membership;
-import io.hotpair.journal.RecordWriter;
-import io.hotpair.journal.SkipTable;
-import io.hotpair.journal.SkipTable.Skip;
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.Membership;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.scan.JournalScan;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.text.JsonReader;
-import io.hotpair.engine.tools.Timestamps;
+import io.hotpair.engine.operator.inspect.Timestamps;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.hotpair.positions;
 
 import io.hotpair.engine.JvmOptions;
-import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,7 +3,7 @@ package io.hotpair.positions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -18,7 +18,23 @@ import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.hotpair.fuzz.MessageTargets;
 import io.hotpair.fuzz.Target;
-import io.hotpair.transport.FrameRejections.Reason;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameCheck;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.frame.FrameRejections.Reason;
+import io.hotpair.transport.frame.Reassembly;
+import io.hotpair.transport.keys.DatagramSeal;
+import io.hotpair.transport.keys.KeyRing;
+import io.hotpair.transport.keys.KnownClient;
+import io.hotpair.transport.keys.UnheardSenders;
+import io.hotpair.transport.keys.WireKey;
+import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.socket.DatagramKind;
+import io.hotpair.transport.socket.Gate;
+import io.hotpair.transport.socket.InboundStream;
+import io.hotpair.transport.socket.LifeFrame;
+import io.hotpair.transport.socket.RejectedDatagrams;
+import io.hotpair.transport.socket.Speakers;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -87,9 +103,10 @@ public final class TransportTargets {
   }
 
   /**
-   * The input is the datagrams of one stream. They are checked as {@link ReceiveEndpoint} checks
-   * them. Aeron's own code then inserts those of the first term into a term buffer and reads it,
-   * because the purpose of the checks is that this code never fails.
+   * The input is the datagrams of one stream. They are checked as {@link
+   * io.hotpair.transport.socket.ReceiveEndpoint} checks them. Aeron's own code then inserts those
+   * of the first term into a term buffer and reads it, because the purpose of the checks is that
+   * this code never fails.
    */
   private boolean receive(byte[] input) {
     UnsafeBuffer term = new UnsafeBuffer(new byte[TERM_MIN_LENGTH]);

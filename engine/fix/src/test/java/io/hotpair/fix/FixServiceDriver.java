@@ -1,13 +1,13 @@
 package io.hotpair.fix;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.AnswerOutput;
-import io.hotpair.engine.internal.session.BytesOperation;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.Session;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.BytesOperation;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.fix.FixOperation.Kind;
-import io.hotpair.journal.RecordFlyweight;
-import io.hotpair.journal.RecordLayout;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.OutputEncoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -18,7 +18,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

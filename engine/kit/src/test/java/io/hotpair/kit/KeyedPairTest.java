@@ -15,7 +15,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.KeyFile;
 import io.hotpair.engine.session.SessionName;
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.WireKey;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;

@@ -1,5 +1,13 @@
 package io.hotpair.journal;
 
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.segment.ForcedMark;
+import io.hotpair.journal.segment.SegmentHeader;
+import io.hotpair.journal.segment.SegmentId;
+import io.hotpair.journal.segment.SegmentMap;
+import io.hotpair.journal.segment.SegmentQueues;
+import io.hotpair.journal.segment.SegmentScanner;
+import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

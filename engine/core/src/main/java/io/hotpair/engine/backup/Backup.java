@@ -1,8 +1,8 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupManifests;
-import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.manifest.BackupManifests;
+import io.hotpair.journal.manifest.BackupSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile;
-import io.hotpair.journal.BackupFile.Log;
-import io.hotpair.journal.BackupManifest;
-import io.hotpair.journal.BackupManifestCodec;
-import io.hotpair.journal.BackupManifests;
-import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.LockFile;
-import io.hotpair.journal.NodeFiles;
+import io.hotpair.journal.directory.NodeFiles;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.LockFile;
+import io.hotpair.journal.manifest.BackupFile;
+import io.hotpair.journal.manifest.BackupFile.Log;
+import io.hotpair.journal.manifest.BackupManifest;
+import io.hotpair.journal.manifest.BackupManifestCodec;
+import io.hotpair.journal.manifest.BackupManifests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.SystemSettings.Link;
-import io.hotpair.engine.internal.output.OutputRecord;
-import io.hotpair.engine.internal.session.LinkSession;
-import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotPositions;
-import io.hotpair.journal.BackupFile;
-import io.hotpair.journal.BackupFile.Log;
-import io.hotpair.journal.BackupFile.Segment;
-import io.hotpair.journal.JournalScan;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.journal.manifest.BackupFile;
+import io.hotpair.journal.manifest.BackupFile.Log;
+import io.hotpair.journal.manifest.BackupFile.Segment;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

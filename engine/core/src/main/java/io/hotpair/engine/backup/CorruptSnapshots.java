@@ -1,7 +1,7 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotStore.Entry;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

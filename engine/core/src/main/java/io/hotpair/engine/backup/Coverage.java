@@ -1,9 +1,9 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile.Log;
-import io.hotpair.journal.BackupFile.Segment;
-import io.hotpair.journal.BackupFile.Snapshot;
-import io.hotpair.journal.BackupManifest;
+import io.hotpair.journal.manifest.BackupFile.Log;
+import io.hotpair.journal.manifest.BackupFile.Segment;
+import io.hotpair.journal.manifest.BackupFile.Snapshot;
+import io.hotpair.journal.manifest.BackupManifest;
 import java.util.ArrayList;
 import java.util.List;
 

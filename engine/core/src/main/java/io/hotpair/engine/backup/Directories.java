@@ -1,6 +1,6 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.manifest.BackupFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

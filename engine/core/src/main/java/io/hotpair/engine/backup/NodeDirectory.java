@@ -1,9 +1,9 @@
 package io.hotpair.engine.backup;
 
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
-import io.hotpair.journal.DurableFiles;
-import io.hotpair.journal.LockFile;
-import io.hotpair.journal.NodeFiles;
+import io.hotpair.journal.directory.NodeFiles;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

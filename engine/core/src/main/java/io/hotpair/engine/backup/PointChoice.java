@@ -1,11 +1,11 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile;
-import io.hotpair.journal.BackupFile.Segment;
-import io.hotpair.journal.BackupManifest;
-import io.hotpair.journal.BackupManifests;
-import io.hotpair.journal.BackupSelection;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.manifest.BackupFile;
+import io.hotpair.journal.manifest.BackupFile.Segment;
+import io.hotpair.journal.manifest.BackupManifest;
+import io.hotpair.journal.manifest.BackupManifests;
+import io.hotpair.journal.manifest.BackupSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.watchdog.RestoredRegister;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

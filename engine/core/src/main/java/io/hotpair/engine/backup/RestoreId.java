@@ -1,8 +1,8 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.Lineage;
-import io.hotpair.journal.BackupManifest;
+import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.journal.manifest.BackupManifest;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile.Log;
-import io.hotpair.journal.BackupFile.Segment;
-import io.hotpair.journal.BackupFile.Snapshot;
-import io.hotpair.journal.BackupManifest;
-import io.hotpair.journal.BackupScan;
-import io.hotpair.journal.JournalScan;
+import io.hotpair.journal.manifest.BackupFile.Log;
+import io.hotpair.journal.manifest.BackupFile.Segment;
+import io.hotpair.journal.manifest.BackupFile.Snapshot;
+import io.hotpair.journal.manifest.BackupManifest;
+import io.hotpair.journal.scan.BackupScan;
+import io.hotpair.journal.scan.JournalScan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.RecordFlyweight;
-import io.hotpair.journal.RecordLayout;
-import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;

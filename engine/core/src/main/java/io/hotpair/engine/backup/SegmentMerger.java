@@ -1,7 +1,7 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile.Segment;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.manifest.BackupFile.Segment;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.journal.BackupFile.Log;
-import io.hotpair.journal.BackupFile.Segment;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.manifest.BackupFile.Log;
+import io.hotpair.journal.manifest.BackupFile.Segment;
+import io.hotpair.journal.record.RecordFlyweight;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

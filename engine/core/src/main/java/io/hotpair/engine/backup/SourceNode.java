@@ -2,12 +2,13 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.snapshot.Baseline;
+import io.hotpair.engine.internal.snapshot.BaselineFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
-import io.hotpair.journal.BackupManifest;
+import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.JournalReader;
-import io.hotpair.journal.NodeFiles;
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.NodeFiles;
+import io.hotpair.journal.manifest.BackupManifest;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.channels.FileChannel;
@@ -77,7 +78,7 @@ final class SourceNode {
   }
 
   Baseline baseline() {
-    return Baseline.read(new SnapshotStore(directory));
+    return BaselineFile.read(new SnapshotStore(directory));
   }
 
   BackupManifest.Source identity() {

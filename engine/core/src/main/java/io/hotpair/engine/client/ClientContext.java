@@ -6,7 +6,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.session.SessionName;
-import io.hotpair.transport.ClientTransport;
+import io.hotpair.transport.streams.ClientTransport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 

@@ -3,7 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.output.OutputMerge;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
 import java.nio.file.Path;
 import org.agrona.ErrorHandler;
 

@@ -5,7 +5,7 @@ import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.engine.session.NamedSession;
-import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;

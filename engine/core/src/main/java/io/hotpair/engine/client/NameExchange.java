@@ -1,12 +1,12 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.internal.session.NameClaim;
-import io.hotpair.engine.internal.session.NameReply;
-import io.hotpair.engine.internal.session.NameRequest;
-import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.kernel.client.NameClaim;
+import io.hotpair.engine.kernel.state.NameReply;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSessionListener;
 import io.hotpair.engine.session.SessionName;
-import io.hotpair.transport.IngressPublisher;
+import io.hotpair.transport.message.IngressPublisher;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.transport.IngressPublisher;
-import io.hotpair.transport.SendResult;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.IngressPublisher;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.internal.client.RetransmitPolicy;
-import io.hotpair.engine.internal.session.AnswerBuffers;
+import io.hotpair.engine.kernel.client.RetransmitPolicy;
+import io.hotpair.engine.kernel.state.AnswerBuffers;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 

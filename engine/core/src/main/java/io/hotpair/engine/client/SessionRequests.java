@@ -1,14 +1,14 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.client.AnswerAckPolicy;
-import io.hotpair.engine.internal.session.Generations;
+import io.hotpair.engine.kernel.client.AnswerAckPolicy;
+import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
-import io.hotpair.transport.ClientTransport;
-import io.hotpair.transport.IngressHandler;
-import io.hotpair.transport.IngressPublisher;
-import io.hotpair.transport.SendResult;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.IngressPublisher;
+import io.hotpair.transport.streams.ClientTransport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;

@@ -14,7 +14,7 @@ import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;

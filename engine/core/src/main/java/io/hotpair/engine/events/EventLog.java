@@ -2,7 +2,7 @@ package io.hotpair.engine.events;
 
 import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.internal.threads.CallbackThreads;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,15 +1,15 @@
 package io.hotpair.engine.replay;
 
-import io.hotpair.engine.internal.session.AnswerOutput;
-import io.hotpair.engine.internal.session.RecordPlayer;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.Session;
-import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.RecordPlayer;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.hotpair.engine.replay;
 
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.JournalScan;
-import io.hotpair.journal.RecordFlyweight;
-import io.hotpair.journal.SegmentArchive;
-import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.scan.JournalScan;
+import io.hotpair.journal.writer.SegmentArchive;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

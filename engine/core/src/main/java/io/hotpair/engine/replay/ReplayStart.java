@@ -1,10 +1,10 @@
 package io.hotpair.engine.replay;
 
-import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.NewerSnapshotException;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.JournalException;
 import java.nio.file.Path;
 import java.util.Optional;

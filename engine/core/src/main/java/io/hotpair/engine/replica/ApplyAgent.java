@@ -2,8 +2,8 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.snapshot.CorruptSnapshotException;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import org.agrona.concurrent.Agent;
 
 /** The duty cycle that applies committed records to the service. */

@@ -1,6 +1,6 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.kernel.node.Node;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;

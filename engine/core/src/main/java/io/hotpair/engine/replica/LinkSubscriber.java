@@ -6,13 +6,14 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.ClusterFinder;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.host.Host;
-import io.hotpair.engine.internal.link.LinkStream;
-import io.hotpair.engine.internal.output.LinkHolds;
-import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.transport.ClientTransport;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.FrameRejections;
+import io.hotpair.engine.kernel.node.links.LinkStream;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.ClientTransport;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
@@ -50,7 +51,9 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
    */
   LinkSubscriber(Source source, String taker, Aeron aeron) {
     this.source = source;
-    followerId = LinkHolds.newFollowerId(LinkHolds.nameOf(source.stream(), taker));
+    followerId =
+        LinkHolds.newFollowerId(
+            LinkHolds.nameOf(source.stream(), taker), ThreadLocalRandom.current().nextLong());
     transport =
         ClientTransport.launchFollower(
             aeron,

@@ -1,9 +1,9 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.output.LaggingFeeds;
-import io.hotpair.engine.internal.output.LinkHolds;
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.outputs.LaggingFeeds;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 

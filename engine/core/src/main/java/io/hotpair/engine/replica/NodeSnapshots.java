@@ -1,9 +1,6 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.RetentionPolicy;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.HeapGuard;
@@ -12,15 +9,18 @@ import io.hotpair.engine.internal.snapshot.OutputRebuilder;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.Retention;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
-import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
-import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
-import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 

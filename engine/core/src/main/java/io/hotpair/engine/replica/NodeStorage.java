@@ -1,11 +1,11 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.SetAside;
+import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

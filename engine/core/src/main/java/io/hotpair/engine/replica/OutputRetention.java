@@ -2,10 +2,10 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordFlyweight;
-import io.hotpair.journal.SegmentUsage;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentUsage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

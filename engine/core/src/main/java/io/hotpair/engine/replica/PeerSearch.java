@@ -2,12 +2,12 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.repair.RepairProbe;
-import io.hotpair.journal.Membership;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.ControlListener;
-import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.journal.directory.Membership;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.streams.ControlListener;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 

@@ -1,6 +1,6 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 

@@ -1,8 +1,8 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.Notice;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.SharedRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import java.util.List;

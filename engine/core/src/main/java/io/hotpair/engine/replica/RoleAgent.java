@@ -2,7 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.IsolatedFaults;
-import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

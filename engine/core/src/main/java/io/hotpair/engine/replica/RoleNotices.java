@@ -2,7 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.kernel.model.NodeRole;
 import java.net.InetSocketAddress;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.hotpair.engine.internal.warmup.ScratchClients;
 import io.hotpair.engine.internal.warmup.ScratchSettings;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;

@@ -3,7 +3,7 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.counters.NodeCounters;
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,13 +2,13 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.internal.repair.RepairTrigger;
-import io.hotpair.engine.internal.snapshot.CorruptSnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.SetAside;
+import io.hotpair.journal.directory.SetAside;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.internal.node.StoredRegister;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalException;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;

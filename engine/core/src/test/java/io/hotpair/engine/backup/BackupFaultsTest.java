@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.journal.BackupSelection;
-import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.manifest.BackupSelection;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.JournalScan;
+import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

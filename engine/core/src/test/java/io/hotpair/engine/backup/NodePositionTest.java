@@ -3,8 +3,8 @@ package io.hotpair.engine.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.hotpair.engine.internal.node.NodeState;
 import io.hotpair.engine.internal.status.NodeStatus;
+import io.hotpair.engine.kernel.node.membership.NodeState;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

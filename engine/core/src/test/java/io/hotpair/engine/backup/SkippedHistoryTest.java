@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.OutputRebuilder;
-import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.replay.JournalReplay;
-import io.hotpair.journal.SkipTable;
-import io.hotpair.journal.SkipTable.Skip;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.kernel.state.LinkSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.engine.internal.output.OutputRecords;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.outputs.OutputRecords;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

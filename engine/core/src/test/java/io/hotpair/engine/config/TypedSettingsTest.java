@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.samples.SettingsSample;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.operator.MoveRequests;
-import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
-import io.hotpair.engine.internal.node.ScriptedService;
+import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordWriter;
-import io.hotpair.journal.SegmentUsage;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -17,7 +17,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.samples.TallyService;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.samples.TallyService;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;

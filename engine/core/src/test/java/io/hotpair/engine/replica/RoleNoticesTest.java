@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.kernel.model.NodeRole;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.hotpair.engine.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.host.Host;
-import io.hotpair.transport.ClientTransport;
-import io.hotpair.transport.FrameRejections;
-import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.streams.ClientTransport;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;

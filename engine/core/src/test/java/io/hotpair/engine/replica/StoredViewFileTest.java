@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.JournalException;

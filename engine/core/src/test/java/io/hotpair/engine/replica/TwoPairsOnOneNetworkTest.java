@@ -8,7 +8,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.samples.TallyService;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.clearing;
 
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.orderbook.ExecutionReader;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.service.Outputs;

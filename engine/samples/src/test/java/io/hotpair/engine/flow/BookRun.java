@@ -1,6 +1,6 @@
 package io.hotpair.engine.flow;
 
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.OrderReportDecoder;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.kv;
 
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kv.sbe.AnswerDecoder;
 import io.hotpair.engine.kv.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kv.sbe.Status;

@@ -3,8 +3,8 @@ package io.hotpair.engine.orderbook;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.orderbook.sbe.OrderType;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.orderbook.sbe.OrderType;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.hotpair.engine.orderbook;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;

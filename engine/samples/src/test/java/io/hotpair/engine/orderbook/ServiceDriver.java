@@ -1,6 +1,6 @@
 package io.hotpair.engine.orderbook;
 
-import io.hotpair.engine.internal.session.BytesOperation;
+import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.orderbook.sbe.BooleanType;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.OrderReportDecoder;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.clearing.ClearingService;
-import io.hotpair.engine.internal.session.AnswerOutput;
-import io.hotpair.engine.internal.session.BytesOperation;
-import io.hotpair.engine.internal.session.LinkSession;
-import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.BytesOperation;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.orderbook.sbe.ExecutionEncoder;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;

@@ -1,13 +1,13 @@
 package io.hotpair.engine.replay;
 
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.sbe.SessionOpenedEncoder;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;

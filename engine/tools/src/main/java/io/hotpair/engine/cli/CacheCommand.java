@@ -1,6 +1,7 @@
 package io.hotpair.engine.cli;
 
-import io.hotpair.engine.harness.ClassArchive;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.lab.harness.ClassArchive;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Path;

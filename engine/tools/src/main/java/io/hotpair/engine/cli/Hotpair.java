@@ -1,7 +1,34 @@
 package io.hotpair.engine.cli;
 
+import io.hotpair.engine.command.OneLineErrors;
+import io.hotpair.engine.lab.commands.CheckCommand;
+import io.hotpair.engine.lab.commands.DrillCommand;
+import io.hotpair.engine.lab.commands.LoadCommand;
+import io.hotpair.engine.lab.commands.MatrixCommand;
+import io.hotpair.engine.lab.commands.SimulateCommand;
+import io.hotpair.engine.lab.commands.SoakCommand;
+import io.hotpair.engine.lab.commands.TrialCommand;
+import io.hotpair.engine.operator.commands.AcceptCommand;
+import io.hotpair.engine.operator.commands.BackupCommand;
+import io.hotpair.engine.operator.commands.ConsoleCommand;
+import io.hotpair.engine.operator.commands.DrainCommand;
+import io.hotpair.engine.operator.commands.FollowCommand;
+import io.hotpair.engine.operator.commands.KeyCommand;
+import io.hotpair.engine.operator.commands.MoveCommand;
+import io.hotpair.engine.operator.commands.NodeCommand;
+import io.hotpair.engine.operator.commands.PlanCommand;
+import io.hotpair.engine.operator.commands.PromoteCommand;
+import io.hotpair.engine.operator.commands.RestoreCommand;
+import io.hotpair.engine.operator.commands.RulesCommand;
+import io.hotpair.engine.operator.commands.SettingsCommand;
+import io.hotpair.engine.operator.commands.ShadowCommand;
+import io.hotpair.engine.operator.commands.SkipCommand;
+import io.hotpair.engine.operator.commands.SnapshotCommand;
+import io.hotpair.engine.operator.commands.StatusCommand;
+import io.hotpair.engine.operator.commands.WatchdogCommand;
+import io.hotpair.engine.operator.commands.WireCommand;
+import io.hotpair.engine.operator.inspect.JournalCommand;
 import io.hotpair.engine.process.CompilerPriority;
-import io.hotpair.engine.tools.JournalCommand;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +121,7 @@ public final class Hotpair {
   }
 
   /** Runs a command and returns its exit code. Each error is printed as one line. */
-  static int execute(PrintWriter out, PrintWriter err, String... arguments) {
+  public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
     boolean isServing = arguments.length > 0 && SERVING.contains(arguments[0]);
     CommandLine command =
         (isServing ? new CommandLine(new Serving()) : commandLine())

@@ -1,7 +1,7 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.Durability;
-import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.kernel.node.membership.Durability;
 import java.util.Set;
 import java.util.function.Consumer;
 

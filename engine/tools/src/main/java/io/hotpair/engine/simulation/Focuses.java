@@ -2,7 +2,7 @@ package io.hotpair.engine.simulation;
 
 import static io.hotpair.engine.simulation.Focus.detectedBy;
 
-import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.kernel.node.membership.Durability;
 
 /** Maps each injected bug to its {@link Focus}. */
 final class Focuses {

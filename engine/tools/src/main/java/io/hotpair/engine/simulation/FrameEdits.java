@@ -1,14 +1,14 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.Promise;
+import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.OutputPackReader;
-import io.hotpair.journal.OutputPackWriter;
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.transport.sbe.AckDecoder;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;

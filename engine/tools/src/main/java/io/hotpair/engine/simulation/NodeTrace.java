@@ -1,9 +1,9 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.NodeEvents;
-import io.hotpair.engine.internal.node.NodeState;
-import io.hotpair.engine.internal.output.OutputRecord;
-import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.NodeState;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.protocol.View;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,8 +1,8 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
-import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.watchdog.Blocker;
-import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
-import io.hotpair.engine.internal.protocol.watchdog.PromotionPlan;
-import io.hotpair.engine.internal.protocol.watchdog.Reason;
-import io.hotpair.engine.internal.protocol.watchdog.Remedy;
-import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
+import io.hotpair.engine.kernel.watchdog.status.Blocker;
+import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.PromotionPlan;
+import io.hotpair.engine.kernel.watchdog.status.Reason;
+import io.hotpair.engine.kernel.watchdog.status.Remedy;
+import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.RegistrationTimings;
-import io.hotpair.engine.internal.node.Durability;
-import io.hotpair.engine.internal.node.PipelineSettings;
-import io.hotpair.engine.internal.node.ProtocolSettings;
-import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
-import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
+import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,12 +1,12 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
-import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
-import io.hotpair.engine.internal.protocol.watchdog.Roster;
-import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.PromiseDecoder;
 

@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.ProcessIds;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
-import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.kernel.model.ProcessIds;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.WireVersions;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.client.AnswerAckPolicy;
 import io.hotpair.engine.internal.client.Following;
-import io.hotpair.engine.internal.client.RetransmitPolicy;
-import io.hotpair.engine.internal.session.NameRequest;
+import io.hotpair.engine.kernel.client.AnswerAckPolicy;
+import io.hotpair.engine.kernel.client.RetransmitPolicy;
+import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.NameAction;
-import io.hotpair.transport.AnswerAdapter;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.FrameReceiver;
-import io.hotpair.transport.IngressPublisher;
-import io.hotpair.transport.SendResult;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerAdapter;
+import io.hotpair.transport.message.FrameReceiver;
+import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;

@@ -1,14 +1,14 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
-import io.hotpair.engine.internal.node.StoredRegister;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.record.EpochTable;
 
 /** One process's access to the MEMBERSHIP and VIEW files of a simulated directory. */
 final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store {

@@ -1,9 +1,9 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.journal.EpochTable;
-import io.hotpair.journal.RecordCheck;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordFlyweight;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

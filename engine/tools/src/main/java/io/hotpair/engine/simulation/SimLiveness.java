@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import java.util.ArrayList;
 import java.util.List;
 

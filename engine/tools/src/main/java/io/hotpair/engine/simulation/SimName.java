@@ -1,8 +1,8 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.session.NameClaim;
-import io.hotpair.engine.internal.session.NameReply;
-import io.hotpair.engine.internal.session.NameRequest;
+import io.hotpair.engine.kernel.client.NameClaim;
+import io.hotpair.engine.kernel.state.NameReply;
+import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.NamedSessionListener;
 import io.hotpair.engine.session.SessionName;

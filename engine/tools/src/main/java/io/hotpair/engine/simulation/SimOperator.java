@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.watchdog.AwaitedNode;
-import io.hotpair.engine.internal.protocol.watchdog.Blocker;
-import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
-import io.hotpair.engine.internal.protocol.watchdog.Remedy;
-import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
+import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
+import io.hotpair.engine.kernel.watchdog.status.Blocker;
+import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.Remedy;
+import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.transport.IngressHandler;
-import io.hotpair.transport.IngressPublisher;
+import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.IngressPublisher;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 

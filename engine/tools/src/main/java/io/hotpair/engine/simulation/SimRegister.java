@@ -2,13 +2,13 @@ package io.hotpair.engine.simulation;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.watchdog.NodeListRule;
-import io.hotpair.engine.internal.protocol.watchdog.Register;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastSeen;
+import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.views.NodeListRule;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.frame.ClusterId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.repair.RepairProbe;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.ControlAdapter;
-import io.hotpair.transport.FrameReceiver;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.message.ControlAdapter;
+import io.hotpair.transport.message.FrameReceiver;
 
 /**
  * Simulates corruption of one node's fsynced data, and the repair of that data (B3). This class

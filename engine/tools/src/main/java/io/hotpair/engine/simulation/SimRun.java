@@ -1,7 +1,7 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.sbe.QueryDecoder;
 import java.util.ArrayList;
 import java.util.List;

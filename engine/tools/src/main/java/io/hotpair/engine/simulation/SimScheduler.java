@@ -1,7 +1,7 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.placement.PrimaryScheduler;
-import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
+import io.hotpair.engine.kernel.watchdog.placement.PrimaryScheduler;
+import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.FrameSink;
-import io.hotpair.transport.SendResult;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.SendResult;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

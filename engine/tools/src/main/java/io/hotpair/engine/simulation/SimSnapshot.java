@@ -1,13 +1,13 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.Session;
-import io.hotpair.engine.internal.snapshot.SnapshotHeader;
-import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
-import io.hotpair.engine.internal.snapshot.StateSnapshot;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.service.SnapshotOutput;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.record.EpochTable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.link.LinkStream;
-import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.engine.internal.output.OutputRecord;
-import io.hotpair.journal.RecordLayout;
-import io.hotpair.journal.RecordWriter;
+import io.hotpair.engine.kernel.node.links.LinkStream;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.OutputEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.ByteOrder;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.StoredView;
+import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.protocol.Member;
 
 /**

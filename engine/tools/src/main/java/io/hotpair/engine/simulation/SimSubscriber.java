@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.output.OutputInbox;
-import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.engine.internal.output.OutputRecord;
-import io.hotpair.journal.OutputPackReader;
-import io.hotpair.transport.IngressPublisher;
+import io.hotpair.engine.kernel.outputs.OutputInbox;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;

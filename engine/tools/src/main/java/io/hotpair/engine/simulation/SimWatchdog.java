@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
-import io.hotpair.engine.internal.protocol.watchdog.Roster;
-import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
+import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;

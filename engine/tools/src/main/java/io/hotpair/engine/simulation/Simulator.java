@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.kernel.model.Ballot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.watchdog.TableSize;
-import io.hotpair.engine.internal.session.ClosedSessions;
-import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.state.ClosedSessions;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.watchdog.status.TableSize;
 import io.hotpair.engine.protocol.Member;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

@@ -1,18 +1,18 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.DigestLog;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.session.AnswerOutput;
-import io.hotpair.engine.internal.session.RecordPlayer;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.snapshot.SnapshotChunk;
-import io.hotpair.engine.internal.snapshot.SnapshotTransfers;
-import io.hotpair.engine.internal.snapshot.StateSnapshot;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.pipeline.DigestLog;
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.RecordPlayer;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordFlyweight;
 import java.util.List;
 
 /**

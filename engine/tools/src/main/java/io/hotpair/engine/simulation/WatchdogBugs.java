@@ -1,16 +1,16 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
-import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.PromiseDecoder;

@@ -1,11 +1,11 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.watchdog.Blocker;
-import io.hotpair.engine.internal.protocol.watchdog.BlockerTexts;
-import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
-import io.hotpair.engine.internal.protocol.watchdog.Reason;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
+import io.hotpair.engine.kernel.watchdog.status.Blocker;
+import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
+import io.hotpair.engine.kernel.watchdog.status.GrantReason;
+import io.hotpair.engine.kernel.watchdog.status.Reason;
+import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.protocol.View;
 import java.util.HashMap;
 import java.util.Map;

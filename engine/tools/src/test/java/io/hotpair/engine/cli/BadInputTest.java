@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.process.FreePorts;
-import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.Membership;
+import io.hotpair.journal.directory.Membership;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.harness.JavaCommand;
-import io.hotpair.engine.harness.Polling;
+import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.engine.process.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

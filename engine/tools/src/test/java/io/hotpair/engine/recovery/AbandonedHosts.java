@@ -2,8 +2,8 @@ package io.hotpair.engine.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -2,8 +2,8 @@ package io.hotpair.engine.recovery;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notice;
-import io.hotpair.engine.harness.EventTail;
-import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.process.EventTail;
+import io.hotpair.engine.process.LoggedEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.journal.Journal;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.frame.ClusterId;
 import org.agrona.concurrent.NanoClock;
 
 /**

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.output.FollowRequest;
-import io.hotpair.transport.IngressHandler;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.outputs.FollowRequest;
+import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;

@@ -1,14 +1,14 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.PeerTable;
-import io.hotpair.engine.internal.node.ReplicaProtocol;
-import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.wire.TimelineField;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.PeerTable;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.journal.Journal;
-import io.hotpair.transport.ControlPublisher;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.EnumMap;

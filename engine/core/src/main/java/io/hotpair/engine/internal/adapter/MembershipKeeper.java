@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.internal.node.FollowedRegister;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.StoredRegister;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.FollowedRegister;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.transport.frame.ClusterId;
 
 /**
  * Stores the id of the watchdog register that the node follows, and the version of the last view

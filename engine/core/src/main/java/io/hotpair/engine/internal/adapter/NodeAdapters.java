@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.transport.IngressHandler;
-import io.hotpair.transport.NodeHandlers;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.streams.NodeHandlers;
 import org.agrona.CloseHelper;
 
 /**

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.session.Generations;
-import io.hotpair.transport.IngressHandler;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.Generations;
+import io.hotpair.transport.message.IngressHandler;
 import org.agrona.DirectBuffer;
 
 /**

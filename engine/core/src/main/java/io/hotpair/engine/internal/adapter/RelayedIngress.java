@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.aeron.logbuffer.ControlledFragmentHandler;
-import io.hotpair.engine.internal.node.RelayInbox;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.FrameRejections;
-import io.hotpair.transport.IngressAdapter;
-import io.hotpair.transport.IngressHandler;
+import io.hotpair.engine.kernel.node.RelayInbox;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.message.IngressHandler;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,8 +2,8 @@ package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.engine.internal.node.FollowedTimeline;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import java.util.concurrent.TimeUnit;
 
 /** Reports that a node's timeline is abandoned, or conflicts with a peer's timeline (R2, L2). */

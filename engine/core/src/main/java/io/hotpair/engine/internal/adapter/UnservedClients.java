@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.client;
 
-import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.frame.ClusterId;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.client;
 
-import io.hotpair.engine.internal.output.OutputInbox;
-import io.hotpair.engine.internal.output.OutputMerge;
-import io.hotpair.transport.ClientTransport;
-import io.hotpair.transport.SendResult;
+import io.hotpair.engine.kernel.outputs.OutputInbox;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.ClientTransport;
 import org.agrona.DirectBuffer;
 
 /**

@@ -2,8 +2,8 @@ package io.hotpair.engine.internal.counters;
 
 import io.aeron.Aeron;
 import io.aeron.Counter;
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.protocol.View;
 import org.agrona.concurrent.status.AtomicCounter;
 

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.host;
 
-import io.hotpair.transport.KnownClient;
-import io.hotpair.transport.KnownClient.Owners;
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.KnownClient;
+import io.hotpair.transport.keys.KnownClient.Owners;
+import io.hotpair.transport.keys.WireKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

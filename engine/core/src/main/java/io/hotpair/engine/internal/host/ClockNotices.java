@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

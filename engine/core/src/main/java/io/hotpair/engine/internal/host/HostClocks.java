@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.host;
 
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.util.Arrays;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;

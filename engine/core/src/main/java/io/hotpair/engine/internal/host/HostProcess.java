@@ -4,7 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.threads.CloseOnce;
-import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.host;
 import io.hotpair.engine.config.IdlePolicy;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;

@@ -3,9 +3,9 @@ package io.hotpair.engine.internal.host;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.hotpair.journal.DurableFiles;
-import io.hotpair.transport.KeyRing;
-import io.hotpair.transport.WireKey;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.transport.keys.KeyRing;
+import io.hotpair.transport.keys.WireKey;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;

@@ -3,10 +3,10 @@ package io.hotpair.engine.internal.host;
 import io.aeron.exceptions.StorageSpaceException;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.transport.BufferNeed;
-import io.hotpair.transport.ClientRoomEvent;
-import io.hotpair.transport.HostNameEvent;
-import io.hotpair.transport.KeyEvent;
+import io.hotpair.transport.channel.HostNameEvent;
+import io.hotpair.transport.keys.KeyEvent;
+import io.hotpair.transport.memory.BufferNeed;
+import io.hotpair.transport.memory.ClientRoomEvent;
 
 /** Writes non-fatal network errors to the event log. Thread-safe. */
 public final class NetworkWarnings {

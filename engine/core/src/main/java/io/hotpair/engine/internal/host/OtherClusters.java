@@ -2,8 +2,8 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.ClusterListener;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.ClusterListener;
 
 /**
  * Reports, once, that another cluster uses the same multicast group and ports. The two clusters

@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.frame.FrameRejections;
 import java.util.function.IntConsumer;
 
 /** Reports, once, that another process uses an incompatible wire protocol version. */

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.host;
 
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.kernel.model.StorageIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.transport.Topology;
-import io.hotpair.transport.TopologyBuilder;
 import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.channel.TopologyBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

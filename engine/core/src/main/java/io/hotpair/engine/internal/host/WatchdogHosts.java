@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;

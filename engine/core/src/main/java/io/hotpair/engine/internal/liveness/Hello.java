@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.liveness;
 
-import io.hotpair.transport.KeyRing;
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.KeyRing;
+import io.hotpair.transport.keys.WireKey;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.liveness;
 
-import io.hotpair.transport.KeyRing;
-import io.hotpair.transport.UncachedHostLookup;
+import io.hotpair.transport.channel.UncachedHostLookup;
+import io.hotpair.transport.keys.KeyRing;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.liveness;
 
 import com.sun.jna.Memory;
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.WireKey;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

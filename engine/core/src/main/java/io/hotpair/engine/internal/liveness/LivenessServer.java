@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.liveness;
 
-import io.hotpair.transport.KeyRing;
+import io.hotpair.transport.keys.KeyRing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.operator;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
+import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.operator;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import java.nio.file.Path;
 
 /**

@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.repair;
 
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
 import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.ControlHandler;
+import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WireRole;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.repair;
 
-import io.hotpair.engine.internal.node.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.View;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,11 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.Baseline;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,12 +1,14 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
-import io.hotpair.engine.internal.state.sbe.MessageHeaderEncoder;
-import io.hotpair.engine.internal.state.sbe.SnapshotEndDecoder;
-import io.hotpair.engine.internal.state.sbe.SnapshotEndEncoder;
-import io.hotpair.engine.internal.state.sbe.SnapshotHeaderDecoder;
-import io.hotpair.engine.internal.state.sbe.SnapshotHeaderEncoder;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.kernel.state.sbe.MessageHeaderEncoder;
+import io.hotpair.engine.kernel.state.sbe.SnapshotEndDecoder;
+import io.hotpair.engine.kernel.state.sbe.SnapshotEndEncoder;
+import io.hotpair.engine.kernel.state.sbe.SnapshotHeaderDecoder;
+import io.hotpair.engine.kernel.state.sbe.SnapshotHeaderEncoder;
+import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
 import org.agrona.ExpandableArrayBuffer;
 

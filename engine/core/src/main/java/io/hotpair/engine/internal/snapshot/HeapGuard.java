@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.state.SnapshotException;
 import java.lang.ref.SoftReference;
 
 /**

@@ -1,11 +1,13 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.SkipTable;
-import io.hotpair.journal.SkipTable.Skip;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

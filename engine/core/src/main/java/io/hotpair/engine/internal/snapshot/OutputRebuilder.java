@@ -1,9 +1,10 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.RecordFlyweight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

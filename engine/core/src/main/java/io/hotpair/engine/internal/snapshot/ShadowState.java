@@ -1,13 +1,15 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.session.AnswerOutput;
-import io.hotpair.engine.internal.session.RecordPlayer;
-import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.RecordPlayer;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordFlyweight;
 import java.util.function.LongConsumer;
 
 /**

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.zip.CRC32C;
 

@@ -1,13 +1,16 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.SnapshotRules;
-import io.hotpair.engine.internal.state.sbe.ClosedSessionsDecoder;
-import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
-import io.hotpair.engine.internal.state.sbe.OutputStreamsDecoder;
-import io.hotpair.engine.internal.state.sbe.SessionStateDecoder;
-import io.hotpair.engine.internal.state.sbe.StateEndDecoder;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.SnapshotRules;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
+import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
+import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
+import io.hotpair.engine.kernel.state.sbe.StateEndDecoder;
 import io.hotpair.engine.service.SnapshotInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;

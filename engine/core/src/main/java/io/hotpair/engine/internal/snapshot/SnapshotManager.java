@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

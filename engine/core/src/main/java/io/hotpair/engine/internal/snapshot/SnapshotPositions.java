@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
-import io.hotpair.engine.internal.state.sbe.OutputStreamsDecoder;
-import io.hotpair.engine.internal.state.sbe.SessionStateDecoder;
-import io.hotpair.engine.internal.state.sbe.StateEndDecoder;
+import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
+import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
+import io.hotpair.engine.kernel.state.sbe.StateEndDecoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ public final class SnapshotPositions {
    * Reads the positions from a snapshot file. Only the frames that precede the service's state are
    * read.
    *
-   * @throws SnapshotException if those frames are corrupt.
+   * @throws io.hotpair.engine.kernel.state.SnapshotException if those frames are corrupt.
    */
   public static SnapshotPositions read(Path snapshot) throws IOException {
     SnapshotPositions positions = new SnapshotPositions();

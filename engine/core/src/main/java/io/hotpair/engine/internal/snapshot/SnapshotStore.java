@@ -1,11 +1,15 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.journal.BackupManifests;
-import io.hotpair.journal.BackupSelection;
-import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.DurableFiles;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.engine.kernel.state.Baseline;
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.manifest.BackupManifests;
+import io.hotpair.journal.manifest.BackupSelection;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -136,7 +140,7 @@ public final class SnapshotStore {
 
   /** Updates the baseline. {@code base} is the snapshot from which the node starts, or null. */
   public void onStart(SnapshotFile base) {
-    baseline = Baseline.update(this, base);
+    baseline = BaselineFile.update(this, base);
   }
 
   /** Returns the baseline as of {@link #onStart}. Thread-safe. */

@@ -1,5 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.ref.SoftReference;
 import java.util.function.Supplier;

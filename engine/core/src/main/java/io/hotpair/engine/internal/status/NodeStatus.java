@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.status;
 
-import io.hotpair.engine.internal.node.NodeState;
+import io.hotpair.engine.kernel.node.membership.NodeState;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.warmup;
 
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.PeerOutput;
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
+import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.warmup;
 
-import io.hotpair.engine.internal.node.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
 
 /** Ignores the events of a temporary node, except that a divergence throws an exception. */
 public final class QuietEvents implements NodeEvents {

@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.warmup;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

@@ -7,7 +7,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.KeyFile;
 import io.hotpair.engine.internal.host.TopologySettings;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;

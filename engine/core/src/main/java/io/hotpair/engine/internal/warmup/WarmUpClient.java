@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.warmup;
 
-import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.frame.ClusterId;
 import java.util.Set;
 import java.util.TreeSet;
 

@@ -2,11 +2,11 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.internal.operator.DecisionRequests.Decider;
 import io.hotpair.engine.internal.operator.DecisionRequests.Plan;
-import io.hotpair.engine.internal.protocol.watchdog.AcceptancePlan;
-import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
-import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision.Kind;
-import io.hotpair.engine.internal.protocol.watchdog.OperatorTexts;
-import io.hotpair.engine.internal.protocol.watchdog.PromotionPlan;
+import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
+import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.OperatorDecision.Kind;
+import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
+import io.hotpair.engine.kernel.watchdog.status.PromotionPlan;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;

@@ -2,8 +2,8 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.operator.OperatorRequests;
-import io.hotpair.engine.internal.protocol.placement.PrimaryScheduler;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.engine.kernel.watchdog.placement.PrimaryScheduler;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.Channels;

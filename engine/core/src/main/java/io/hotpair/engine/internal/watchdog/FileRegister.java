@@ -1,17 +1,17 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.internal.host.StorageIdentityReader;
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.watchdog.Register;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.watchdog.RegisterFile.StorageIdentityFinder;
 import io.hotpair.engine.internal.watchdog.RegisterLayout.Header;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastSeen;
+import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.DurableFiles;
-import io.hotpair.journal.LockFile;
-import io.hotpair.transport.ClusterId;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.LockFile;
+import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.wire.TimelineField;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 
 /** Decodes heartbeat frames into a {@link NodeReport}, without allocating. */

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.engine.kernel.model.LastSeen;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.Flushable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

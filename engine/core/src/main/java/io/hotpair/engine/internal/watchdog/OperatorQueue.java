@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.protocol.View;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,15 +1,15 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.engine.internal.protocol.watchdog.NodeListRule;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.watchdog.RegisterFile.StorageIdentityFinder;
 import io.hotpair.engine.internal.watchdog.RegisterLayout.Header;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
+import io.hotpair.engine.kernel.watchdog.views.NodeListRule;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

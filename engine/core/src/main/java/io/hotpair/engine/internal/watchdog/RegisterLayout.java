@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;

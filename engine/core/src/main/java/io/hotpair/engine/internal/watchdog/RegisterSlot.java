@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.nio.ByteBuffer;

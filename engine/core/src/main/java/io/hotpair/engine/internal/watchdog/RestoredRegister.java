@@ -1,14 +1,14 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastSeen;
+import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.DurableFiles;
-import io.hotpair.transport.Topology;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,10 +7,10 @@ import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.WatchdogHosts;
-import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
-import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
-import io.hotpair.transport.Topology;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
+import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 

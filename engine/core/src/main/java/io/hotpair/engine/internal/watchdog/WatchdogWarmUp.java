@@ -1,15 +1,15 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
-import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
-import io.hotpair.engine.internal.protocol.watchdog.Roster;
-import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
+import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.SkipRow;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import io.hotpair.transport.sbe.AdmitRequestEncoder;
@@ -149,8 +149,8 @@ public final class PeerFrame {
   }
 
   /**
-   * Decodes a frame passed to {@link io.hotpair.transport.ControlHandler#onPeerMessage}. The offset
-   * points to the first field, just after the header.
+   * Decodes a frame passed to {@link io.hotpair.transport.message.ControlHandler#onPeerMessage}.
+   * The offset points to the first field, just after the header.
    */
   public static PeerMessage decode(int templateId, DirectBuffer buffer, int offset) {
     MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -1,13 +1,13 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
-import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.Promise;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;

@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 

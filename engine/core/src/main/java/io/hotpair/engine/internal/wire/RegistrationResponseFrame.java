@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
-import io.hotpair.engine.internal.protocol.identity.RegistrationRequest;
-import io.hotpair.engine.internal.protocol.identity.RegistrationResponse;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 

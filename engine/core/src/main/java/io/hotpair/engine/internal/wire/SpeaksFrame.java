@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
-import io.hotpair.transport.ControlPublisher;
-import io.hotpair.transport.FrameRejections;
+import io.hotpair.engine.kernel.model.WireVersions;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.ControlPublisher;
 
 /** Encodes the frame in which a process reports its supported wire versions to the watchdogs. */
 public final class SpeaksFrame {

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.Timeline;
+import io.hotpair.engine.kernel.model.Timeline;
 
 /**
  * Encodes and decodes the timeline field of a frame. An instance remembers the last timeline, so

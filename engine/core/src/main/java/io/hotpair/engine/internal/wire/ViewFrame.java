@@ -1,11 +1,11 @@
 package io.hotpair.engine.internal.wire;
 
-import io.hotpair.engine.internal.protocol.identity.Digest;
-import io.hotpair.engine.internal.protocol.identity.ProcessRegistration;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.kernel.model.Digest;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.ViewDecoder;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.state.AnswerChannel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.transport.KnownClient;
-import io.hotpair.transport.KnownClient.Owners;
+import io.hotpair.transport.keys.KnownClient;
+import io.hotpair.transport.keys.KnownClient.Owners;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

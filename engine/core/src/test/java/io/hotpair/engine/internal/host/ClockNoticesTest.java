@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.hotpair.engine.events.Notices;
-import io.hotpair.transport.CatchUpAdapter;
-import io.hotpair.transport.CatchUpHandler;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.CatchUpAdapter;
+import io.hotpair.transport.message.CatchUpHandler;
 import io.hotpair.transport.sbe.CatchUpEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotpair.transport.KeyRing;
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.KeyRing;
+import io.hotpair.transport.keys.WireKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

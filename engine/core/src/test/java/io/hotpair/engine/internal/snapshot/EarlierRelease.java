@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.SkipTable;
+import io.hotpair.journal.record.SkipTable;
 import java.nio.file.Path;
 
 /** Writes the files of a release with rules version 6. */

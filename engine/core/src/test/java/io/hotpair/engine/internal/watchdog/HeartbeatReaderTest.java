@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.WireRole;

@@ -1,23 +1,23 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.aeron.Aeron;
-import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.CatchUpHandler;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.ControlHandler;
-import io.hotpair.transport.FrameRejections;
-import io.hotpair.transport.IngressHandler;
-import io.hotpair.transport.NodeHandlers;
-import io.hotpair.transport.NodeTransport;
-import io.hotpair.transport.RecordHandler;
-import io.hotpair.transport.Topology;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.CatchUpHandler;
+import io.hotpair.transport.message.ControlHandler;
+import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.RecordHandler;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WireRole;
+import io.hotpair.transport.streams.NodeHandlers;
+import io.hotpair.transport.streams.NodeTransport;
 import java.lang.reflect.Proxy;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.watchdog;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.host.StorageIdentityReader;
-import io.hotpair.engine.internal.protocol.identity.Ballot;
-import io.hotpair.engine.internal.protocol.identity.StorageIdentity;
+import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

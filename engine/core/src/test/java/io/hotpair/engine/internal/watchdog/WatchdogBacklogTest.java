@@ -6,7 +6,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PortSearch;
-import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.exceptions.AeronException;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
 import java.nio.file.Files;

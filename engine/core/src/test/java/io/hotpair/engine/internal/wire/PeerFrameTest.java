@@ -2,13 +2,13 @@ package io.hotpair.engine.internal.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.SkipRow;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.ControlAdapter;
-import io.hotpair.transport.ControlHandler;
-import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.ControlAdapter;
+import io.hotpair.transport.message.ControlHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

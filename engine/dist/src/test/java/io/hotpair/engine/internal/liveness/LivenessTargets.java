@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.liveness;
 
 import io.hotpair.fuzz.Target;
-import io.hotpair.transport.KeyRing;
-import io.hotpair.transport.WireKey;
+import io.hotpair.transport.keys.KeyRing;
+import io.hotpair.transport.keys.WireKey;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

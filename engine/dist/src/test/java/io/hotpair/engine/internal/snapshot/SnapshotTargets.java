@@ -4,13 +4,15 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.fuzz.SampleTargets;
 import io.hotpair.fuzz.Target;
-import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.ClusterConfiguration;
-import io.hotpair.engine.internal.protocol.identity.ClusterMetadata;
-import io.hotpair.engine.internal.protocol.identity.LastSeen;
-import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.StoredView;
-import io.hotpair.engine.internal.protocol.identity.Timeline;
-import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.LastSeen;
+import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.fuzz.MessageTargets;
 import io.hotpair.fuzz.Target;
 import io.hotpair.transport.sbe.HeartbeatDecoder;

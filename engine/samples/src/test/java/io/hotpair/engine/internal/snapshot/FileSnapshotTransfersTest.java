@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

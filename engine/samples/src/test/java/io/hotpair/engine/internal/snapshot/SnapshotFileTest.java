@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
-import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -139,7 +140,7 @@ class SnapshotFileTest {
       assertThrows(
           SnapshotException.class,
           () -> store.baseOf(1, node.journal().epochs(), "test", "other", (path, why) -> {}));
-      io.hotpair.journal.EpochTable history = new io.hotpair.journal.EpochTable();
+      io.hotpair.journal.record.EpochTable history = new io.hotpair.journal.record.EpochTable();
       history.restore(1, 1);
       history.restore(2, 5);
       history.restoreEnd(20);

@@ -7,7 +7,7 @@ import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.journal.JournalException;

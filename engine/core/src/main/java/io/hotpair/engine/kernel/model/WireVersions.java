@@ -1,0 +1,53 @@
+package io.hotpair.engine.kernel.model;
+
+/** The inclusive range of wire protocol versions that a build supports. */
+public record WireVersions(int oldest, int newest) {
+  /** The value used when a message does not include the versions. */
+  public static final WireVersions UNKNOWN = new WireVersions(0, 0);
+
+  /**
+   * Returns the cluster's wire version for a value that was read from disk. This build cannot
+   * communicate in version 4, but must open what such a cluster has stored. Version 5 excludes no
+   * process that version 4 accepts.
+   */
+  public static int ofStored(int version) {
+    return version == 4 ? 5 : version;
+  }
+
+  /**
+   * Returns why a process with this build cannot join the cluster, including the remedy, or null if
+   * it can join. A build that no longer supports the cluster's wire version is refused, because a
+   * node that is down may return and use that version. A build whose newest version is one below
+   * the cluster's version is still accepted.
+   *
+   * @param pairVersion the cluster's wire version, or 0 if the cluster has not started yet
+   */
+  public String objection(String process, int pairVersion) {
+    if (pairVersion == 0 || (oldest <= pairVersion && newest >= pairVersion - 1)) {
+      return null;
+    }
+    String remedy =
+        oldest > pairVersion
+            ? "Run a build there that supports version "
+                + pairVersion
+                + ", and return to this build once the cluster uses version "
+                + oldest
+                + ". 'hotpair status' on the active watchdog's host shows what that upgrade waits"
+                + " for"
+            : "Run a build there that supports version " + pairVersion;
+    return process
+        + " supports "
+        + this
+        + ", but the cluster uses version "
+        + pairVersion
+        + ". "
+        + remedy;
+  }
+
+  @Override
+  public String toString() {
+    return (oldest == newest ? "version " : "versions " + oldest + " to ")
+        + newest
+        + " of the wire protocol";
+  }
+}

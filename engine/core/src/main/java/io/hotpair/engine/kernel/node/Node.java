@@ -1,0 +1,610 @@
+package io.hotpair.engine.kernel.node;
+
+import io.hotpair.engine.kernel.model.NodeIds;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.node.catchup.CatchUp;
+import io.hotpair.engine.kernel.node.links.LinkStream;
+import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
+import io.hotpair.engine.kernel.node.membership.NodeState;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.kernel.node.membership.ViewRelay;
+import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
+import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
+import io.hotpair.engine.kernel.node.pipeline.DigestLog;
+import io.hotpair.engine.kernel.node.pipeline.JournalStage;
+import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
+import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodeSettings;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.sessions.ClientRelay;
+import io.hotpair.engine.kernel.node.sessions.Egress;
+import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.node.sessions.RingIngress;
+import io.hotpair.engine.kernel.outputs.LaggingFeeds;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.kernel.outputs.OutputLog;
+import io.hotpair.engine.kernel.outputs.OutputSender;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.session.SessionName;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.RecordFlyweight;
+import java.util.function.IntUnaryOperator;
+import org.agrona.DirectBuffer;
+
+/**
+ * One replica without its network. Messages come in through the methods that begin with "on", and
+ * go out through {@link PeerOutput}. Production and the simulator run this same class.
+ *
+ * <p>{@link #onDuty} is the duty cycle. {@link NodeParts} builds the pipeline, {@link ViewChange}
+ * installs views, {@link Admitter} adds a joining replica, and {@link JournalAligner} and {@link
+ * SnapshotInstaller} bring this replica up to date.
+ *
+ * <p>The sequencing thread calls everything except {@link #apply}, which the apply thread calls.
+ * The two may be the same thread.
+ */
+public final class Node implements AutoCloseable {
+  private static final long TICK_INTERVAL_NS = 50_000;
+  private static final long EXPIRY_INTERVAL_NS = 1_000_000_000;
+
+  private final NodeParts parts;
+  private final Journal journal;
+  private final PeerOutput output;
+  private final ReplicaProtocol protocol;
+  private final SharedRole sharedRole;
+  private final CycleBudget turn;
+  private final IngressFeed ingress;
+  private final ReplayFeed replay;
+  private final JournalStage journalStage;
+  private final ApplyStage applyStage;
+  private final Egress egress;
+  private final CatchUp catchUp;
+  private final RolePublisher role;
+  private final ViewChange views;
+  private final Admitter admitter;
+  private final SkipExchange skips;
+  private final JournalAligner aligner;
+  private final FollowedTimeline timeline;
+  private final SnapshotInstaller snapshots;
+  private final RelayInbox relayInbox;
+  private OutputSender outputs;
+  private StoredRegister register;
+  private ViewRelay viewRelay;
+  private long nextTickNs;
+  private long nextExpiryNs;
+  private boolean isTimeKnown;
+  private int sessions;
+
+  /**
+   * Creates a node.
+   *
+   * @param transfers the node's snapshot store, or {@link SnapshotTransfers#NONE} if it has none.
+   */
+  public Node(
+      NodeSettings settings,
+      Journal journal,
+      SnapshotTransfers transfers,
+      ReplicatedService service,
+      PeerOutput output,
+      NodeEvents events,
+      NodeClocks clocks) {
+    parts = new NodeParts(settings, journal, transfers, service, output, events, clocks);
+    this.journal = journal;
+    this.output = output;
+    protocol = parts.protocol;
+    sharedRole = parts.sharedRole;
+    turn = parts.turn;
+    ingress = parts.ingress;
+    replay = parts.replay;
+    journalStage = parts.journalStage;
+    applyStage = parts.applyStage;
+    egress = parts.egress;
+    catchUp = parts.catchUp;
+    role = new RolePublisher(parts);
+    views = new ViewChange(parts, role);
+    admitter = new Admitter(parts);
+    skips = new SkipExchange(parts);
+    timeline = new FollowedTimeline(protocol, journal.epochs());
+    aligner = new JournalAligner(parts, skips, timeline);
+    snapshots = new SnapshotInstaller(parts);
+    relayInbox = new RelayInbox(parts);
+  }
+
+  /**
+   * Sets up the logging of outputs and their delivery to subscribers. Like all setup methods, this
+   * must be called before the node starts.
+   *
+   * @param log the output log, or null if the service publishes no outputs.
+   * @param late the feeds that serve lagging subscribers on a separate thread.
+   */
+  public void enableOutputs(Journal log, LaggingFeeds late, LinkHolds holds) {
+    OutputLog kept = log == null ? null : new OutputLog(log);
+    outputs =
+        new OutputSender(
+            replicated().outputStreams(),
+            kept,
+            output::openAnswers,
+            late,
+            holds,
+            parts.settings.maxSessions());
+    egress.outputs(outputs);
+    skips.outputs(log);
+    if (kept != null) {
+      catchUp.withOutputs(kept, log, parts.events::onUnreadableOutput);
+    }
+  }
+
+  /**
+   * Adds a link that feeds another component's outputs to this node as operations.
+   *
+   * @param source the component and stream, for example {@code risk.orders}.
+   */
+  public void linkTo(String source, LinkStream stream) {
+    parts.links.add(source, stream);
+  }
+
+  /**
+   * Makes this node an observer, which replicates and answers queries but never joins the view
+   * (P12).
+   */
+  public void observe() {
+    protocol.observe();
+  }
+
+  /**
+   * Marks every operation as a possible repeat, for a node that runs operations a second time to
+   * warm up. Call this before the node's threads start.
+   */
+  public void markAllAsPossibleRepeats() {
+    journalStage.markAllAsPossibleRepeats();
+  }
+
+  /** Sets the node's copy of the register, which a standby watchdog needs to take over. */
+  public void keep(StoredRegister kept) {
+    register = kept;
+    views.syncWith(kept);
+    timeline.readFrom(kept);
+    viewRelay = new ViewRelay(kept, output::passOn);
+    protocol.newcomers().noteIn(kept);
+    protocol.peers().registrationTest(kept::isStorageKnown);
+  }
+
+  public FollowedTimeline timeline() {
+    return timeline;
+  }
+
+  /** Returns the node's copy of the register, or null if this node exists only for the warm-up. */
+  public StoredRegister keptRegister() {
+    return register;
+  }
+
+  /**
+   * Restores the node from a local snapshot at startup. The journal must contain the records that
+   * follow the snapshot.
+   */
+  public void startFrom(StateSnapshot snapshot) {
+    snapshots.startFrom(snapshot);
+  }
+
+  /**
+   * Sets the incarnation that the watchdog has assigned. The process takes part in the cluster from
+   * now on.
+   */
+  public void onRegistered(long incarnation) {
+    protocol.onRegistered(incarnation);
+    sharedRole.onRegistered(incarnation);
+  }
+
+  /**
+   * Runs one duty cycle of the sequencing thread. A cycle is limited to a few hundred microseconds.
+   * Returns 0 if the caller may idle.
+   */
+  public int onDuty(long nowNs) {
+    ingress.onTime(nowNs);
+    parts.clock.onTime(nowNs);
+    int work = views.onDuty(nowNs) + replayOwnJournal();
+    turn.beginWork(sharedRole.isAnswering());
+    work += journalStage.poll();
+    if (!isTimeKnown || nowNs - nextTickNs >= 0) {
+      nextTickNs = nowNs + TICK_INTERVAL_NS;
+      onTick(nowNs);
+      work += journalStage.poll();
+    }
+    turn.begin();
+    work += parts.replicateStage.poll();
+    if (hasValidAppendPosition()) {
+      parts.acks.onDuty(nowNs);
+    }
+    turn.begin();
+    work += parts.commitStage.poll();
+    turn.begin();
+    work += catchUp.poll(nowNs);
+    role.publish();
+    relayInbox.onDuty(nowNs);
+    return work;
+  }
+
+  private void onTick(long nowNs) {
+    views.startEpochIfDue();
+    if (protocol.isSequencing()) {
+      admitter.onTick(nowNs);
+    } else if (protocol.isFollowing()) {
+      aligner.onTick(nowNs);
+    }
+    parts.rules.onTick();
+    ingress.relay().onTick(nowNs);
+    snapshots.installReceived();
+    if (!isTimeKnown || nowNs - nextExpiryNs >= 0) {
+      nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
+      isTimeKnown = true;
+      if (sharedRole.isIntakeStopped()) {
+        ingress.onIntakePaused();
+      } else {
+        ingress.expireSessions();
+      }
+      sessions = parts.clientSequences.remoteSessions();
+    }
+  }
+
+  private int replayOwnJournal() {
+    boolean isReplayable = protocol.role() == NodeRole.PRIMARY || protocol.isPrefix();
+    if (replay.isDone() || !isReplayable) {
+      return 0;
+    }
+    boolean isStart = !replay.isCaughtUp();
+    turn.beginWork(false);
+    int count = replay.poll();
+    if (isStart && replay.isCaughtUp()) {
+      parts.events.onReplayed(journal.lastSequence());
+    }
+    return count;
+  }
+
+  /** Runs one duty cycle of the apply thread. */
+  public int apply() {
+    int work = applyStage.poll();
+    if (applyStage.isStateAvailable()) {
+      parts.links.reportPositions(replicated());
+      relayInbox.report(replicated());
+      work += egress.poll() + parts.timers.poll(applied(), applyStage.timestampNs());
+    }
+    return work;
+  }
+
+  /**
+   * Returns whether a view from the watchdog is addressed to this process and is newer than the
+   * installed view.
+   */
+  public boolean isNewerView(int targetId, long targetIncarnation, long version, long nowNs) {
+    return protocol.isNewerView(targetId, targetIncarnation, version, nowNs);
+  }
+
+  /** Handles a view for which {@link #isNewerView} returned true. */
+  public void onView(View view) {
+    views.onView(view);
+  }
+
+  /**
+   * Handles a view that another member has relayed on behalf of the watchdog. A relayed view does
+   * not count as a heartbeat from the watchdog.
+   */
+  public void onRelayedView(StoredView passed) {
+    if (register.onRelayedView(passed)) {
+      onView(passed.view());
+    }
+  }
+
+  /** Publishes a record that cancels an Admit record. Returns false if the ring is full. */
+  public boolean cancelAdmit(long version, Member newcomer) {
+    return admitter.cancel(version, newcomer);
+  }
+
+  /** Handles a peer's ack, which carries its append position and its commit position. */
+  public void onAck(
+      int fromId, long fromIncarnation, long epoch, long held, long committed, long nowNs) {
+    if (NodeIds.isValid(fromId)) {
+      protocol.onAck(fromId, fromIncarnation, epoch, held, committed, nowNs);
+      catchUp.onAck(fromId, epoch, held);
+    }
+  }
+
+  /**
+   * Notes that a peer is alive. Call this for a message that carries no append position for the
+   * current epoch.
+   */
+  public void onHeard(int fromId, long fromIncarnation, long nowNs) {
+    if (NodeIds.isValid(fromId)) {
+      protocol.peers().onHeard(fromId, fromIncarnation, nowNs);
+    }
+  }
+
+  /**
+   * Handles an observer's append position, which is no ack (P12) but shows that its catch-up has
+   * ended.
+   */
+  public void onObserverAt(int fromId, long lastEpoch, long held) {
+    if (NodeIds.isValid(fromId)) {
+      catchUp.onAck(fromId, lastEpoch, held);
+    }
+  }
+
+  /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
+  public void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
+    protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
+    catchUp.onHeartbeat(fromId);
+    if (viewRelay != null && !protocol.isOutside()) {
+      viewRelay.onHeartbeat(fromId, fromIncarnation, version, nowNs);
+    }
+  }
+
+  /**
+   * Compares a peer's digest with this node's digest. Returns the sequence at which this node's
+   * state differs from the primary's, or 0 if there is no known difference. If the result is not 0,
+   * this node must stop serving.
+   */
+  public long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
+    return parts.comparison.onDigest(fromId, lastEpoch, sequence, digest);
+  }
+
+  /** Handles an infrequent control message from a peer. */
+  public void on(PeerMessage message) {
+    if (message instanceof PeerMessage.AlignRequest request) {
+      aligner.onRequest(request);
+    } else if (message instanceof PeerMessage.AlignReply reply) {
+      aligner.onReply(reply);
+    } else if (message instanceof PeerMessage.Ready ready) {
+      views.switchoverDelay().onReady(ready);
+    } else if (message instanceof PeerMessage.Stopped stopped) {
+      views.switchoverDelay().onStopped(stopped);
+    } else {
+      catchUp.on(message);
+    }
+  }
+
+  /** Handles a chunk of the snapshot that the primary is sending to this node. */
+  public void onSnapshotPiece(long epoch, SnapshotChunk chunk) {
+    catchUp.onSnapshotPiece(epoch, chunk);
+  }
+
+  /**
+   * Handles a record from the live stream. Returns false if there is no room, in which case the
+   * caller must retry with the same record.
+   */
+  public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
+    return !replay.isDone()
+        || skips.isPending()
+        || (isTaking() && parts.records.onLive(buffer, offset, length));
+  }
+
+  /**
+   * Returns whether this node can take another record from the primary. It cannot while earlier
+   * records are still waiting to be journaled, because later messages from peers may depend on
+   * those records.
+   */
+  private boolean isTaking() {
+    return !journalStage.isBehind();
+  }
+
+  /**
+   * Handles a record from the primary's journal or output log. Returns false if there is no room,
+   * in which case the caller must retry with the same record.
+   */
+  public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
+    if (RecordFlyweight.isOutput(buffer, offset, length)) {
+      return catchUp.onOutput(buffer, offset, length);
+    }
+    return !replay.isDone()
+        || (isTaking() && parts.records.onCatchUp(epoch, buffer, offset, length));
+  }
+
+  /**
+   * Polls links and clients for new operations. Does nothing while the journal is being replayed,
+   * or while a new primary is sequencing its pending operations.
+   *
+   * @param clients a function that polls the clients. It is given {@code limit}, passes at most
+   *     that many operations to {@link #ingress}, and returns how many it passed.
+   */
+  public int pollIngress(IntUnaryOperator clients, int limit) {
+    boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
+    ingress.pauseIntake(isStopped ? egress.pauseNotifier() : null);
+    boolean isTaking = replay.isDone() && (isStopped || ingress.onDuty());
+    boolean isLinked = sharedRole.isConnected() && parts.rules.areLinksCarried();
+    return isTaking && relayInbox.mayPollClients()
+        ? parts.links.poll(isLinked, parts.nanoClock.nanoTime()) + clients.applyAsInt(limit)
+        : 0;
+  }
+
+  /** Returns the handler for client messages. Use it only within {@link #pollIngress}. */
+  public IngressFeed ingress() {
+    return ingress;
+  }
+
+  /**
+   * Returns the relay that forwards client messages to the primary while this node is a hot standby
+   * (L4).
+   */
+  public ClientRelay relay() {
+    return ingress.relay();
+  }
+
+  /**
+   * Returns the inbox for the client messages that standbys relay to this node while it is the
+   * primary.
+   */
+  public RelayInbox relayInbox() {
+    return relayInbox;
+  }
+
+  /**
+   * Handles a client's acknowledgement of all answers up to {@code clientSequence}. Call this only
+   * within {@link #pollIngress}.
+   *
+   * @param byNodeId the node whose copy of the latest answer arrived first.
+   */
+  public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
+    ingress.noteAlive(sessionId);
+    egress.onAnswered(sessionId, clientSequence, byNodeId == parts.nodeId);
+  }
+
+  /**
+   * Creates an ingress for a client in this process.
+   *
+   * @param sessionId a negative number that no other client uses.
+   * @param answers the client's callbacks, which are called on the apply thread.
+   * @param wake an action that wakes the sequencing thread, which may be blocked waiting for
+   *     datagrams.
+   */
+  public InProcessIngress inProcessIngress(
+      long sessionId, InProcessAnswers answers, Runnable wake) {
+    return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake);
+  }
+
+  /**
+   * Creates an ingress for a client in this process whose session has a durable name. The other
+   * parameters are the same as for {@link #inProcessIngress}.
+   */
+  public NamedIngress namedIngress(
+      long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
+    return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake)
+        .named(name, parts.settings.configuration().sessionWindow(), answers);
+  }
+
+  /** Returns whether an in-process operation is still waiting for its callback. Thread-safe. */
+  public boolean hasInProcessPending() {
+    return parts.inProcess.hasPending();
+  }
+
+  /**
+   * Reports each pending in-process operation to its client as dropped or unknown. Call this after
+   * the node's threads have stopped.
+   */
+  public void endInProcess() {
+    sharedRole.stop();
+    parts.inProcess.end(parts.ring);
+  }
+
+  /** Returns the node's current lifecycle state. */
+  public NodeState state() {
+    return NodeState.of(protocol, replay.isDone());
+  }
+
+  /** Returns whether this node's append position is valid in the view's epoch (P6). */
+  public boolean hasValidAppendPosition() {
+    return replay.isDone() && protocol.isAligned();
+  }
+
+  /**
+   * Returns whether progress depends on prompt handling of control messages from peers. The result
+   * is normally false in a caught-up two-node view. There, the hot standby commits and answers each
+   * record on arrival, so the primary can process acks a little later. The result is always true
+   * during a switchover, and while this node has an in-process client.
+   */
+  public boolean isAwaitingPeers() {
+    boolean isCaughtUpPair = hasValidAppendPosition() && protocol.view().members().size() == 2;
+    return !isCaughtUpPair || views.switchoverDelay().isWaiting() || parts.inProcess.isAnyLive();
+  }
+
+  /**
+   * Returns whether the node has no work until the next message arrives. That requires that all
+   * records are applied, no admission or switchover is in progress, and the service has no timers.
+   */
+  public boolean isIdle() {
+    return sharedRole.isAnswering()
+        && hasValidAppendPosition()
+        && applied() == journal.lastSequence()
+        && !protocol.isAdmitting()
+        && !views.switchoverDelay().isWaiting()
+        && replicated().timers().size() == 0;
+  }
+
+  /** Returns the node's protocol state, for inspection. */
+  public ReplicaProtocol protocol() {
+    return protocol;
+  }
+
+  /** Returns the number of remote sessions. The count is updated once a second. */
+  public int sessions() {
+    return sessions;
+  }
+
+  /** Returns the rules version in effect at the end of the journal. */
+  public RuleVersions rulesInForce() {
+    return parts.rules.inForce();
+  }
+
+  /** Returns the highest rules version that this node supports. */
+  public RuleVersions applicable() {
+    return parts.applicable;
+  }
+
+  /** Returns a thread-safe view of this node's role. */
+  public SharedRole sharedRole() {
+    return sharedRole;
+  }
+
+  /** Returns the digests of the replicated state. Thread-safe. */
+  public DigestLog digests() {
+    return parts.digests;
+  }
+
+  /**
+   * Returns the sender of the service's outputs, or null before {@link #enableOutputs} is called.
+   */
+  public OutputSender outputs() {
+    return outputs;
+  }
+
+  /** Returns the sequence of the last applied record. Thread-safe. */
+  public long applied() {
+    return applyStage.applied();
+  }
+
+  /**
+   * Returns the sequence of the first record that a joining replica still needs, or {@link
+   * Long#MAX_VALUE} if no replica needs any. Thread-safe.
+   */
+  public long heldFrom() {
+    return catchUp.heldFrom();
+  }
+
+  /** Returns the replicated state. Call this on the apply thread. */
+  public ReplicatedState replicated() {
+    return applyStage.state();
+  }
+
+  /**
+   * Returns the header for a snapshot of the current state. Call this only after the node's threads
+   * have stopped.
+   */
+  public SnapshotHeader snapshotHeader(String cluster) {
+    return applyStage.header(cluster, journal.epochs());
+  }
+
+  /**
+   * Closes the cursors and the client channels. The journal stays open, because the caller owns it.
+   */
+  @Override
+  public void close() {
+    replay.close();
+    catchUp.close();
+    egress.closeAll();
+    if (register != null) {
+      register.close();
+    }
+  }
+}

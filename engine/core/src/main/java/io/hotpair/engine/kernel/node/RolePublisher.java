@@ -1,0 +1,80 @@
+package io.hotpair.engine.kernel.node;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.NodeState;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
+import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.journal.Journal;
+
+/**
+ * Publishes the node's role to other threads ({@link SharedRole}) and reports its changes as
+ * events. Used on the sequencing thread.
+ */
+final class RolePublisher {
+  private final Journal journal;
+  private final ReplicaProtocol protocol;
+  private final NodeEvents events;
+  private final SharedRole sharedRole;
+  private final IngressFeed ingress;
+  private final ReplayFeed replay;
+  private final ApplyStage applyStage;
+  private long sequencingEpoch;
+  private long lastSequenceAtChange;
+  private boolean isAnsweringReported;
+  private NodeState reportedState = NodeState.RECOVERING;
+
+  RolePublisher(NodeParts parts) {
+    journal = parts.journal;
+    protocol = parts.protocol;
+    events = parts.events;
+    sharedRole = parts.sharedRole;
+    ingress = parts.ingress;
+    replay = parts.replay;
+    applyStage = parts.applyStage;
+  }
+
+  void publish() {
+    long epoch = protocol.isSequencing() ? protocol.view().epoch() : 0;
+    if (protocol.isOutside()) {
+      sharedRole.heldByPrimary(protocol.alignment().heldByPrimary());
+    }
+    boolean isObserver = protocol.role() == NodeRole.OBSERVER;
+    boolean isMember = protocol.role() == NodeRole.HOT || protocol.role() == NodeRole.PRIMARY;
+    boolean isAnswering = replay.isCaughtUp() && (isObserver ? isObserving() : isMember);
+    boolean isConnected = replay.isCaughtUp() && !isObserver && protocol.isNear();
+    if (epoch != sequencingEpoch
+        || protocol.role() != sharedRole.role()
+        || isConnected != sharedRole.isConnected()
+        || isAnswering != sharedRole.isAnswering()) {
+      if (epoch != 0 && epoch != sequencingEpoch) {
+        ingress.onPromoted();
+        events.onSequencing(epoch, journal.epochs().lastSequence());
+      }
+      sequencingEpoch = epoch;
+      lastSequenceAtChange = journal.epochs().lastSequence();
+      isAnsweringReported = false;
+      sharedRole.set(protocol.role(), epoch, isConnected, isAnswering);
+    }
+    if (!isAnsweringReported && epoch != 0 && applyStage.applied() > lastSequenceAtChange) {
+      isAnsweringReported = true;
+      events.onAnswering(epoch);
+    }
+    NodeState state = NodeState.of(protocol, replay.isDone());
+    if (state != reportedState) {
+      reportedState = state;
+      events.onState(state);
+    }
+  }
+
+  /**
+   * Returns whether an observer should answer queries. An observer starts answering when it is
+   * nearly caught up, and continues while it aligns its journal with a new primary's.
+   */
+  private boolean isObserving() {
+    return protocol.isNear() || (sharedRole.isAnswering() && !protocol.isPrefix());
+  }
+}

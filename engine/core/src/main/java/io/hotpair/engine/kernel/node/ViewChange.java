@@ -1,0 +1,211 @@
+package io.hotpair.engine.kernel.node;
+
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.kernel.node.membership.SwitchoverDelay;
+import io.hotpair.engine.kernel.node.pipeline.JournalStage;
+import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
+import io.hotpair.engine.kernel.node.pipeline.ReplicateStage;
+import io.hotpair.engine.kernel.node.pipeline.RulesVersionTracker;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Installs a new view on this node. {@link #install} selects one of four transitions, and each
+ * transition lists its steps in the order in which they must happen. Used on the sequencing thread.
+ */
+final class ViewChange {
+  /**
+   * How long the sequencing thread avoids idling after it has installed a view. A new primary
+   * normally starts its epoch within this time.
+   */
+  private static final long STAY_AWAKE_NS = 500_000;
+
+  /** The number of epochs from which a node warns, long before its snapshots would fail. */
+  private static final int MANY_EPOCHS = SnapshotHeader.MAX_EPOCHS / 2;
+
+  private final int nodeId;
+  private final Journal journal;
+  private final ReplicaProtocol protocol;
+  private final PeerOutput output;
+  private final NodeEvents events;
+  private final NanoClock nanoClock;
+  private final SharedRole sharedRole;
+  private final SlotPublisher publisher;
+  private final RulesVersionTracker rules;
+  private final IngressFeed ingress;
+  private final ReplayFeed replay;
+  private final JournalStage journalStage;
+  private final ReplicateStage replicateStage;
+  private final Durability durability;
+  private final RolePublisher role;
+  private final SwitchoverDelay switchoverDelay = new SwitchoverDelay();
+  private Runnable syncStoredView = () -> {};
+  private long installedNs;
+
+  ViewChange(NodeParts parts, RolePublisher role) {
+    nodeId = parts.nodeId;
+    journal = parts.journal;
+    protocol = parts.protocol;
+    output = parts.output;
+    events = parts.events;
+    nanoClock = parts.nanoClock;
+    sharedRole = parts.sharedRole;
+    publisher = parts.publisher;
+    rules = parts.rules;
+    ingress = parts.ingress;
+    replay = parts.replay;
+    journalStage = parts.journalStage;
+    replicateStage = parts.replicateStage;
+    durability = parts.settings.durability();
+    this.role = role;
+  }
+
+  /** Sets the node's stored copy of the view, which is fsynced together with the journal. */
+  void syncWith(StoredRegister register) {
+    syncStoredView = register::force;
+  }
+
+  /**
+   * Installs a newer view. If the view is a switchover from or to this node, the installation is
+   * deferred to {@link #onDuty} (P11).
+   */
+  void onView(View view) {
+    View current = protocol.view();
+    if (!switchoverDelay.mustDelay(view, current, protocol.self(), nanoClock.nanoTime())) {
+      install(view);
+    } else if (view.primaryId() == nodeId) {
+      output.send(new PeerMessage.Ready(nodeId, current.primaryId(), view.epoch()));
+      output.flush();
+    }
+  }
+
+  /**
+   * Installs a deferred switchover view if it is due. Returns 1 while a new epoch is about to
+   * start, so that the thread does not idle. Otherwise, returns 0.
+   */
+  int onDuty(long nowNs) {
+    View delayed = switchoverDelay.due(journal.lastSequence(), nowNs);
+    if (delayed != null) {
+      install(delayed);
+    }
+    return !protocol.isAligned() && nowNs - installedNs < STAY_AWAKE_NS ? 1 : 0;
+  }
+
+  SwitchoverDelay switchoverDelay() {
+    return switchoverDelay;
+  }
+
+  private void install(View view) {
+    boolean isPrimaryNext = view.primaryId() == nodeId;
+    if (protocol.isFollowing() && isPrimaryNext) {
+      promote(view);
+    } else if (protocol.isSequencing() && !isPrimaryNext) {
+      demote(view);
+    } else if (protocol.isSequencing() && view.epoch() == protocol.view().epoch()) {
+      changeMembers(view);
+    } else {
+      joinView(view);
+    }
+    sharedRole.view(view, protocol.role(), nodeId);
+    events.onView(view, protocol.role());
+    role.publish();
+    if (journal.epochs().size() > MANY_EPOCHS) {
+      events.onManyEpochs(SnapshotHeader.MAX_EPOCHS);
+    }
+  }
+
+  /** Makes this standby the primary (P7). */
+  private void promote(View view) {
+    // Keep all that the old primary has sent. The record feed accepts nothing while the journal
+    // stage is behind, so that stage runs first.
+    journalStage.pollAll();
+    output.drainRecords();
+    journalStage.pollAll();
+    syncIfDue(view);
+
+    installView(view);
+    journalStage.pollAll();
+
+    // Clients are waiting: send the EpochStart record and their pending operations in one datagram.
+    if (replay.isDone() && !sharedRole.isIntakeStopped()) {
+      ingress.onDuty();
+    }
+    journalStage.pollAll();
+    replicateStage.pollAll();
+    output.flush();
+  }
+
+  /** Gives up the primary role, and sends the last sequence to the new primary (P11). */
+  private void demote(View view) {
+    journalStage.pollAll();
+    syncIfDue(view);
+    replicateStage.pollAll();
+    long last = journal.epochs().lastSequence();
+    output.send(new PeerMessage.Stopped(nodeId, view.primaryId(), view.epoch(), last));
+    output.flush();
+
+    installView(view);
+    journalStage.pollAll();
+  }
+
+  /**
+   * Changes the members while this node remains primary. Slots that wait in the ring are sequenced
+   * as if the view had not changed.
+   */
+  private void changeMembers(View view) {
+    syncIfDue(view);
+    installView(view);
+  }
+
+  /**
+   * Installs a view in which this node is not promoted, demoted or already sequencing. Examples are
+   * the first view after a start, and a view in which a standby remains a standby.
+   */
+  private void joinView(View view) {
+    journalStage.pollAll();
+    syncIfDue(view);
+    installView(view);
+    journalStage.pollAll();
+  }
+
+  private void syncIfDue(View view) {
+    if (durability.isForceDue(view, view.primaryId() == nodeId)) {
+      journal.force();
+      syncStoredView.run();
+    }
+  }
+
+  private void installView(View view) {
+    protocol.installView(view);
+    startEpochIfDue();
+    installedNs = nanoClock.nanoTime();
+  }
+
+  /**
+   * Publishes a new primary's EpochStart record, which must be the first record of the epoch (P3).
+   * Does nothing until the journal is replayed and the ring has room, so the duty cycle calls this
+   * repeatedly.
+   */
+  void startEpochIfDue() {
+    if (protocol.isEpochStartDue()
+        && replay.isDone()
+        && publisher.epochStart(
+            protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
+      protocol.onEpochStarted();
+      boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
+      if (isNewCluster) {
+        rules.begin(protocol.view());
+      }
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.hotpair.engine.kernel.node.catchup;
+
+import io.hotpair.engine.kernel.model.NodeIds;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tracks the records that the primary must not prune because joining replicas still need them. Each
+ * such replica has a <em>hold</em> on the records from a given sequence on.
+ *
+ * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A
+ * hold therefore lasts from the replica's first request until the replica has caught up or its
+ * heartbeats stop. Used on the sequencing thread.
+ */
+final class CatchUpHolds {
+  /**
+   * How long the primary keeps records for a silent replica. The time is long enough for the
+   * replica to restart and resume its transfer.
+   */
+  static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+
+  private final Hold[] holds = new Hold[NodeIds.MAX];
+  private int active;
+
+  private static final class Hold {
+    private long from;
+    private long requestedFrom;
+    private long requestedTo;
+    private long heardAtNs;
+    private boolean isHeard;
+  }
+
+  /**
+   * Protects the records after a snapshot from pruning, because a replica is fetching that
+   * snapshot.
+   */
+  void onSnapshotRequest(int nodeId, long sequence) {
+    Hold hold = holdOf(nodeId);
+    hold.from = sequence + 1;
+    hold.requestedFrom = sequence + 1;
+    hold.requestedTo = sequence;
+  }
+
+  /**
+   * Updates which records are kept for a replica, after the replica has requested a range of
+   * records.
+   */
+  void onRecordsRequest(int nodeId, long from, long to) {
+    boolean isFirst = holds[nodeId] == null;
+    Hold hold = holdOf(nodeId);
+    // Requests overlap in time: the previous range may not have arrived completely.
+    hold.from = isFirst ? from : Math.min(from, hold.requestedFrom);
+    hold.requestedFrom = from;
+    hold.requestedTo = to;
+  }
+
+  private Hold holdOf(int nodeId) {
+    if (holds[nodeId] == null) {
+      holds[nodeId] = new Hold();
+      active++;
+    }
+    holds[nodeId].isHeard = true;
+    return holds[nodeId];
+  }
+
+  /** Notes that a replica is alive, so that the records it needs stay protected from pruning. */
+  void onHeartbeat(int nodeId) {
+    if (holds[nodeId] != null) {
+      holds[nodeId].isHeard = true;
+    }
+  }
+
+  /**
+   * Handles a replica's append position. If the replica has caught up, its records are no longer
+   * protected from pruning.
+   */
+  void onAppended(int nodeId, long sequence, long primaryLastSequence) {
+    Hold hold = holds[nodeId];
+    // Records beyond what it requested came from the live stream.
+    if (hold != null && (sequence > hold.requestedTo || sequence >= primaryLastSequence)) {
+      release(nodeId);
+    }
+  }
+
+  private void release(int nodeId) {
+    holds[nodeId] = null;
+    active--;
+  }
+
+  /**
+   * Stops protecting records for replicas that have been silent for too long. If this node is no
+   * longer the primary, stops protecting all records.
+   *
+   * @return the sequence of the first protected record, or {@link Long#MAX_VALUE} if there is none.
+   */
+  long poll(boolean isPrimary, long nowNs) {
+    long least = Long.MAX_VALUE;
+    for (int nodeId = 0; active > 0 && nodeId < holds.length; nodeId++) {
+      Hold hold = holds[nodeId];
+      if (hold == null) {
+        continue;
+      }
+      if (hold.isHeard) {
+        hold.isHeard = false;
+        hold.heardAtNs = nowNs;
+      }
+      if (isPrimary && nowNs - hold.heardAtNs <= TIMEOUT_NS) {
+        least = Math.min(least, hold.from);
+      } else {
+        release(nodeId);
+      }
+    }
+    return least;
+  }
+}

@@ -1,0 +1,251 @@
+package io.hotpair.engine.kernel.node.catchup;
+
+import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.NodeIds;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Sends records from the primary's journal to the standbys that have requested them (P8 a). It
+ * sends a limited number per duty cycle, so that the live stream is not delayed. Used on the
+ * sequencing thread.
+ */
+final class CatchUpServer {
+  /**
+   * The maximum number of records sent to a replica per duty cycle, which is a few hundred
+   * microseconds of work. On shared cores, a node runs only a few hundred cycles per second, so
+   * this value then limits the speed of catch-up.
+   */
+  private static final int LIMIT = 512;
+
+  /**
+   * How long an idle journal cursor stays open for a standby's next request. Reopening the cursor
+   * each time would be costly: opening stalls the primary for milliseconds, and a standby that is
+   * short of CPU sends several requests per second.
+   */
+  private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private final Journal journal;
+  private final AdoptedView protocol;
+  private final CatchUpOutput output;
+  private final BooleanSupplier isTurnOver;
+  private final Follower[] followers = new Follower[NodeIds.MAX];
+  private final Consumer<String> onUnreadable;
+  private int active;
+
+  /**
+   * The sequence of the last record that could not be read for a joining replica, or 0 if there is
+   * none.
+   */
+  private long unreadable;
+
+  /** The unreadable record that was last reported. Failed retries are reported once per view. */
+  private long reported;
+
+  private long reportedInVersion;
+
+  private static final class Follower {
+    private final int nodeId;
+    private long incarnation;
+    private JournalCursor cursor;
+    private long next;
+    private long end;
+    private boolean isRecordWaiting;
+    private long servedAtNs;
+
+    Follower(int nodeId) {
+      this.nodeId = nodeId;
+    }
+  }
+
+  /**
+   * Creates a server.
+   *
+   * @param isTurnOver a check that returns true when {@link #poll} must stop. A time limit is
+   *     needed because long or uncached records are slow to read.
+   */
+  CatchUpServer(
+      Journal journal,
+      AdoptedView protocol,
+      CatchUpOutput output,
+      BooleanSupplier isTurnOver,
+      Consumer<String> onUnreadable) {
+    this.onUnreadable = onUnreadable;
+    this.journal = journal;
+    this.protocol = protocol;
+    this.output = output;
+    this.isTurnOver = isTurnOver;
+  }
+
+  /** Handles a request for records. Returns false if the request is not served. */
+  boolean onRequest(PeerMessage.CatchUpRequest request) {
+    int followerId = request.from().nodeId();
+    long fromSequence = request.fromSequence();
+    boolean isServed =
+        NodeIds.isValid(followerId)
+            && protocol.isSequencing()
+            && request.epoch() == protocol.view().epoch()
+            && fromSequence >= journal.firstSequence()
+            && fromSequence <= journal.lastSequence() + 1;
+    if (!isServed) {
+      return false;
+    }
+    Follower follower = followers[followerId];
+    if (follower == null) {
+      follower = new Follower(followerId);
+      followers[followerId] = follower;
+    }
+    boolean isContinued =
+        follower.cursor != null
+            && follower.incarnation == request.from().incarnation()
+            && fromSequence == follower.end + 1;
+    if (!isContinued && !begin(follower, fromSequence)) {
+      return false;
+    }
+    follower.incarnation = request.from().incarnation();
+    follower.end = request.toSequence();
+    return true;
+  }
+
+  private boolean begin(Follower follower, long fromSequence) {
+    try {
+      if (follower.cursor == null) {
+        follower.cursor = journal.cursor(fromSequence);
+        active++;
+      } else {
+        follower.cursor.seek(fromSequence);
+      }
+    } catch (IllegalArgumentException | JournalException e) {
+      if (fromSequence < journal.firstSequence()) {
+        close(follower);
+        return false; // it was pruned just now
+      }
+      throw e;
+    }
+    follower.isRecordWaiting = false;
+    follower.next = fromSequence;
+    return true;
+  }
+
+  /**
+   * Returns the first record that can be sent to a replica. The replica needs a snapshot for
+   * earlier records.
+   */
+  long firstFor(Member replica) {
+    long first = journal.firstSequence();
+    return isMember(replica.nodeId(), replica.incarnation())
+        ? first
+        : Math.max(first, unreadable + 1);
+  }
+
+  /**
+   * Forgets an earlier journal read error, so that the record is tried again. The error may have
+   * been temporary.
+   */
+  void retryUnreadable() {
+    unreadable = 0;
+  }
+
+  private boolean isMember(int nodeId, long incarnation) {
+    return protocol.view().names(nodeId, incarnation);
+  }
+
+  /** Sends requested records, as far as flow control allows. */
+  int poll(long nowNs) {
+    if (active == 0) {
+      return 0;
+    }
+    int count = 0;
+    for (Follower follower : followers) {
+      if (follower != null && follower.cursor != null) {
+        count += protocol.isSequencing() ? serve(follower, nowNs) : close(follower);
+      }
+    }
+    return count;
+  }
+
+  private int serve(Follower follower, long nowNs) {
+    int count = send(follower);
+    if (count > 0) {
+      follower.servedAtNs = nowNs;
+    } else if (nowNs - follower.servedAtNs > IDLE_NS) {
+      close(follower);
+    }
+    return count;
+  }
+
+  private int send(Follower follower) {
+    int count = 0;
+    while (count < LIMIT
+        && follower.next <= follower.end
+        && (count == 0 || !isTurnOver.getAsBoolean())
+        && advance(follower)) {
+      long epoch = protocol.view().epoch();
+      if (!output.catchUp(follower.nodeId, follower.incarnation, epoch, follower.cursor)) {
+        break;
+      }
+      follower.isRecordWaiting = false;
+      follower.next++;
+      count++;
+    }
+    return count;
+  }
+
+  private boolean advance(Follower follower) {
+    if (!follower.isRecordWaiting) {
+      try {
+        follower.isRecordWaiting = follower.cursor.next();
+      } catch (JournalException e) {
+        if (follower.next >= journal.firstSequence()) {
+          onReadError(follower, e);
+        }
+        close(follower); // the replica is directed to a snapshot when it asks again
+        return false;
+      }
+    }
+    return follower.isRecordWaiting;
+  }
+
+  /**
+   * Handles a failure to read a record that a replica has requested. If the replica is a member,
+   * the error is rethrown to stop this primary, because the member can take over. For a joining
+   * replica, the error is only reported, because stopping the primary would stop the cluster.
+   */
+  private void onReadError(Follower follower, JournalException error) {
+    if (isMember(follower.nodeId, follower.incarnation)) {
+      throw error;
+    }
+    unreadable = Math.max(unreadable, follower.next);
+    if (follower.next != reported || protocol.view().version() != reportedInVersion) {
+      reported = follower.next;
+      reportedInVersion = protocol.view().version();
+      onUnreadable.accept(error.getMessage());
+    }
+  }
+
+  private int close(Follower follower) {
+    if (follower.cursor != null) {
+      follower.cursor.close();
+      follower.cursor = null;
+      follower.isRecordWaiting = false;
+      active--;
+    }
+    return 0;
+  }
+
+  /** Closes all cursors. */
+  void close() {
+    for (Follower follower : followers) {
+      if (follower != null) {
+        close(follower);
+      }
+    }
+  }
+}

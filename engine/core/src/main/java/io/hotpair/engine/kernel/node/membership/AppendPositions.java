@@ -1,0 +1,31 @@
+package io.hotpair.engine.kernel.node.membership;
+
+import io.hotpair.engine.kernel.model.NodeIds;
+
+/**
+ * Stores the append position that each node has acked (P5). A position is valid only for the
+ * incarnation and epoch in which it was acked. A newer incarnation or epoch starts from 0.
+ */
+final class AppendPositions {
+  private final long[] incarnations = new long[NodeIds.MAX];
+  private final long[] epochs = new long[NodeIds.MAX];
+  private final long[] holds = new long[NodeIds.MAX];
+
+  void onAck(int nodeId, long incarnation, long epoch, long held) {
+    if (incarnation != incarnations[nodeId]) {
+      incarnations[nodeId] = incarnation;
+      epochs[nodeId] = 0;
+      holds[nodeId] = 0;
+    }
+    if (epoch > epochs[nodeId]) {
+      epochs[nodeId] = epoch;
+      holds[nodeId] = held;
+    } else if (epoch == epochs[nodeId] && held > holds[nodeId]) {
+      holds[nodeId] = held;
+    }
+  }
+
+  long held(int nodeId, long incarnation, long epoch) {
+    return incarnations[nodeId] == incarnation && epochs[nodeId] == epoch ? holds[nodeId] : 0;
+  }
+}

@@ -1,0 +1,80 @@
+package io.hotpair.engine.kernel.node.membership;
+
+/**
+ * Decides when a standby requests records from the primary's journal, and which records (P8 a).
+ *
+ * <p>Each request covers a range of records. The standby requests the next range when half of the
+ * current range has arrived.
+ *
+ * <p>A request is repeated only if no catch-up records arrive at all, not even duplicates. If the
+ * standby repeated requests to a slow primary, the primary would send everything twice, become even
+ * slower, and never recover.
+ */
+final class CatchUpRequests {
+  /**
+   * A catch-up request is repeated after no record has arrived for this many request intervals. The
+   * value is high because the catch-up stream retransmits lost packets itself, and because the
+   * primary's thread has been seen to stall for more than 20 ms.
+   */
+  private static final int SILENT_INTERVALS = 50;
+
+  /** Returned by {@link #due} if no request is due. */
+  static final long NOTHING = 0;
+
+  private final long intervalNs;
+  private boolean isDue;
+  private boolean hasReceived;
+  private long receivedAtNs;
+  private long requestedTo;
+  private long requestedLength;
+
+  CatchUpRequests(long intervalNs) {
+    this.intervalNs = intervalNs;
+  }
+
+  /** Discards the outstanding requests, so that the next request is sent immediately. */
+  void restart() {
+    isDue = true;
+    requestedTo = 0;
+  }
+
+  /**
+   * Discards the outstanding catch-up requests. Call this when the next record has arrived on the
+   * live stream, which means that no records are missing.
+   */
+  void onLive() {
+    requestedTo = 0;
+  }
+
+  /** Notes that a catch-up record has arrived, even if it is a duplicate. */
+  void onReceived() {
+    hasReceived = true;
+  }
+
+  /**
+   * Returns the first sequence to request now, or {@link #NOTHING}.
+   *
+   * @param sequence the last record that this node has received.
+   */
+  long due(long sequence, long nowNs) {
+    if (hasReceived) {
+      hasReceived = false;
+      receivedAtNs = nowNs;
+    }
+    boolean isComplete = sequence >= requestedTo;
+    long timeoutNs = isComplete ? intervalNs : intervalNs * SILENT_INTERVALS;
+    if (isDue || nowNs - receivedAtNs >= timeoutNs) {
+      isDue = false;
+      receivedAtNs = nowNs;
+      return sequence + 1;
+    }
+    boolean isHalfComplete = !isComplete && requestedTo - sequence <= requestedLength / 2;
+    return isHalfComplete ? requestedTo + 1 : NOTHING;
+  }
+
+  /** Notes the range that was requested. The range is empty if the ring had no room. */
+  void onAsked(long firstSequence, long lastSequence) {
+    requestedTo = lastSequence;
+    requestedLength = lastSequence - firstSequence + 1;
+  }
+}

@@ -1,0 +1,174 @@
+package io.hotpair.engine.kernel.node.membership;
+
+import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.NodeIds;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Predicate;
+
+/**
+ * Tracks each peer's incarnation, the time of its last message, and the contents of its last
+ * heartbeat.
+ */
+public final class PeerTable {
+  private final long[] incarnations = new long[NodeIds.MAX];
+  private final long[] named = new long[NodeIds.MAX];
+  private final long[] heardAtNs = new long[NodeIds.MAX];
+  private final long[] beats = new long[NodeIds.MAX];
+  private final long[] versions = new long[NodeIds.MAX];
+  private final RuleVersions[] rules = new RuleVersions[NodeIds.MAX];
+  private Predicate<Member> isRegistered = process -> false;
+  private volatile long nodes = -1;
+  private volatile GivenUp givenUp = new GivenUp(RuleVersions.FIRST, 0);
+
+  /** The nodes that an upgrade to a rules version need not wait for, with one bit per node id. */
+  private record GivenUp(RuleVersions rules, long nodes) {}
+
+  public PeerTable() {
+    Arrays.fill(rules, RuleVersions.FIRST);
+  }
+
+  /**
+   * Sets the ids of all configured nodes, running or not. Until this is called, every id is assumed
+   * to exist. Thread-safe.
+   */
+  public void expect(Collection<Integer> ids) {
+    long all = 0;
+    for (int id : ids) {
+      all |= 1L << id;
+    }
+    nodes = all;
+  }
+
+  /**
+   * Records that an operator has declared some nodes permanently lost. The upgrade to rules version
+   * {@code forRules} then does not wait for those nodes, but other upgrades still do. Thread-safe.
+   *
+   * @param gone the lost nodes, with one bit per node id.
+   */
+  public void giveUp(RuleVersions forRules, long gone) {
+    givenUp = new GivenUp(forRules, gone);
+  }
+
+  /**
+   * Returns the nodes that an operator has declared lost for the upgrade to {@code forRules}, with
+   * one bit per node id.
+   */
+  public long givenUp(RuleVersions forRules) {
+    GivenUp known = givenUp;
+    return known.rules().equals(forRules) ? known.nodes() : 0;
+  }
+
+  /** Returns whether a node is configured, even if it is not running. */
+  boolean isExpected(int nodeId) {
+    return (nodes >>> nodeId & 1) != 0;
+  }
+
+  /**
+   * Records each member's incarnation from a newly installed view. From now on, a member's messages
+   * are accepted only from that incarnation, because commits depend on that process. This holds
+   * even if a later incarnation was seen, which may have exited before the watchdog knew of it.
+   */
+  void onView(View view) {
+    Arrays.fill(named, 0);
+    for (Member member : view.members()) {
+      named[member.nodeId()] = member.incarnation();
+    }
+  }
+
+  /**
+   * Sets the predicate that tests whether a process is registered in the watchdog register that
+   * this node follows.
+   */
+  public void registrationTest(Predicate<Member> processes) {
+    isRegistered = processes;
+  }
+
+  /**
+   * Notes a message from a peer. Returns false if the message must be ignored. That is the case if
+   * a member's incarnation differs from the view, or if a non-member's incarnation is older than
+   * one seen before.
+   */
+  public boolean onHeard(int nodeId, long incarnation, long nowNs) {
+    boolean isMember = named[nodeId] != 0;
+    if (isMember ? incarnation != named[nodeId] : isOlder(nodeId, incarnation)) {
+      return false;
+    }
+    if (incarnation != incarnations[nodeId]) {
+      incarnations[nodeId] = incarnation;
+      beats[nodeId] = 0;
+      versions[nodeId] = 0;
+      rules[nodeId] = RuleVersions.FIRST;
+    }
+    heardAtNs[nodeId] = nowNs;
+    return true;
+  }
+
+  /**
+   * Returns whether an incarnation is older than the latest one seen from the same node. A lower
+   * number normally means older. The exception is a higher number that an abandoned register issued
+   * under a higher ballot. Such a number must not cause this node to ignore a process that is
+   * registered in the current register.
+   */
+  private boolean isOlder(int nodeId, long incarnation) {
+    long heard = incarnations[nodeId];
+    return incarnation < heard
+        && (Ballot.baseOf(incarnation) == Ballot.baseOf(heard)
+            || isRegistered.test(new Member(nodeId, heard))
+            || !isRegistered.test(new Member(nodeId, incarnation)));
+  }
+
+  /**
+   * Records a heartbeat's number and view version. Ignores a heartbeat that is out of date, or that
+   * is not from the node's latest incarnation.
+   */
+  public void onBeat(int nodeId, long incarnation, long beat, long version) {
+    if (incarnation == incarnations[nodeId]) {
+      beats[nodeId] = Math.max(beats[nodeId], beat);
+      versions[nodeId] = Math.max(versions[nodeId], version);
+    }
+  }
+
+  /**
+   * Records the highest rules version that a node supports. Ignores the report if it is not from
+   * the node's latest incarnation.
+   */
+  public void onRules(int nodeId, long incarnation, int hotpair, int service) {
+    RuleVersions known = rules[nodeId];
+    if (incarnation == incarnations[nodeId]
+        && (known.hotpair() != hotpair || known.service() != service)) {
+      rules[nodeId] = new RuleVersions(hotpair, service);
+    }
+  }
+
+  /**
+   * Returns the highest rules version that a process supports, or the first version if the process
+   * has not reported one.
+   */
+  public RuleVersions rules(int nodeId, long incarnation) {
+    return incarnation == incarnations[nodeId] ? rules[nodeId] : RuleVersions.FIRST;
+  }
+
+  /** Returns the view version that a node's latest incarnation has reported, or 0. */
+  public long version(int nodeId) {
+    return versions[nodeId];
+  }
+
+  /** Returns the number of the last heartbeat from a node's latest incarnation, or 0. */
+  public long beat(int nodeId) {
+    return beats[nodeId];
+  }
+
+  /** Returns a node's latest known incarnation, or 0 if the node has never sent a message. */
+  public long incarnation(int nodeId) {
+    return incarnations[nodeId];
+  }
+
+  /** Returns the time since a node's last message, or {@link Long#MAX_VALUE} if there was none. */
+  public long silentNs(int nodeId, long nowNs) {
+    return incarnations[nodeId] == 0 ? Long.MAX_VALUE : Math.max(0, nowNs - heardAtNs[nodeId]);
+  }
+}

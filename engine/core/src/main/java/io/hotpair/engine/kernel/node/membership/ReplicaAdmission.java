@@ -1,0 +1,214 @@
+package io.hotpair.engine.kernel.node.membership;
+
+import io.hotpair.engine.kernel.model.NodeIds;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+
+/**
+ * The primary's state machine for adding a joining replica to the view (P8 b and c).
+ *
+ * <ol>
+ *   <li>Wait until a replica has been nearly caught up for a while.
+ *   <li>Sequence an Admit record, and wait until the replica has appended it.
+ *   <li>Ask the watchdog to add the replica, and repeat the request until a newer view arrives.
+ * </ol>
+ *
+ * <p>The primary may cancel the Admit record only before its first request to the watchdog.
+ */
+public final class ReplicaAdmission {
+  private static final int NO_NODE = -1;
+
+  /**
+   * While a joining replica waits for admission, its lag may grow to this multiple of {@link
+   * ProtocolSettings#admitLag} without restarting the wait. Otherwise, occasional stalls at high
+   * throughput would keep the replica out of the view forever.
+   */
+  private static final int SLACK = 16;
+
+  /** The primary's next action for the joining replica. */
+  public enum Step {
+    NOTHING,
+    /** Sequence an Admit record. */
+    ADMIT,
+    /** Ask the watchdog for a view that includes the replica. */
+    ASK,
+    /** Sequence a record that cancels the Admit record. */
+    CANCEL
+  }
+
+  private enum State {
+    IDLE,
+    WAITING_FOR_HOLD,
+    ASKING,
+    CANCELLING
+  }
+
+  private final int nodeId;
+  private final AppendPositions holds;
+  private final PeerTable peers;
+  private final Admission admission;
+  private final ProtocolSettings settings;
+  private StoredRegister register;
+  private State state = State.IDLE;
+  private int newcomerId = NO_NODE;
+  private long newcomerIncarnation;
+  private long closeSinceNs;
+  private long deadlineNs;
+  private long lastNewcomerHeld;
+
+  ReplicaAdmission(
+      int nodeId,
+      AppendPositions holds,
+      PeerTable peers,
+      Admission admission,
+      ProtocolSettings settings) {
+    this.nodeId = nodeId;
+    this.holds = holds;
+    this.peers = peers;
+    this.admission = admission;
+    this.settings = settings;
+  }
+
+  /**
+   * Sets the register copy in which admission requests are stored, so that a watchdog that takes
+   * over can learn of them. If this method is never called, the requests are not stored.
+   */
+  public void noteIn(StoredRegister kept) {
+    register = kept;
+  }
+
+  /** Returns to the idle state. Installing a view ends any admission in progress. */
+  void reset() {
+    state = State.IDLE;
+    newcomerId = NO_NODE;
+  }
+
+  /**
+   * Returns whether a joining replica is nearly caught up, and should therefore receive live
+   * records.
+   */
+  boolean isExpecting() {
+    return newcomerId != NO_NODE;
+  }
+
+  /** Returns whether an Admit record was sequenced and no newer view has arrived yet. */
+  boolean isUnderWay() {
+    return state != State.IDLE;
+  }
+
+  /** Completes a cancellation after its record was appended to the journal. */
+  void onCancelJournaled() {
+    if (state == State.CANCELLING) {
+      reset();
+    }
+  }
+
+  /** Returns the action to take now. */
+  Step next(View view, long held, long watchdogSilentNs, long nowNs) {
+    return switch (state) {
+      case IDLE -> {
+        boolean isReady =
+            watchdogSilentNs < settings.watchdogSilenceNs() && isAnyReplicaReady(view, held, nowNs);
+        yield isReady ? Step.ADMIT : Step.NOTHING;
+      }
+      case WAITING_FOR_HOLD -> awaitHold(view, held, nowNs);
+      case ASKING -> nowNs - deadlineNs >= 0 ? ask(nowNs) : Step.NOTHING;
+      // No other admission may start until the cancellation is in the journal.
+      case CANCELLING -> Step.NOTHING;
+    };
+  }
+
+  /** Returns the joining replica. */
+  public Member newcomer() {
+    return new Member(newcomerId, newcomerIncarnation);
+  }
+
+  /** Notes that the Admit record was published to the ring. */
+  public void onAdmitted(long nowNs) {
+    deadlineNs = nowNs + settings.admitTimeoutNs();
+    state = State.WAITING_FOR_HOLD;
+  }
+
+  /** Notes that the cancellation record was published to the ring. */
+  public void onCancelled() {
+    state = State.CANCELLING;
+  }
+
+  private boolean isAnyReplicaReady(View view, long held, long nowNs) {
+    long lag = settings.admitLag();
+    if (newcomerId == NO_NODE
+        || !isClose(newcomerId, newcomerIncarnation, view, held - SLACK * lag, nowNs)) {
+      settle(view, held - lag, nowNs);
+    }
+    return newcomerId != NO_NODE
+        && nowNs - closeSinceNs >= settings.settleNs()
+        && isClose(newcomerId, newcomerIncarnation, view, held - lag, nowNs);
+  }
+
+  private void settle(View view, long leastHeld, long nowNs) {
+    newcomerId = NO_NODE;
+    for (int candidate = 0; candidate < NodeIds.MAX && newcomerId == NO_NODE; candidate++) {
+      long incarnation = peers.incarnation(candidate);
+      if (isClose(candidate, incarnation, view, leastHeld, nowNs)) {
+        newcomerId = candidate;
+        newcomerIncarnation = incarnation;
+        closeSinceNs = nowNs;
+      }
+    }
+  }
+
+  private boolean isClose(int candidate, long incarnation, View view, long leastHeld, long nowNs) {
+    boolean isCandidate =
+        candidate != nodeId
+            && incarnation != 0
+            && incarnation == peers.incarnation(candidate)
+            && view.incarnationOf(candidate) == 0;
+    if (!isCandidate) {
+      return false;
+    }
+    long candidateHeld = holds.held(candidate, incarnation, view.epoch());
+    // A replica that was just removed from the view looks caught up and alive, even if it is dead.
+    // Admitting it would block commits until the Admit is cancelled. So it must have reported the
+    // current view.
+    boolean knowsView = peers.version(candidate) >= view.version();
+    return candidateHeld > 0
+        && (register == null || register.isStorageKnown(new Member(candidate, incarnation)))
+        && candidateHeld >= leastHeld
+        && peers.silentNs(candidate, nowNs) < settings.admitTimeoutNs()
+        && knowsView;
+  }
+
+  private Step awaitHold(View view, long held, long nowNs) {
+    long sequence = admission.sequenceOf(newcomerId, newcomerIncarnation, view);
+    boolean isSequenced = sequence > 0;
+    long newcomerHeld = holds.held(newcomerId, newcomerIncarnation, view.epoch());
+    boolean isRestarted = peers.incarnation(newcomerId) != newcomerIncarnation;
+    boolean isLost = isRestarted || nowNs - deadlineNs >= 0;
+    if (isSequenced && !isRestarted && newcomerHeld >= sequence) {
+      if (register == null || register.note(newcomer())) {
+        state = State.ASKING;
+        return ask(nowNs);
+      }
+      // The request is waiting for fsync, or for a new watchdog's first view. Commits wait for the
+      // replica meanwhile, and the watchdog checks the progress of members only (L1).
+      if (newcomerHeld >= held || newcomerHeld != lastNewcomerHeld) {
+        lastNewcomerHeld = newcomerHeld;
+        deadlineNs = nowNs + settings.admitTimeoutNs();
+      }
+      isLost =
+          nowNs - deadlineNs >= 0 || peers.silentNs(newcomerId, nowNs) >= settings.admitTimeoutNs();
+    }
+    if (!isSequenced || !isLost) {
+      return Step.NOTHING;
+    }
+    if (register != null) {
+      register.forget();
+    }
+    return Step.CANCEL;
+  }
+
+  private Step ask(long nowNs) {
+    deadlineNs = nowNs + settings.askIntervalNs();
+    return Step.ASK;
+  }
+}

@@ -1,0 +1,90 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.journal.Journal;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends a standby's append position to the other nodes (P5). Runs on the sequencing thread.
+ *
+ * <p>In a two-node view, the hot standby can commit and answer without waiting for anyone. Its ack
+ * only allows the primary to apply the record, too. The standby therefore delays acks briefly, so
+ * that one ack covers many records and all three processes handle fewer datagrams.
+ *
+ * <p>An ack is not delayed if a client waits for it. That is the case with more than two nodes,
+ * where the other nodes need the ack to commit. It is also the case for a client in the primary's
+ * process, which gets its answer from the primary.
+ */
+public final class AckSender {
+  private final Journal journal;
+  private final ReplicaProtocol protocol;
+  private final PeerOutput output;
+  private final StageObserver observer;
+  private final LongSupplier awaited;
+  private final long holdNs;
+  private long ackedEpoch;
+  private long ackedSequence;
+  private long waitingSinceNs;
+  private boolean isWaiting;
+
+  public AckSender(
+      Journal journal,
+      ReplicaProtocol protocol,
+      PeerOutput output,
+      StageObserver observer,
+      LongSupplier awaited,
+      long holdNs) {
+    this.awaited = awaited;
+    this.journal = journal;
+    this.protocol = protocol;
+    this.output = output;
+    this.observer = observer;
+    this.holdNs = holdNs;
+  }
+
+  /**
+   * Sends an ack if one is due. Call this only while the journal contains the EpochStart record of
+   * the current epoch, because the append position is not valid before that (P6).
+   */
+  public void onDuty(long nowNs) {
+    long held = journal.lastSequence();
+    long epoch = protocol.view().epoch();
+    if (!protocol.isFollowing() || (held == ackedSequence && epoch == ackedEpoch)) {
+      isWaiting = false;
+      return;
+    }
+    if (!isWaiting) {
+      isWaiting = true;
+      waitingSinceNs = nowNs;
+    }
+    boolean isDelayed = mayDelay(epoch) && nowNs - waitingSinceNs < holdNs;
+    if (!isDelayed && output.ack(epoch, held, protocol.committed())) {
+      observer.on(StageObserver.Stage.ACKED, 0, 0, held);
+      ackedSequence = held;
+      ackedEpoch = epoch;
+      isWaiting = false;
+    }
+  }
+
+  /**
+   * Returns whether the ack may be delayed: the view has two members, the primary already has an
+   * ack for this epoch, and no in-process client is waiting.
+   */
+  private boolean mayDelay(long epoch) {
+    return epoch == ackedEpoch
+        && awaited.getAsLong() <= ackedSequence
+        && protocol.role() == NodeRole.HOT
+        && protocol.view().members().size() == 2;
+  }
+
+  /**
+   * Resets the acked position after the journal was truncated or replaced, so that new records are
+   * acked again.
+   */
+  public void onJournalTruncated() {
+    ackedSequence = 0;
+  }
+}

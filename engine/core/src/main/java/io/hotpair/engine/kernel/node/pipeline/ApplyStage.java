@@ -1,0 +1,257 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import com.lmax.disruptor.Sequence;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.RingSlot;
+import io.hotpair.engine.kernel.node.sessions.Egress;
+import io.hotpair.engine.kernel.node.sessions.QueryHandler;
+import io.hotpair.engine.kernel.state.Baseline;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.SessionOpenedDecoder;
+
+/**
+ * The last pipeline stage. It applies committed records in order and sends the answers. Runs on the
+ * apply thread.
+ */
+public final class ApplyStage {
+  private final OperationRing ring;
+  private final ReplicatedState state;
+  private final Egress egress;
+  private final SharedRole sharedRole;
+  private final DigestLog digests;
+  private final LatencyMeter waits;
+  private final StageObserver observer;
+  private final CycleBudget turn;
+  private final SnapshotTransfers transfers;
+  private final QueryHandler queries;
+  private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
+  private final Sequence appliedRecord = new Sequence(0);
+  private volatile StateSnapshot installing;
+  private volatile boolean isRestored;
+  private volatile Baseline baseline;
+
+  /** The snapshot that another thread is restoring, or null. */
+  private StateSnapshot restoring;
+
+  /** The last applied record. {@link #appliedRecord} follows once its outputs are in the log. */
+  private long lastApplied;
+
+  private long position;
+  private long timestampNs;
+
+  public ApplyStage(
+      StageTools tools,
+      ReplicatedState state,
+      Egress egress,
+      QueryHandler queries,
+      SharedRole sharedRole,
+      DigestLog digests,
+      LatencyMeter waits,
+      SnapshotTransfers transfers) {
+    ring = tools.ring();
+    observer = tools.observer();
+    turn = tools.turn();
+    this.state = state;
+    this.egress = egress;
+    this.sharedRole = sharedRole;
+    this.digests = digests;
+    this.waits = waits;
+    this.transfers = transfers;
+    this.queries = queries;
+    baseline = transfers.baseline();
+    position = ring.applied().get();
+  }
+
+  /** Applies committed records until the time limit for this duty cycle is reached. */
+  public int poll() {
+    if (!isStateAvailable()) {
+      return 0;
+    }
+    long first = position;
+    long end = ring.committed().get();
+    turn.beginWork(sharedRole.isAnswering());
+    waits.begin();
+    while (position < end && isStateAvailable() && (position == first || !turn.isOver())) {
+      onSlot(ring.slot(position + 1));
+      position++;
+    }
+    if (position != first) {
+      logOutputs();
+      ring.applied().set(position);
+    }
+    return (int) (position - first);
+  }
+
+  /** Snapshots and backups rely on the output log having the outputs of every applied record. */
+  private void logOutputs() {
+    egress.logOutputs();
+    appliedRecord.set(lastApplied);
+  }
+
+  private void onSlot(RingSlot slot) {
+    switch (slot.state()) {
+      case JOURNALED -> apply(slot);
+      case SNAPSHOT -> {
+        logOutputs();
+        StateSnapshot next = installing;
+        restoring = next;
+        isRestored = false;
+        transfers.restore(
+            () -> {
+              next.restore(state);
+              isRestored = true;
+            });
+      }
+      case LOCAL -> {
+        if (slot.kind() == RecordKind.SESSION_OPEN) {
+          refuse(slot);
+        } else if (slot.kind() == RecordKind.QUERY) {
+          queries.onQuery(slot, lastApplied);
+        } else {
+          egress.onRepeatRequest(state.session(slot.sessionId()), slot.clientSequence());
+        }
+      }
+      case DROPPED -> {
+        if (slot.kind() == RecordKind.OPERATION) {
+          egress.onDropped(slot.sessionId(), slot.clientSequence(), slot.epoch());
+        } else if (slot.kind() == RecordKind.SESSION_NAME) {
+          egress.onNameRequestDropped(slot.sessionId());
+        } else if (slot.kind() == RecordKind.QUERY) {
+          queries.onDropped(slot, lastApplied);
+        }
+      }
+      case MOVED -> {
+        // The record will be replayed into a later slot.
+      }
+      case UNSEQUENCED, SEQUENCED, REPLAYED ->
+          throw new IllegalStateException(
+              "invariant: a slot was committed before it was journaled");
+    }
+  }
+
+  /**
+   * Returns false while another thread is restoring a snapshot, which can take seconds. The apply
+   * thread must not use the state during that time.
+   */
+  public boolean isStateAvailable() {
+    if (restoring != null && isRestored) {
+      onRestored(restoring);
+      restoring = null;
+      egress.onStateReplaced();
+    }
+    return restoring == null;
+  }
+
+  /** Restores the state from a snapshot. Call this before the node's threads start. */
+  public void restore(StateSnapshot snapshot) {
+    snapshot.restore(state);
+    onRestored(snapshot);
+  }
+
+  private void onRestored(StateSnapshot snapshot) {
+    egress.onStateRestored();
+    lastApplied = snapshot.header().sequence();
+    appliedRecord.set(lastApplied);
+    timestampNs = snapshot.header().timestampNs();
+  }
+
+  /** Sets the snapshot for the next SNAPSHOT slot. Call this before publishing that slot. */
+  public void install(StateSnapshot snapshot) {
+    installing = snapshot;
+  }
+
+  private void apply(RingSlot slot) {
+    long sequence = slot.sequence();
+    Baseline expected = baseline;
+    if (sequence > expected.sequence()) {
+      state.apply(slot.kind(), slot.epoch(), slot);
+    } else {
+      applyTowards(expected, slot);
+    }
+    if (slot.kind() == RecordKind.OPERATION) {
+      waits.onAnswered(slot.timestampNs());
+      observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
+    } else if (slot.kind() == RecordKind.QUERY) {
+      queries.onQuery(slot, sequence);
+    } else if (slot.kind() == RecordKind.EPOCH_START) {
+      egress.onEpochCommitted(slot.epoch());
+    }
+    if (digests.isDue(sequence)) {
+      digests.put(sequence, state.digest());
+    }
+    timestampNs = slot.timestampNs();
+    lastApplied = sequence;
+    if (egress.areOutputsLogged()) {
+      appliedRecord.set(sequence);
+    }
+  }
+
+  /** Applies a record that an earlier release may have skipped without a trace in the journal. */
+  private void applyTowards(Baseline expected, RingSlot slot) {
+    try {
+      state.apply(slot.kind(), slot.epoch(), slot);
+    } catch (RuntimeException e) {
+      throw state.failedAt() == 0 || e instanceof JournalException
+          ? e
+          : expected.notReached("record " + slot.sequence() + " throws " + e, e);
+    }
+    if (slot.sequence() == expected.sequence() && state.digest() != expected.digest()) {
+      throw expected.notReached("the digests differ", null);
+    }
+  }
+
+  /**
+   * Makes replay verify the primary's baseline, if it is later. Call this on the sequencing thread.
+   */
+  public void expect(Baseline ofPrimary) {
+    Baseline own = transfers.baseline();
+    baseline = ofPrimary.sequence() > own.sequence() ? ofPrimary : own;
+  }
+
+  private void refuse(RingSlot slot) {
+    sessionOpened.wrap(
+        slot.buffer(),
+        slot.offset(),
+        SessionOpenedDecoder.BLOCK_LENGTH,
+        SessionOpenedDecoder.SCHEMA_VERSION);
+    int streamId = sessionOpened.responseStreamId();
+    boolean isAtLimit = slot.clientSequence() == 1; // see SlotPublisher.refusal
+    egress.onRefused(slot.sessionId(), isAtLimit, streamId, sessionOpened.responseChannel());
+  }
+
+  /** Returns the timestamp of the last applied record. Call this on the apply thread. */
+  public long timestampNs() {
+    return timestampNs;
+  }
+
+  /** Returns the sequence of the last applied record, or 0 if there is none. Thread-safe. */
+  public long applied() {
+    return appliedRecord.get();
+  }
+
+  /** Returns the header for a snapshot of the current state. Call this on the apply thread. */
+  public SnapshotHeader header(String cluster, EpochTable epochs) {
+    EpochTable upToApplied = epochs.upTo(applied());
+    return new SnapshotHeader(
+        cluster,
+        state.serviceName(),
+        applied(),
+        upToApplied.lastEpoch(),
+        timestampNs,
+        state.digest(),
+        upToApplied);
+  }
+
+  /** Returns the replicated state. Call this on the apply thread. */
+  public ReplicatedState state() {
+    return state;
+  }
+}

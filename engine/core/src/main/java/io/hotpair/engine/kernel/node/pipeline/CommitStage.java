@@ -1,0 +1,118 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.RingSlot;
+import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.sbe.RecordKind;
+
+/**
+ * Releases committed records to the apply stage (P5), and rolls back truncated records. Runs on the
+ * sequencing thread.
+ */
+public final class CommitStage {
+  private final OperationRing ring;
+  private final ReplicaProtocol protocol;
+  private final Journal journal;
+  private final ClientSequences clientSequences;
+  private final RulesVersionTracker rules;
+  private final StageObserver observer;
+  private final CycleBudget turn;
+  private long position;
+
+  public CommitStage(
+      StageTools tools,
+      ReplicaProtocol protocol,
+      Journal journal,
+      ClientSequences clientSequences,
+      RulesVersionTracker rules) {
+    ring = tools.ring();
+    observer = tools.observer();
+    turn = tools.turn();
+    this.protocol = protocol;
+    this.journal = journal;
+    this.clientSequences = clientSequences;
+    this.rules = rules;
+    position = ring.committed().get();
+  }
+
+  /** Advances the ring's commit position past all slots that may be applied. */
+  public int poll() {
+    long journaled = ring.journaled().get();
+    long committed = protocol.committed();
+    long first = position;
+    while (position < journaled && (position == first || !turn.isOver())) {
+      RingSlot slot = ring.slot(position + 1);
+      if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
+        break;
+      }
+      observer.on(
+          StageObserver.Stage.COMMITTED, slot.sessionId(), slot.clientSequence(), slot.sequence());
+      position++;
+    }
+    if (position != first) {
+      ring.committed().set(position);
+    }
+    return (int) (position - first);
+  }
+
+  /**
+   * Truncates the journal after {@code lastSequence}, and discards all uncommitted records from the
+   * ring (P6). Discarding makes room for the new primary's records, without which the earlier
+   * records may never commit. The caller must replay the uncommitted records that remain in the
+   * journal.
+   *
+   * <p>Every slot that this thread has published must be journaled before the call.
+   *
+   * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
+   * @throws IllegalStateException if this node would lose a committed record.
+   */
+  public long cut(long lastSequence) {
+    if (lastSequence < protocol.committed()) {
+
+      throw new IllegalStateException(
+          "invariant: truncating after "
+              + lastSequence
+              + " would remove committed records up to "
+              + protocol.committed());
+    }
+    journal.cut(lastSequence);
+    long firstMoved = discardAfter(protocol.committed(), lastSequence);
+    protocol.onJournalTruncated(lastSequence);
+    return firstMoved;
+  }
+
+  /**
+   * Discards the uncommitted records in the ring before a snapshot is installed. Their operations
+   * are not reported as dropped, because the snapshot may contain them.
+   */
+  public void drop() {
+    discardAfter(protocol.committed(), journal.lastSequence());
+  }
+
+  /**
+   * Discards the ring's records after {@code committed}. Records up to {@code lastKept} stay in the
+   * journal and are marked as MOVED. Later records are marked as DROPPED.
+   *
+   * @return the sequence of the first MOVED record, or {@code lastKept + 1} if there is none.
+   */
+  private long discardAfter(long committed, long lastKept) {
+    long firstMoved = lastKept + 1;
+    for (long at = ring.journaled().get(); at > position; at--) {
+      RingSlot slot = ring.slot(at);
+      if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
+        clientSequences.onUndone(slot);
+        if (slot.kind() == RecordKind.RULES) {
+          rules.onUndone(slot);
+        }
+        boolean isKept = slot.sequence() <= lastKept;
+        slot.state(isKept ? SlotState.MOVED : SlotState.DROPPED);
+        firstMoved = isKept ? slot.sequence() : firstMoved;
+      }
+    }
+    return firstMoved;
+  }
+}

@@ -1,0 +1,51 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/**
+ * Stores the most recent digests of this node's state for comparison with other nodes. Only the
+ * apply thread writes. Any thread may read.
+ */
+public final class DigestLog {
+  /** Returned if there is no digest for a sequence. */
+  public static final long NONE = 0;
+
+  private static final int KEPT = 64;
+
+  private final AtomicLongArray sequences = new AtomicLongArray(KEPT);
+  private final AtomicLongArray digests = new AtomicLongArray(KEPT);
+  private final long interval;
+  private volatile long lastSequence;
+
+  /** Creates a log that has one digest for every {@code interval} records. */
+  public DigestLog(long interval) {
+    this.interval = interval;
+  }
+
+  boolean isDue(long sequence) {
+    return sequence % interval == 0;
+  }
+
+  void put(long sequence, long digest) {
+    int index = (int) ((sequence / interval) % KEPT);
+    sequences.set(index, 0);
+    digests.set(index, digest == NONE ? 1 : digest);
+    sequences.set(index, sequence);
+    lastSequence = sequence;
+  }
+
+  /** Returns the sequence of the latest digest, or 0 if there is none. */
+  public long lastSequence() {
+    return lastSequence;
+  }
+
+  /** Returns the digest that was computed after the given record, or {@link #NONE}. */
+  public long digest(long sequence) {
+    int index = (int) ((sequence / interval) % KEPT);
+    if (sequences.get(index) != sequence) {
+      return NONE;
+    }
+    long digest = digests.get(index);
+    return sequences.get(index) == sequence ? digest : NONE;
+  }
+}

@@ -1,0 +1,182 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.RingSlot;
+import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.AdmitDecoder;
+import io.hotpair.journal.sbe.RecordKind;
+
+/**
+ * The first pipeline stage. On the primary, this stage assigns each slot an epoch, a sequence and a
+ * timestamp, in ring order. On every node, it appends each record to the journal before any other
+ * stage sees the record (P4). Unsequenced slots that this node may not sequence are dropped. Runs
+ * on the sequencing thread.
+ */
+public final class JournalStage {
+  private final OperationRing ring;
+  private final Journal journal;
+  private final ReplicaProtocol protocol;
+  private final ClientSequences clientSequences;
+  private final Durability durability;
+  private final ReplicatedClock clock;
+  private final RulesVersionTracker rules;
+  private final StageObserver observer;
+  private final CycleBudget turn;
+  private final RecordWriter writer = new RecordWriter();
+  private final AdmitDecoder admit = new AdmitDecoder();
+  private long position;
+  private boolean isBehind;
+  private boolean areAllRepeats;
+
+  public JournalStage(
+      StageTools tools,
+      Journal journal,
+      ReplicaProtocol protocol,
+      ClientSequences clientSequences,
+      Durability durability,
+      ReplicatedClock clock,
+      RulesVersionTracker rules) {
+    ring = tools.ring();
+    observer = tools.observer();
+    turn = tools.turn();
+    this.journal = journal;
+    this.protocol = protocol;
+    this.clientSequences = clientSequences;
+    this.durability = durability;
+    this.clock = clock;
+    this.rules = rules;
+    position = ring.journaled().get();
+  }
+
+  /** Processes published slots until the time limit for this duty cycle is reached. */
+  public int poll() {
+    return poll(false);
+  }
+
+  /**
+   * Processes all published slots, ignoring the duty cycle's time limit. Use this only if the
+   * caller's next step requires every published slot to be journaled.
+   */
+  public int pollAll() {
+    return poll(true);
+  }
+
+  /** Returns whether the last poll left published slots for the next duty cycle. */
+  public boolean isBehind() {
+    return isBehind;
+  }
+
+  private int poll(boolean isUnlimited) {
+    long first = position;
+    isBehind = false;
+    while (!isBehind && ring.isPublished(position + 1)) {
+      if (isUnlimited || position == first || !turn.isOver()) {
+        onSlot(ring.slot(position + 1));
+        position++;
+      } else {
+        isBehind = true;
+      }
+    }
+    int count = (int) (position - first);
+    if (count > 0) {
+      if (durability.isForceDue(protocol.view(), protocol.role() == NodeRole.PRIMARY)) {
+        journal.force();
+      }
+      ring.journaled().set(position);
+      protocol.onJournaled();
+    }
+    return count;
+  }
+
+  private void onSlot(RingSlot slot) {
+    switch (slot.state()) {
+      case UNSEQUENCED -> sequence(slot);
+      case SEQUENCED -> append(slot);
+      case REPLAYED -> {
+        slot.state(SlotState.JOURNALED);
+        onJournaled(slot);
+      }
+      case LOCAL, SNAPSHOT, JOURNALED, DROPPED, MOVED -> {
+        // These slots need no journaling.
+      }
+    }
+  }
+
+  private boolean isWanted(RingSlot slot) {
+    if (slot.kind() == RecordKind.EPOCH_START) {
+      // Drop an EpochStart whose view has been replaced by a newer view.
+      return protocol.awaitsEpochStart() && slot.clientSequence() == protocol.view().version();
+    }
+    if (slot.kind() == RecordKind.QUERY && !rules.areQueriesSequenced()) {
+      return false;
+    }
+    if (slot.kind() == RecordKind.SESSION_NAME && !rules.areNamesSupported()) {
+      return false;
+    }
+    // An in-process client can offer an operation after its session has ended, if another node was
+    // briefly the primary. The client is notified and offers it again.
+    boolean isLate =
+        (slot.kind() == RecordKind.OPERATION || slot.kind() == RecordKind.SESSION_NAME)
+            && slot.sessionId() < 0
+            && clientSequences.last(slot.sessionId()) == ClientSequences.UNKNOWN;
+    return protocol.isSequencing() && !isLate;
+  }
+
+  private void sequence(RingSlot slot) {
+    if (!isWanted(slot)) {
+      slot.state(SlotState.DROPPED);
+      clientSequences.onUndone(slot);
+      return;
+    }
+    long sequence = journal.lastSequence() + 1;
+    long timestampNs = Math.max(clock.time(), slot.timestampNs());
+    slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
+    writer
+        .wrap(slot.buffer(), 0, slot.recordLength())
+        .stamp(protocol.view().epoch(), sequence, timestampNs)
+        .seal();
+    observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
+    append(slot);
+    protocol.onTaken(slot.epoch(), sequence);
+  }
+
+  private void append(RingSlot slot) {
+    journal.append(slot.buffer(), 0, slot.recordLength());
+    slot.state(SlotState.JOURNALED);
+    slot.possibleRepeat(areAllRepeats || slot.epoch() != protocol.view().epoch());
+    observer.on(
+        StageObserver.Stage.JOURNALED, slot.sessionId(), slot.clientSequence(), slot.sequence());
+    onJournaled(slot);
+  }
+
+  private void onJournaled(RingSlot slot) {
+    clock.onRecord(slot.timestampNs());
+    clientSequences.onTaken(slot.kind(), slot.sessionId(), slot.clientSequence());
+    if (slot.kind() == RecordKind.ADMIT) {
+      wrapAdmit(slot);
+      protocol.onAdmitJournaled(
+          admit.nodeId(), admit.incarnation(), admit.version(), slot.sequence());
+    } else if (slot.kind() == RecordKind.CANCEL_ADMIT) {
+      wrapAdmit(slot);
+      protocol.onCancelAdmitJournaled(admit.nodeId(), admit.incarnation());
+    } else if (slot.kind() == RecordKind.RULES) {
+      rules.onJournaled(slot);
+    }
+  }
+
+  private void wrapAdmit(RingSlot slot) {
+    admit.wrap(
+        slot.buffer(), slot.offset(), AdmitDecoder.BLOCK_LENGTH, AdmitDecoder.SCHEMA_VERSION);
+  }
+
+  public void markAllAsPossibleRepeats() {
+    areAllRepeats = true;
+  }
+}

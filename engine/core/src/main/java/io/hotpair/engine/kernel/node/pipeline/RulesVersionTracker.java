@@ -1,0 +1,154 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.membership.BlockedUpgrade;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.UpgradeRule;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ring.RingSlot;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.RulesRecord;
+import io.hotpair.engine.protocol.View;
+
+/**
+ * Tracks and upgrades the rules version under which records are applied. Used on the sequencing
+ * thread.
+ *
+ * <p>A new cluster starts with the newest version that its first primary supports. A later version
+ * takes effect only when every node supports it, except nodes that an operator has declared lost.
+ * Nodes can therefore be upgraded one at a time, and rollback is possible until the last node is
+ * upgraded. A replica that does not support the current version is not admitted.
+ */
+public final class RulesVersionTracker {
+  private static final long ALL = -1;
+
+  private final RuleVersions applicable;
+  private final ReplicaProtocol protocol;
+  private final SlotPublisher publisher;
+  private final UpgradeRule upgrade;
+  private final NodeEvents events;
+  private BlockedUpgrade awaited = BlockedUpgrade.NOTHING;
+  private RuleVersions journaled = RuleVersions.FIRST;
+  private RuleVersions underWay = RuleVersions.FIRST;
+  private long underWayInEpoch;
+
+  /**
+   * Creates the tracker.
+   *
+   * @param applicable the highest version that this node supports.
+   */
+  public RulesVersionTracker(
+      int nodeId,
+      RuleVersions applicable,
+      ReplicaProtocol protocol,
+      SlotPublisher publisher,
+      NodeEvents events) {
+    this.applicable = applicable;
+    this.protocol = protocol;
+    this.publisher = publisher;
+    this.events = events;
+    upgrade = new UpgradeRule(nodeId, applicable, protocol.peers());
+  }
+
+  /**
+   * Publishes the initial rules version of a new cluster, directly after its first EpochStart
+   * record.
+   */
+  public void begin(View view) {
+    raise(upgrade.highest(view, journaled, ALL), view);
+  }
+
+  /**
+   * Upgrades the rules version if all nodes support a newer one. Waits while a replica is being
+   * admitted.
+   */
+  public void onTick() {
+    if (journaled.equals(applicable) || !protocol.isSequencing()) {
+      report(BlockedUpgrade.NOTHING);
+    } else if (!protocol.isAdmitting() && !isRaising()) {
+      long without = protocol.peers().givenUp(applicable);
+      raise(upgrade.highest(protocol.view(), journaled, without), protocol.view());
+      reportBlockingNodes();
+    }
+  }
+
+  private void raise(RuleVersions next, View view) {
+    if (!next.equals(journaled) && publisher.rules(next, journaled)) {
+      underWay = next;
+      underWayInEpoch = view.epoch();
+    }
+  }
+
+  private boolean isRaising() {
+    return underWayInEpoch == protocol.view().epoch();
+  }
+
+  private void reportBlockingNodes() {
+    boolean isKnown =
+        awaited.away() == upgrade.away()
+            && awaited.older() == upgrade.older()
+            && awaited.inForce().equals(journaled);
+    if ((upgrade.away() | upgrade.older()) == 0) {
+      report(BlockedUpgrade.NOTHING);
+    } else if (!isKnown) {
+      report(new BlockedUpgrade(applicable, journaled, upgrade.away(), upgrade.older()));
+    }
+  }
+
+  private void report(BlockedUpgrade now) {
+    if (now != awaited) {
+      awaited = now;
+      events.onRulesAwaited(now);
+    }
+  }
+
+  /**
+   * Returns whether a joining replica supports the current version, or the next version if an
+   * upgrade is in progress.
+   */
+  public boolean isApplicableTo(int newcomerId, long newcomerIncarnation) {
+    return protocol
+        .peers()
+        .rules(newcomerId, newcomerIncarnation)
+        .covers(isRaising() ? underWay : journaled);
+  }
+
+  public RuleVersions inForce() {
+    return journaled;
+  }
+
+  /** Returns whether the current version supports links. */
+  public boolean areLinksCarried() {
+    return journaled.hotpair() >= ReplicatedState.LINKS_ARE_CARRIED;
+  }
+
+  /** Returns whether the current version supports linearizable queries. */
+  boolean areQueriesSequenced() {
+    return journaled.hotpair() >= ReplicatedState.QUERIES_ARE_SEQUENCED;
+  }
+
+  /** Returns whether every node can apply a SESSION_NAME record. */
+  boolean areNamesSupported() {
+    return journaled.hotpair() >= ReplicatedState.SESSIONS_HAVE_NAMES;
+  }
+
+  /** Handles a RULES record that was appended to the journal. */
+  void onJournaled(RingSlot slot) {
+    set(RulesRecord.next(slot.buffer(), slot.offset()));
+  }
+
+  /** Rolls back a RULES record that was truncated. */
+  void onUndone(RingSlot slot) {
+    set(RulesRecord.former(slot.buffer(), slot.offset()));
+  }
+
+  /** Sets the current version, for example from a snapshot. */
+  public void set(RuleVersions versions) {
+    underWayInEpoch = 0;
+    if (!versions.equals(journaled)) {
+      journaled = versions;
+      events.onRules(versions);
+    }
+  }
+}

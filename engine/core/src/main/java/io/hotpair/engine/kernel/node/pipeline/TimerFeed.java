@@ -1,0 +1,55 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.TimerTable;
+
+/**
+ * Publishes the service's expired timers for sequencing on the primary. Expiry is measured in
+ * replicated time. Runs on the apply thread.
+ */
+public final class TimerFeed {
+  private static final int LIMIT = 16;
+
+  private final ReplicatedState state;
+  private final SharedRole sharedRole;
+  private final NodeClocks clocks;
+  private final ReplicatedClock clock;
+  private final TimerTable.DueHandler due;
+  private long sequencingEpoch;
+  private long applied;
+
+  public TimerFeed(
+      OperationRing ring, ReplicatedState state, SharedRole sharedRole, NodeClocks clocks) {
+    this.state = state;
+    this.sharedRole = sharedRole;
+    this.clocks = clocks;
+    clock = new ReplicatedClock(clocks.wall(), clocks.monotonic().nanoTime());
+    due = new SlotPublisher(ring)::timer;
+  }
+
+  /** Publishes expired timers, given the sequence and timestamp of the last applied record. */
+  public int poll(long sequence, long timestampNs) {
+    long epoch = sharedRole.sequencingEpoch();
+    if (epoch == 0) {
+      sequencingEpoch = 0;
+      return 0;
+    }
+    if (epoch != sequencingEpoch) {
+      sequencingEpoch = epoch;
+      state.timers().rearm();
+    }
+    if (state.timers().size() == 0) {
+      return 0;
+    }
+    clock.onTime(clocks.monotonic().nanoTime());
+    if (sequence != applied) {
+      applied = sequence;
+      clock.onRecord(timestampNs);
+    }
+    return state.timers().pollDue(clock.time(), due, LIMIT);
+  }
+}

@@ -1,0 +1,175 @@
+package io.hotpair.engine.kernel.node.ring;
+
+import com.lmax.disruptor.InsufficientCapacityException;
+import com.lmax.disruptor.RingBuffer;
+import com.lmax.disruptor.Sequence;
+import com.lmax.disruptor.YieldingWaitStrategy;
+import io.hotpair.journal.record.RecordLayout;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.collections.MutableInteger;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A node's Disruptor ring, together with the positions of its stages. Any thread may claim and
+ * publish slots. A claim never blocks: it fails if the ring is full. Every claimed slot must be
+ * published, or the ring stalls.
+ *
+ * <p>A position identifies a slot in the ring. It is not the sequence of the record in that slot.
+ */
+public final class OperationRing {
+  /** Returned instead of a position if the ring is full. */
+  public static final long FULL = -1;
+
+  /**
+   * The initial size of a slot, which is small so that the ring stays in the CPU cache. Slots grow
+   * on demand.
+   */
+  private static final int USUAL_RECORD_LENGTH = 256;
+
+  private final RingBuffer<RingSlot> ring;
+  private final Sequence journaled = new Sequence();
+  private final Sequence replicated = new Sequence();
+  private final Sequence committed = new Sequence();
+  private final Sequence applied = new Sequence();
+  private final int maxPayloadLength;
+  private final int maxRecordLength;
+  private final int keptFree;
+  private final int keptFreeOfRequests;
+  private final int keptFreeOfRecords;
+
+  /** Creates a ring with {@code size} slots. The size must be a power of two. */
+  public OperationRing(int size, int maxPayloadLength) {
+    this.maxPayloadLength = maxPayloadLength;
+    keptFree = size / 4;
+    keptFreeOfRequests = size - size / 8;
+    keptFreeOfRecords = size / 32 + 1;
+    maxRecordLength = align(RecordLayout.recordLength(maxPayloadLength));
+    int slotLength = Math.min(USUAL_RECORD_LENGTH, maxRecordLength);
+    ByteBuffer slots = allocate(size * slotLength);
+    MutableInteger made = new MutableInteger();
+    // Every consumer polls, so the wait strategy is never used.
+    ring =
+        RingBuffer.createMultiProducer(
+            () ->
+                new RingSlot(
+                    new UnsafeBuffer(slots, made.getAndIncrement() * slotLength, slotLength)),
+            size,
+            new YieldingWaitStrategy());
+    ring.addGatingSequences(replicated, applied);
+  }
+
+  private static int align(int length) {
+    return BitUtil.align(length, BitUtil.CACHE_LINE_LENGTH);
+  }
+
+  private static ByteBuffer allocate(int length) {
+    return BufferUtil.allocateDirectAligned(length, BitUtil.CACHE_LINE_LENGTH);
+  }
+
+  /**
+   * Claims a slot for a client's message or a service timer. Returns the slot's position, or {@link
+   * #FULL}.
+   *
+   * <p>These claims leave a quarter of the ring free. While the primary waits for another node to
+   * append an Admit or EpochStart record, nothing commits and no slot is freed. The record that
+   * ends the wait must still fit in the ring, both on this node and on the standbys.
+   */
+  public long tryClaimForClient() {
+    return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
+  }
+
+  /** Returns how many calls to {@link #tryClaimForClient} would succeed now. */
+  public long freeForClients() {
+    return Math.max(0, ring.remainingCapacity() - keptFree + 1);
+  }
+
+  /**
+   * Claims a slot for a request that this node handles locally, without journaling it. Returns the
+   * slot's position, or {@link #FULL}. Local requests may fill at most an eighth of the ring,
+   * because a standby also needs room for the records from the primary's ring.
+   */
+  long tryClaimForRequest() {
+    return ring.hasAvailableCapacity(keptFreeOfRequests) ? tryClaim() : FULL;
+  }
+
+  /**
+   * Claims a slot for a replicated or replayed record. Returns its position, or {@link #FULL} if
+   * {@link #freeForRecords} is 0.
+   */
+  long tryClaimForRecord() {
+    return freeForRecords() > 0 ? tryClaim() : FULL;
+  }
+
+  /**
+   * Returns how many slots are available for replicated or replayed records.
+   *
+   * <p>A few slots are held in reserve. A node that has not learned of a member's failure keeps
+   * accepting records that cannot commit. If that node is then promoted, it needs a slot for its
+   * EpochStart record, or nothing will ever commit.
+   */
+  public long freeForRecords() {
+    return Math.max(0, ring.remainingCapacity() - keptFreeOfRecords);
+  }
+
+  /** Claims any free slot, including a reserved one. Returns its position, or {@link #FULL}. */
+  public long tryClaim() {
+    try {
+      return ring.tryNext();
+    } catch (InsufficientCapacityException e) {
+      return FULL;
+    }
+  }
+
+  public RingSlot slot(long position) {
+    return ring.get(position);
+  }
+
+  /**
+   * Returns a claimed slot, after growing the slot's buffer to fit a record of the given length.
+   * The buffer never shrinks.
+   */
+  public RingSlot slot(long position, int recordLength) {
+    RingSlot slot = ring.get(position);
+    if (slot.buffer().capacity() < recordLength) {
+      int length = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
+      slot.buffer().wrap(allocate(Math.min(length, maxRecordLength)));
+    }
+    return slot;
+  }
+
+  public void publish(long position) {
+    ring.publish(position);
+  }
+
+  /** Returns the highest claimed position, which may not be published yet. */
+  public long lastClaimed() {
+    return ring.getCursor();
+  }
+
+  public boolean isPublished(long position) {
+    return ring.isAvailable(position);
+  }
+
+  /** Returns the maximum payload length of a record. */
+  public int maxPayloadLength() {
+    return maxPayloadLength;
+  }
+
+  public Sequence journaled() {
+    return journaled;
+  }
+
+  public Sequence replicated() {
+    return replicated;
+  }
+
+  public Sequence committed() {
+    return committed;
+  }
+
+  public Sequence applied() {
+    return applied;
+  }
+}

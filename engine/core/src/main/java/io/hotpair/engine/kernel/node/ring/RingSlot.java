@@ -1,0 +1,159 @@
+package io.hotpair.engine.kernel.node.ring;
+
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.sbe.RecordKind;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * One slot of the ring. A slot holds an encoded record, and a copy of the fields that the stages
+ * read. The producer owns the slot until publishing it. The sequencing thread then owns the slot
+ * until the record is committed. After that, the slot is read-only.
+ */
+public final class RingSlot implements Operation {
+  private final UnsafeBuffer buffer;
+  private SlotState state = SlotState.DROPPED;
+  private RecordKind kind = RecordKind.NULL_VAL;
+  private long epoch;
+  private long sequence;
+  private long timestampNs;
+  private long sessionId;
+  private long clientSequence;
+  private int length;
+  private boolean isPossibleRepeat;
+
+  RingSlot(UnsafeBuffer buffer) {
+    this.buffer = buffer;
+  }
+
+  /**
+   * Prepares the slot for a record that the primary will sequence. The caller writes the payload at
+   * {@link #offset}.
+   */
+  void unsequenced(RecordKind recordKind, long session, long clientNumber, int recordLength) {
+    state = SlotState.UNSEQUENCED;
+    kind = recordKind;
+    epoch = 0;
+    sequence = 0;
+    timestampNs = 0;
+    sessionId = session;
+    clientSequence = clientNumber;
+    length = recordLength;
+    isPossibleRepeat = false;
+  }
+
+  /** Sets the earliest timestamp that the primary may assign to the record. */
+  void leastTime(long leastTimeNs) {
+    timestampNs = leastTimeNs;
+  }
+
+  /** Copies a sequenced record into the slot. */
+  void record(RecordFlyweight record, boolean isReplayed) {
+    state = isReplayed ? SlotState.REPLAYED : SlotState.SEQUENCED;
+    kind = record.kind();
+    epoch = record.epoch();
+    sequence = record.sequence();
+    timestampNs = record.timestampNs();
+    sessionId = record.sessionId();
+    clientSequence = record.clientSequence();
+    length = record.length();
+    isPossibleRepeat = isReplayed;
+    buffer.putBytes(0, record.buffer(), record.offset(), length);
+  }
+
+  /** Makes the slot a local request to resend an operation's answer. */
+  void repeatRequest(long session, long clientNumber) {
+    unsequenced(RecordKind.NULL_VAL, session, clientNumber, 0);
+    state = SlotState.LOCAL;
+  }
+
+  /** Makes the slot a marker at which a snapshot replaces the state. */
+  void snapshot(long lastSequence) {
+    unsequenced(RecordKind.NULL_VAL, 0, 0, 0);
+    state = SlotState.SNAPSHOT;
+    sequence = lastSequence;
+  }
+
+  /** Sets the epoch, sequence and timestamp that the primary has assigned. */
+  public void sequenced(long recordEpoch, long recordSequence, long recordTimestampNs) {
+    epoch = recordEpoch;
+    sequence = recordSequence;
+    timestampNs = recordTimestampNs;
+  }
+
+  /** Marks the slot as empty. */
+  public void drop() {
+    state = SlotState.DROPPED;
+    kind = RecordKind.NULL_VAL;
+  }
+
+  public void state(SlotState next) {
+    state = next;
+  }
+
+  public void possibleRepeat(boolean isRepeat) {
+    isPossibleRepeat = isRepeat;
+  }
+
+  public SlotState state() {
+    return state;
+  }
+
+  public RecordKind kind() {
+    return kind;
+  }
+
+  public long epoch() {
+    return epoch;
+  }
+
+  public int recordLength() {
+    return length;
+  }
+
+  @Override
+  public long sequence() {
+    return sequence;
+  }
+
+  @Override
+  public long timestampNs() {
+    return timestampNs;
+  }
+
+  @Override
+  public long sessionId() {
+    return sessionId;
+  }
+
+  @Override
+  public long clientSequence() {
+    return clientSequence;
+  }
+
+  @Override
+  public boolean possibleRepeat() {
+    return isPossibleRepeat;
+  }
+
+  /** Returns the buffer that holds the entire record, starting at index 0. */
+  @Override
+  public UnsafeBuffer buffer() {
+    return buffer;
+  }
+
+  @Override
+  public int offset() {
+    return RecordLayout.PAYLOAD_OFFSET;
+  }
+
+  @Override
+  public int length() {
+    int payloadLength = length - RecordLayout.PAYLOAD_OFFSET;
+    return kind == RecordKind.OPERATION
+        ? LinkSession.operationLength(sessionId, payloadLength)
+        : payloadLength;
+  }
+}

@@ -1,0 +1,280 @@
+package io.hotpair.engine.kernel.node.ring;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.AdmitEncoder;
+import io.hotpair.journal.sbe.EpochStartEncoder;
+import io.hotpair.journal.sbe.QueryEncoder;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.RulesEncoder;
+import io.hotpair.journal.sbe.SessionOpenedEncoder;
+import org.agrona.DirectBuffer;
+
+/**
+ * Encodes records and requests into ring slots. A method that returns false has done nothing,
+ * because the ring is full. Not thread-safe.
+ */
+public final class SlotPublisher {
+  private final OperationRing ring;
+  private final RecordWriter writer = new RecordWriter();
+  private final EpochStartEncoder epochStart = new EpochStartEncoder();
+  private final AdmitEncoder admit = new AdmitEncoder();
+  private final RulesEncoder rules = new RulesEncoder();
+  private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
+  private final QueryEncoder query = new QueryEncoder();
+
+  public SlotPublisher(OperationRing ring) {
+    this.ring = ring;
+  }
+
+  /** Publishes a client's operation for sequencing. */
+  public boolean operation(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return copy(RecordKind.OPERATION, sessionId, clientSequence, buffer, offset, length);
+  }
+
+  /** Publishes a request about a session name for sequencing. */
+  public boolean sessionName(long sessionId, NameRequest request) {
+    DirectBuffer bytes = request.encode();
+    return copy(
+        RecordKind.SESSION_NAME, sessionId, request.lastApplied(), bytes, 0, bytes.capacity());
+  }
+
+  private boolean copy(
+      RecordKind kind,
+      long sessionId,
+      long clientSequence,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    long position = ring.tryClaimForClient();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    RingSlot slot = claimed(position, kind, sessionId, clientSequence, length);
+    slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET, buffer, offset, length);
+    ring.publish(position);
+    return true;
+  }
+
+  /** Publishes a SESSION_OPEN record for sequencing. */
+  public boolean sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    return session(SlotState.UNSEQUENCED, sessionId, 0, responseStreamId, responseChannel);
+  }
+
+  /**
+   * Publishes a local request to refuse a client's session. If the ring is full, the request is
+   * dropped and the client asks again. The slot's client sequence is 1 if the cause is the session
+   * limit, and 0 if it is a lack of resources.
+   */
+  public void refusal(
+      long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+    session(SlotState.LOCAL, sessionId, isAtLimit ? 1 : 0, responseStreamId, responseChannel);
+  }
+
+  private boolean session(
+      SlotState state,
+      long sessionId,
+      long clientSequence,
+      int responseStreamId,
+      String responseChannel) {
+    long position = claimFor(state);
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    int length =
+        SessionOpenedEncoder.BLOCK_LENGTH
+            + SessionOpenedEncoder.responseChannelHeaderLength()
+            + responseChannel.length();
+    RingSlot slot = claimed(position, RecordKind.SESSION_OPEN, sessionId, clientSequence, length);
+    sessionOpened
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
+        .responseStreamId(responseStreamId)
+        .responseChannel(responseChannel);
+    slot.state(state);
+    ring.publish(position);
+    return true;
+  }
+
+  /**
+   * Claims a slot. A LOCAL slot counts against the ring's quota for local requests, and any other
+   * slot against the quota for clients.
+   */
+  private long claimFor(SlotState state) {
+    return state == SlotState.LOCAL ? ring.tryClaimForRequest() : ring.tryClaimForClient();
+  }
+
+  /** Publishes a SESSION_CLOSE record for sequencing. */
+  public boolean sessionClose(long sessionId, long clientSequence) {
+    return plain(RecordKind.SESSION_CLOSE, sessionId, clientSequence, 0);
+  }
+
+  /**
+   * Publishes an expired timer for sequencing. The record's timestamp will not be earlier than the
+   * deadline.
+   */
+  public boolean timer(long correlationId, long deadlineNs) {
+    return plain(RecordKind.TIMER, 0, correlationId, deadlineNs);
+  }
+
+  private boolean plain(RecordKind kind, long sessionId, long clientSequence, long leastTimeNs) {
+    long position = ring.tryClaimForClient();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    claimed(position, kind, sessionId, clientSequence, 0).leastTime(leastTimeNs);
+    ring.publish(position);
+    return true;
+  }
+
+  /**
+   * Publishes an EpochStart record for sequencing. Its client sequence field carries the view's
+   * version.
+   */
+  public boolean epochStart(View view, long previousEpoch, int nodeId, long incarnation) {
+    long position = ring.tryClaim();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    RingSlot slot =
+        claimed(
+            position, RecordKind.EPOCH_START, 0, view.version(), EpochStartEncoder.BLOCK_LENGTH);
+    epochStart
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
+        .version(view.version())
+        .previousEpoch(previousEpoch)
+        .primaryIncarnation(incarnation)
+        .primaryId(nodeId)
+        .isForced((short) (view.isForced() ? 1 : 0));
+    ring.publish(position);
+    return true;
+  }
+
+  /** Publishes an Admit record, or its cancellation, for sequencing. */
+  public boolean admit(RecordKind kind, long version, Member newcomer) {
+    long position = ring.tryClaim();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    RingSlot slot = claimed(position, kind, 0, 0, AdmitEncoder.BLOCK_LENGTH);
+    admit
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
+        .version(version)
+        .incarnation(newcomer.incarnation())
+        .nodeId(newcomer.nodeId());
+    ring.publish(position);
+    return true;
+  }
+
+  /** Publishes a record that changes the rules version. */
+  public boolean rules(RuleVersions next, RuleVersions former) {
+    long position = ring.tryClaim();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    RingSlot slot = claimed(position, RecordKind.RULES, 0, 0, RulesEncoder.BLOCK_LENGTH);
+    rules
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
+        .hotpair(next.hotpair())
+        .service(next.service())
+        .formerHotpair(former.hotpair())
+        .formerService(former.service());
+    ring.publish(position);
+    return true;
+  }
+
+  /**
+   * Publishes a record that is already sequenced, either received from the primary or replayed from
+   * the journal.
+   */
+  public boolean record(RecordFlyweight record, boolean isReplayed) {
+    long position = ring.tryClaimForRecord();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    ring.slot(position, record.length()).record(record, isReplayed);
+    ring.publish(position);
+    return true;
+  }
+
+  /**
+   * Claims the slot directly after the last journaled slot. Returns its position, or {@link
+   * OperationRing#FULL} if that is not possible now.
+   */
+  public long claimAfterJournaled() {
+    long journaled = ring.journaled().get();
+    long position = ring.tryClaim();
+    if (position == OperationRing.FULL || position == journaled + 1) {
+      return position;
+    }
+    // An in-process client has claimed an earlier slot. Release this one, and let the caller retry.
+    ring.slot(position).repeatRequest(0, 0);
+    ring.publish(position);
+    return OperationRing.FULL;
+  }
+
+  /** Publishes a previously claimed slot as the marker at which a snapshot replaces the state. */
+  public void snapshot(long position, long lastSequence) {
+    ring.slot(position).snapshot(lastSequence);
+    ring.publish(position);
+  }
+
+  /**
+   * Publishes a local request to resend an answer. A client sequence of 0 refers to the opening of
+   * the session. If the ring is full, the request is dropped so that it does not block later
+   * messages, and the client repeats it.
+   */
+  public void repeatRequest(long sessionId, long clientSequence) {
+    long position = ring.tryClaimForRequest();
+    if (position != OperationRing.FULL) {
+      ring.slot(position).repeatRequest(sessionId, clientSequence);
+      ring.publish(position);
+    }
+  }
+
+  /**
+   * Publishes a query. A LOCAL query is answered from this node's current state. An UNSEQUENCED
+   * query is answered from the state at the sequence that the primary assigns to it.
+   */
+  public boolean query(
+      SlotState state,
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    long position = claimFor(state);
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    int payloadLength = QueryEncoder.BLOCK_LENGTH + length;
+    RingSlot slot = claimed(position, RecordKind.QUERY, sessionId, number, payloadLength);
+    query
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
+        .atLeast(atLeast)
+        .isAgain((short) (isAgain ? 1 : 0));
+    int at = RecordLayout.PAYLOAD_OFFSET + QueryEncoder.BLOCK_LENGTH;
+    slot.buffer().putBytes(at, buffer, offset, length);
+    slot.state(state);
+    ring.publish(position);
+    return true;
+  }
+
+  /**
+   * Writes the header of an unsequenced record into a claimed slot. The payload is left untouched.
+   */
+  public RingSlot claimed(
+      long position, RecordKind kind, long sessionId, long clientSequence, int payloadLength) {
+    RingSlot slot = ring.slot(position, RecordLayout.recordLength(payloadLength));
+    int length = writer.encode(slot.buffer(), 0, kind, sessionId, clientSequence, payloadLength);
+    slot.unsequenced(kind, sessionId, clientSequence, length);
+    return slot;
+  }
+}

@@ -1,0 +1,378 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.outputs.FollowRequest;
+import io.hotpair.engine.kernel.outputs.OutputSender;
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.NameReply;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Sends answers to remote clients over their channels, and to in-process clients through their
+ * callbacks. Runs on the apply thread.
+ */
+public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputSender.Clients {
+  private final AnswerChannel.Opener opener;
+  private final SharedRole sharedRole;
+  private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
+  private final IntakePauseNotifier pauseNotifier;
+  private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
+  private final InProcessClients inProcess;
+  private final RefusedClients refused;
+  private final DelayedAnswers delayedAnswers;
+  private final NanoClock clock;
+  private OutputSender outputs;
+  private boolean isActive;
+  private boolean hasBacklog;
+  private Iterable<Session> sessions;
+
+  /**
+   * Creates the egress. Each client receives the settings that affect it when its session opens.
+   */
+  public Egress(
+      AnswerChannel.Opener opener,
+      SharedRole sharedRole,
+      InProcessClients inProcess,
+      PipelineSettings settings,
+      NanoClock clock) {
+    this.opener = opener;
+    this.sharedRole = sharedRole;
+    this.inProcess = inProcess;
+    this.clock = clock;
+    configuration.putInt(0, settings.configuration().sessionWindow());
+    configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
+    configuration.putInt(
+        2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
+    configuration.putInt(
+        3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
+    pauseNotifier = new IntakePauseNotifier(opener, sharedRole);
+    refused = new RefusedClients(opener, sharedRole, clock);
+    delayedAnswers =
+        new DelayedAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
+  }
+
+  /**
+   * Sets the open sessions of the replicated state. The egress opens a channel for each of them
+   * when it becomes active.
+   */
+  public void sessions(Iterable<Session> liveSessions) {
+    sessions = liveSessions;
+  }
+
+  /** Sets the sender for the service's outputs. Call this before any record is applied. */
+  public void outputs(OutputSender sender) {
+    outputs = sender;
+    sender.clients(this);
+  }
+
+  @Override
+  public AnswerChannel answerChannel(FollowRequest subscriber) {
+    SessionEgress egress = egresses.get(subscriber.followerId());
+    return egress == null
+        ? null
+        : egress.channelTo(subscriber.responseStreamId(), subscriber.responseChannel());
+  }
+
+  /** Returns whether the outputs of all applied records are in the output log. */
+  public boolean areOutputsLogged() {
+    return outputs == null || outputs.isFlushed();
+  }
+
+  /** Appends the outputs of the records that were just applied to the output log. */
+  public void logOutputs() {
+    if (outputs != null) {
+      outputs.flush();
+    }
+  }
+
+  /**
+   * Returns whether this node sends answers. As a side effect, opens the channels to all clients
+   * once this node is a member or is about to become one. The channels are then ready for the first
+   * answer.
+   */
+  private boolean isAnswering() {
+    boolean isConnected = sharedRole.isConnected();
+    if (isConnected && !isActive) {
+      for (Session session : sessions) {
+        open(session);
+      }
+    }
+    isActive = isConnected;
+    return isConnected && sharedRole.isAnswering();
+  }
+
+  private SessionEgress open(Session session) {
+    SessionEgress egress = egresses.get(session.id());
+    if (egress == null && session.id() > 0) {
+      AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
+      egress = new SessionEgress(session, channel, configuration);
+      egresses.put(session.id(), egress);
+    }
+    return egress;
+  }
+
+  @Override
+  public void onAnswer(
+      Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    if (session.id() < 0) {
+      InProcessClient client = inProcess.client(session.id());
+      if (client != null) {
+        client.onAnswer(clientSequence, sequence, buffer, length);
+      }
+    } else if (isAnswering()) {
+      SessionEgress egress = egresses.get(session.id());
+      if (delayedAnswers.shouldDelay(egress)) {
+        delayedAnswers.delay(egress, clientSequence);
+      } else {
+        egress.sendAnswer(clientSequence, sequence, buffer, length);
+        hasBacklog |= egress.hasBacklog();
+      }
+    }
+  }
+
+  @Override
+  public void onOutput(DirectBuffer record, int length) {
+    if (outputs != null) {
+      outputs.onOutput(record, length);
+    }
+  }
+
+  @Override
+  public void onRepeat(Session session, long clientSequence) {
+    if (session.id() > 0 && isAnswering()) {
+      egresses.get(session.id()).sendRepeat(clientSequence);
+    }
+  }
+
+  @Override
+  public void onRejected(Session session, long clientSequence) {
+    if (session.isRemote()) {
+      onNameLost(session); // again, in case the client has missed it
+    } else {
+      onDropped(session.id(), clientSequence, 0);
+    }
+  }
+
+  @Override
+  public void onNameLost(Session session) {
+    if (session.hasLostName()) {
+      onNameReply(session, 0, NameReply.ended(session));
+    }
+  }
+
+  @Override
+  public void onNameReply(Session session, long sequence, NameReply reply) {
+    if (!session.isRemote()) {
+      InProcessClient client = inProcess.client(session.id());
+      if (client != null) {
+        client.onNameReply(reply, session.replies());
+      }
+    } else if (isAnswering()) {
+      SessionEgress egress = egresses.get(session.id());
+      if (egress != null) {
+        egress.sendNameReply(sequence, reply);
+        hasBacklog |= egress.hasBacklog();
+      }
+    }
+  }
+
+  @Override
+  public void onRules(int hotpairRules) {
+    configuration.putInt(4 * Integer.BYTES, hotpairRules);
+    inProcess.supportNames(hotpairRules >= ReplicatedState.SESSIONS_HAVE_NAMES);
+    if (outputs != null) {
+      outputs.onRules(hotpairRules);
+    }
+  }
+
+  @Override
+  public void onOpened(Session session) {
+    boolean mustNotify = isAnswering();
+    if (session.id() > 0 && isActive) {
+      SessionEgress egress = open(session);
+      if (mustNotify) {
+        egress.sendOpened();
+        hasBacklog = true;
+      }
+    }
+  }
+
+  @Override
+  public void onClosed(Session session) {
+    if (!session.isRemote()) {
+      inProcess.onClosed(session.id());
+    }
+    SessionEgress egress = egresses.remove(session.id());
+    if (egress != null) {
+      egress.sendClosed();
+      egress.close();
+    }
+  }
+
+  /**
+   * Handles a retransmitted operation, or a retransmitted session open if {@code clientSequence} is
+   * 0.
+   */
+  public void onRepeatRequest(Session session, long clientSequence) {
+    if (session == null) {
+      return;
+    }
+    if (session.hasLostName()) {
+      onNameLost(session); // also for a probe, because an idle client sends nothing else
+    } else if (clientSequence == 0) {
+      onOpened(session);
+    } else if (clientSequence <= session.lastClientSequence()) {
+      onRepeat(session, clientSequence);
+    }
+  }
+
+  @Override
+  public boolean shouldAnswer(boolean isAskedAgain) {
+    return (isAskedAgain || sharedRole.isFirstToAnswer()) && sharedRole.isAnswering();
+  }
+
+  @Override
+  public void onQueryAnswer(
+      AnswerChannel.Status status,
+      long sessionId,
+      long number,
+      long applied,
+      DirectBuffer buffer,
+      int length) {
+    SessionEgress egress = isAnswering() ? egresses.get(sessionId) : queryEgress(sessionId);
+    if (egress != null) {
+      egress.send(status, number, applied, buffer, length);
+    }
+  }
+
+  /**
+   * Returns the egress on which to answer a session's query, or null if there is none. An observer
+   * opens a client's channel only on the client's first query, so the channel may not be connected
+   * in time for the first answer.
+   */
+  private SessionEgress queryEgress(long sessionId) {
+    if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
+      return egresses.get(sessionId);
+    }
+    for (Session session : sessions) {
+      if (session.id() == sessionId) {
+        return open(session);
+      }
+    }
+    return null;
+  }
+
+  /** Handles a client's acknowledgement of its answers. Call this on the sequencing thread. */
+  public void onAnswered(long sessionId, long clientSequence, boolean isOwn) {
+    delayedAnswers.onAnswered(sessionId, clientSequence, isOwn);
+  }
+
+  /**
+   * Closes all client channels after a snapshot has replaced the sessions. The channels are
+   * reopened on the next poll.
+   */
+  public void onStateReplaced() {
+    close();
+    inProcess.onStateReplaced();
+    delayedAnswers.clear();
+    isActive = false;
+    hasBacklog = false;
+  }
+
+  /**
+   * Notifies an in-process client that its operation was dropped from the ring. For a truncated
+   * operation, the notification waits until a later epoch commits.
+   *
+   * @param epoch the epoch of the truncated record, or 0 if the operation was never sequenced and
+   *     so has had no effect.
+   */
+  public void onDropped(long sessionId, long clientSequence, long epoch) {
+    InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
+    if (client != null && epoch == 0) {
+      client.onDropped(clientSequence);
+    } else if (client != null) {
+      inProcess.onTruncated(client, clientSequence, epoch);
+    }
+  }
+
+  /** Handles the first applied record of an epoch. */
+  public void onEpochCommitted(long epoch) {
+    inProcess.onEpochCommitted(epoch);
+  }
+
+  /**
+   * Notifies an in-process client that its name request was dropped. A remote client retries
+   * without notification.
+   */
+  public void onNameRequestDropped(long sessionId) {
+    InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
+    if (client != null) {
+      client.onNameRequestDropped();
+    }
+  }
+
+  /** Notifies a client that its request for a session is refused. */
+  public void onRefused(
+      long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+    refused.refuse(sessionId, isAtLimit, responseStreamId, responseChannel);
+  }
+
+  /** Sends pending messages, including answers that were back-pressured earlier. */
+  public int poll() {
+    boolean isSending = isAnswering();
+    if (outputs != null) {
+      outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
+    }
+    pauseNotifier.poll(egresses.values());
+    refused.poll();
+    hasBacklog |= delayedAnswers.poll();
+    if (!hasBacklog) {
+      return 0;
+    }
+    hasBacklog = false;
+    int count = 0;
+    for (SessionEgress egress : egresses.values()) {
+      if (egress.hasBacklog()) {
+        count += egress.sendBacklog();
+        hasBacklog |= egress.hasBacklog();
+      }
+    }
+    return count;
+  }
+
+  /** Returns the notifier that sends clients the reason why intake is paused. */
+  public IntakePauseNotifier pauseNotifier() {
+    return pauseNotifier;
+  }
+
+  public void close() {
+    pauseNotifier.close();
+    egresses.values().forEach(SessionEgress::close);
+    egresses.clear();
+    refused.close();
+  }
+
+  /** Notifies the output sender that the state was restored from a snapshot. */
+  public void onStateRestored() {
+    if (outputs != null) {
+      outputs.onStateReplaced();
+    }
+  }
+
+  /** Closes all channels and the output sender at shutdown. */
+  public void closeAll() {
+    close();
+    if (outputs != null) {
+      outputs.close();
+    }
+  }
+}

@@ -1,0 +1,456 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import io.hotpair.engine.kernel.node.links.LinkIngress;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.node.ports.RelayOutput;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.engine.kernel.state.Generations;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.journal.sbe.QueryEncoder;
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Handles client messages on every node. The primary sequences each session's operations once and
+ * in order. A standby keeps each operation until the corresponding record arrives.
+ *
+ * <p>A handler that returns false has done nothing because of back pressure. The caller must retry
+ * with the same message. Buffers are valid only during a call. Used on the sequencing thread.
+ */
+public final class IngressFeed implements LinkIngress {
+  private static final long NEVER = Long.MIN_VALUE;
+
+  /**
+   * The maximum number of pending operations that a new primary sequences in one batch. A batch's
+   * answers are sent before the next batch starts. The primary's code is still cold after a
+   * promotion, so one large batch would make hundreds of clients wait for the first answer.
+   */
+  private static final int DRAIN_LIMIT = 32;
+
+  /**
+   * The maximum number of sequenced messages that a standby removes from its pending queue in one
+   * duty cycle. The limit exceeds the number of messages that can arrive in a cycle.
+   */
+  private static final int TRIM_LIMIT = 4096;
+
+  private final ReplicaProtocol protocol;
+  private final ClientSequences clientSequences;
+  private final PendingOperations pending;
+  private final ClientRelay relay;
+  private final SlotPublisher publisher;
+  private final int maxOperationLength;
+  private final LongConsumer restartTimeout;
+  private final LongConsumer restartInProcessTimeout;
+  private final LongPredicate isLive;
+  private final SharedRole sharedRole;
+  private final int maxSessions;
+  private final long sessionTimeoutNs;
+  private final StageObserver observer;
+  private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
+  private final PendingOperations.Taker pendingTaker = this::sequence;
+  private long nowNs;
+  private IntakePauseNotifier pauseNotifier;
+
+  /** True while the current message comes from a standby instead of directly from its client. */
+  private boolean isRelayed;
+
+  /**
+   * Creates the feed.
+   *
+   * @param isLive tests whether a session's client is in this process and can still offer
+   *     operations.
+   */
+  public IngressFeed(
+      OperationRing ring,
+      ReplicaProtocol protocol,
+      ClientSequences clientSequences,
+      LongPredicate isLive,
+      SharedRole sharedRole,
+      RelayOutput relayOutput,
+      PipelineSettings settings,
+      StageObserver observer) {
+    this.protocol = protocol;
+    this.clientSequences = clientSequences;
+    this.isLive = isLive;
+    this.sharedRole = sharedRole;
+    pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
+    maxSessions = settings.maxSessions();
+    relay = new ClientRelay(protocol, clientSequences, pending, relayOutput, maxSessions);
+    sessionTimeoutNs = settings.sessionTimeoutNs();
+    this.observer = observer;
+    publisher = new SlotPublisher(ring);
+    maxOperationLength = ring.maxPayloadLength();
+    restartTimeout = sessionId -> lastReceivedNs.put(sessionId, nowNs);
+    restartInProcessTimeout = this::restartInProcessTimeout;
+    // There are no sessions yet. This call loads the promotion code now, instead of during a
+    // failover.
+    onPromoted();
+  }
+
+  /** Handles an operation from a client. */
+  public boolean onOffer(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    long last = clientSequences.last(sessionId);
+    if (last == ClientSequences.UNKNOWN || length > maxOperationLength) {
+      return true;
+    }
+    lastReceivedNs.put(sessionId, nowNs);
+    observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
+    if (clientSequence <= last) {
+      // A relayed copy is no sign that the client has missed its answer.
+      if (!isRelayed && clientSequences.onSeen(sessionId, clientSequence)) {
+        publisher.repeatRequest(sessionId, clientSequence);
+      }
+      return true;
+    }
+    if (pauseNotifier != null) {
+      return false;
+    }
+    if (protocol.isSequencing()) {
+      boolean isDone = sequence(sessionId, clientSequence, buffer, offset, length);
+      if (isDone && !isRelayed) {
+        clientSequences.onSeen(sessionId, clientSequence);
+      }
+      return isDone;
+    }
+    boolean isRepeat = clientSequences.onSeen(sessionId, clientSequence);
+    if (!isRepeat) {
+      pending.add(sessionId, clientSequence, buffer, offset, length);
+    }
+    relay.onOperation(sessionId, clientSequence, isRepeat, buffer, offset, length);
+    return true;
+  }
+
+  @Override
+  public boolean openLink(long sessionId, String source) {
+    if (clientSequences.last(sessionId) != ClientSequences.UNKNOWN) {
+      return true;
+    }
+    if (protocol.isSequencing() && publisher.sessionOpen(sessionId, 0, source)) {
+      clientSequences.onTaken(RecordKind.SESSION_OPEN, sessionId, 0);
+    }
+    return false;
+  }
+
+  @Override
+  public void bindLink(long sessionId, long clusterId) {
+    if (protocol.isSequencing()) {
+      publisher.sessionName(sessionId, LinkSession.binding(clusterId));
+    }
+  }
+
+  @Override
+  public boolean onLinked(
+      long sessionId, long before, long number, DirectBuffer buffer, int length) {
+    long last = clientSequences.last(sessionId);
+    if (number <= last) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      pending.add(sessionId, number, buffer, 0, length);
+      return true;
+    }
+    // If there is a gap before this operation, the missing ones were discarded. The link will
+    // subscribe to them again.
+    return before != last || publish(sessionId, number, buffer, 0, length);
+  }
+
+  @Override
+  public boolean hasDiscarded(long sessionId, long number) {
+    return protocol.isSequencing()
+        && number > clientSequences.last(sessionId)
+        && (pending.isEmpty() || pauseNotifier != null);
+  }
+
+  /**
+   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored,
+   * and the client retransmits it. Returns false if the ring is full.
+   */
+  private boolean sequence(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return clientSequence != clientSequences.last(sessionId) + 1
+        || publish(sessionId, clientSequence, buffer, offset, length);
+  }
+
+  private boolean publish(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    if (!publisher.operation(sessionId, clientSequence, buffer, offset, length)) {
+      return false;
+    }
+    clientSequences.onTaken(RecordKind.OPERATION, sessionId, clientSequence);
+    return true;
+  }
+
+  /**
+   * Handles a request to open a session, which may be a retransmission. The client chooses the
+   * session id, which must be positive.
+   */
+  public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    if (noteAlive(sessionId)) {
+      publisher.repeatRequest(sessionId, 0);
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onSessionOpen(sessionId, responseStreamId, responseChannel);
+      return true;
+    }
+    if (pauseNotifier != null) {
+      pauseNotifier.onSessionOpen(sessionId, responseStreamId, responseChannel);
+      return true;
+    }
+    if (sessionId <= 0
+        || clientSequences.isClosed(sessionId)
+        || responseChannel.length() > maxOperationLength / 2) {
+      return true;
+    }
+    boolean isAtLimit = clientSequences.remoteSessions() >= maxSessions;
+    if (isAtLimit || sharedRole.clientRefusalReason() != null) {
+      publisher.refusal(sessionId, isAtLimit, responseStreamId, responseChannel);
+      return true;
+    }
+    if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel)) {
+      return false;
+    }
+    lastReceivedNs.put(sessionId, nowNs);
+    clientSequences.onTaken(RecordKind.SESSION_OPEN, sessionId, 0);
+    return true;
+  }
+
+  /**
+   * Handles a query that this node answers from its own state. If the ring is full, the query is
+   * dropped and the client retransmits it.
+   *
+   * @param atLeast the sequence that the state must have reached.
+   * @param isAgain whether the client repeats the query because no node answered in time.
+   */
+  public void onQuery(
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (!Generations.isSequence(atLeast)) {
+      // Clients of wire version 5 take their name's generation for a sequence. No state ever
+      // reaches that number, and only a sequenced query is sure to be recent enough.
+      onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
+    } else if (acceptsQuery(sessionId, length)) {
+      // A relayed client may not reach the standby that normally answers first.
+      boolean isDue = isAgain || relay.isRelayed(sessionId);
+      publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);
+    }
+  }
+
+  /**
+   * Handles a linearizable query, which the primary sequences like an operation. A repeated query
+   * is dropped if the ring is full. Each repeat needs its own record, so waiting repeats would pile
+   * up in front of the operations for as long as commits are slow.
+   */
+  public boolean onSequencedQuery(
+      long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
+    if (!acceptsQuery(sessionId, length)) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onQuery(sessionId, number, isAgain, buffer, offset, length);
+      return true;
+    }
+    return pauseNotifier != null
+        || publisher.query(
+            SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length)
+        || isAgain;
+  }
+
+  /** Returns whether the query's session exists and the query fits in a record. */
+  private boolean acceptsQuery(long sessionId, int queryLength) {
+    return noteAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
+  }
+
+  /**
+   * Handles a request to open, resume or release a session name. Only the primary acts on the
+   * request. The client repeats the request until a reply arrives.
+   */
+  public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    if (!noteAlive(sessionId) || pauseNotifier != null) {
+      return true;
+    }
+    // A standby validates the request too: an oversized one would not fit in the relay's stream.
+    NameRequest request = NameRequest.decode(buffer, offset, length);
+    if (request == null) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onSessionName(sessionId, buffer, offset, length);
+      return true;
+    }
+    return publisher.sessionName(sessionId, request);
+  }
+
+  /** Handles a keep-alive message. Returns whether the session exists. */
+  public boolean onKeepAlive(long sessionId) {
+    relay.onKeepAlive(sessionId);
+    return noteAlive(sessionId);
+  }
+
+  /** Notes that a message has arrived from a client. Returns whether the session exists. */
+  public boolean noteAlive(long sessionId) {
+    boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
+    if (isKnown) {
+      lastReceivedNs.put(sessionId, nowNs);
+    }
+    return isKnown;
+  }
+
+  /** Handles a request to close a session. */
+  public boolean onSessionClose(long sessionId) {
+    long last = clientSequences.last(sessionId);
+    if (last == ClientSequences.UNKNOWN) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onSessionClose(sessionId);
+      return true;
+    }
+    if (pauseNotifier != null || !publisher.sessionClose(sessionId, last)) {
+      return false;
+    }
+    lastReceivedNs.remove(sessionId);
+    clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
+    return true;
+  }
+
+  public ClientRelay relay() {
+    return relay;
+  }
+
+  /**
+   * Returns whether this node accepts client messages that a standby has relayed. A new primary
+   * accepts them only after it has sequenced its own pending operations.
+   */
+  public boolean isReadyForRelayed() {
+    return protocol.isSequencing() && pending.isEmpty();
+  }
+
+  /**
+   * Runs {@code delivery}, which must pass one client message to this feed. The feed treats that
+   * message as relayed by a standby. Returns the result of {@code delivery}.
+   */
+  public boolean takeRelayed(BooleanSupplier delivery) {
+    isRelayed = true;
+    try {
+      return delivery.getAsBoolean();
+    } finally {
+      isRelayed = false;
+    }
+  }
+
+  /** Returns when the last message of a session arrived, directly or relayed. */
+  public long receivedAtNs(long sessionId) {
+    return lastReceivedNs.get(sessionId);
+  }
+
+  /**
+   * Pauses intake and sets the notifier that explains the pause to clients. Null resumes intake.
+   */
+  public void pauseIntake(IntakePauseNotifier now) {
+    pauseNotifier = now;
+  }
+
+  /**
+   * Processes the queue of pending operations. A primary sequences them, and a standby discards
+   * those whose records have arrived.
+   *
+   * @return whether new client messages may be polled. The result is false while a primary still
+   *     has pending operations.
+   */
+  public boolean onDuty() {
+    if (pending.isEmpty()) {
+      return true;
+    }
+    if (protocol.isSequencing()) {
+      return pending.drain(pendingTaker, DRAIN_LIMIT);
+    }
+    pending.trim(TRIM_LIMIT);
+    return true;
+  }
+
+  /** Sets the current time. Call this in every duty cycle. */
+  public void onTime(long timeNs) {
+    nowNs = timeNs;
+  }
+
+  /** Restarts the timeout of every session on a new primary. */
+  public void onPromoted() {
+    clientSequences.forEachSession(restartTimeout);
+  }
+
+  /**
+   * Restarts all session timeouts, and reminds clients that intake is paused. Call this
+   * periodically during the pause. Sessions would otherwise expire, because their keep-alives are
+   * queued behind unread operations.
+   */
+  public void onIntakePaused() {
+    onPromoted();
+    if (pauseNotifier != null) {
+      pauseNotifier.remind();
+    }
+  }
+
+  /**
+   * Restarts a session's timeout if the session belongs to a link, or to a client in this process
+   * that is still usable. The in-process sessions of other processes are left to expire, because
+   * their clients cannot reach this primary.
+   */
+  private void restartInProcessTimeout(long sessionId) {
+    if (LinkSession.isLink(sessionId)
+        || (sessionId < 0 && (isLive.test(sessionId) || !lastReceivedNs.containsKey(sessionId)))) {
+      lastReceivedNs.put(sessionId, nowNs);
+    }
+  }
+
+  /** On the primary, closes the sessions that have timed out. Call this periodically. */
+  public void expireSessions() {
+    if (!protocol.isSequencing()) {
+      forgetClosedSessions();
+      return;
+    }
+    clientSequences.forEachSession(restartInProcessTimeout);
+    Long2LongHashMap.EntryIterator entries = lastReceivedNs.entrySet().iterator();
+    while (entries.hasNext()) {
+      entries.next();
+      if (nowNs - entries.getLongValue() > sessionTimeoutNs) {
+        long sessionId = entries.getLongKey();
+        long last = clientSequences.last(sessionId);
+        if (last == ClientSequences.UNKNOWN || publisher.sessionClose(sessionId, last)) {
+          clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
+          entries.remove();
+        }
+      }
+    }
+  }
+
+  /**
+   * Removes the entries of closed sessions. A standby does not expire sessions, so its table would
+   * otherwise keep growing.
+   */
+  private void forgetClosedSessions() {
+    Long2LongHashMap.KeyIterator ids = lastReceivedNs.keySet().iterator();
+    while (ids.hasNext()) {
+      if (clientSequences.last(ids.nextValue()) == ClientSequences.UNKNOWN) {
+        ids.remove();
+      }
+    }
+  }
+}

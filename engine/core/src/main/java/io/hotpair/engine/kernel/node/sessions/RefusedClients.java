@@ -1,0 +1,94 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kernel.state.AnswerChannel.Result;
+import io.hotpair.engine.kernel.state.AnswerChannel.Status;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Notifies clients that their request for a session is refused. Each notification needs its own
+ * channel, so only a few notifications are in progress at a time. A new refusal evicts the oldest
+ * one, and the evicted client repeats its request. Runs on the apply thread.
+ */
+final class RefusedClients {
+  private static final int MAX_REFUSALS = 4;
+
+  /**
+   * How long to try to deliver a refusal. After this time, the client has either gone or will ask
+   * again. A node at its limit may need seconds to connect a channel, and each attempt starts over.
+   */
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+
+  private static final String LIMIT_REACHED =
+      "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
+
+  private final AnswerChannel.Opener opener;
+  private final SharedRole sharedRole;
+  private final NanoClock clock;
+  private final Refusal[] refusals = new Refusal[MAX_REFUSALS];
+  private int next;
+  private int count;
+
+  private record Refusal(long sessionId, long untilNs, AnswerChannel channel, UnsafeBuffer why) {
+    /** Tries to send the refusal. Returns true if no further attempt is needed. */
+    boolean trySend() {
+      Result result = channel.send(Status.SESSION_REFUSED, sessionId, 0, 0, why, 0, why.capacity());
+      return result == Result.SENT || result == Result.CLOSED;
+    }
+  }
+
+  RefusedClients(AnswerChannel.Opener opener, SharedRole sharedRole, NanoClock clock) {
+    this.opener = opener;
+    this.sharedRole = sharedRole;
+    this.clock = clock;
+  }
+
+  /** The session limit is named before a lack of resources, because more would not lift it. */
+  void refuse(long sessionId, boolean isAtLimit, int responseStreamId, String responseChannel) {
+    String lack = sharedRole.clientRefusalReason();
+    if (!isAtLimit && lack == null) {
+      return; // The shortage has just ended, and the client will ask again.
+    }
+    for (Refusal refusal : refusals) {
+      if (refusal != null && refusal.sessionId() == sessionId) {
+        return;
+      }
+    }
+    done(next);
+    long untilNs = clock.nanoTime() + TIMEOUT_NS;
+    AnswerChannel channel = opener.open(responseStreamId, responseChannel);
+    String reason = isAtLimit ? LIMIT_REACHED : "the primary cannot accept another client: " + lack;
+    UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
+    refusals[next] = new Refusal(sessionId, untilNs, channel, why);
+    count++;
+    next = (next + 1) % MAX_REFUSALS;
+  }
+
+  /** Sends the refusals whose channels have connected, and discards expired ones. */
+  void poll() {
+    for (int i = 0; i < MAX_REFUSALS && count > 0; i++) {
+      Refusal refusal = refusals[i];
+      if (refusal != null && (refusal.trySend() || clock.nanoTime() - refusal.untilNs() > 0)) {
+        done(i);
+      }
+    }
+  }
+
+  private void done(int index) {
+    if (refusals[index] != null) {
+      refusals[index].channel().close();
+      refusals[index] = null;
+      count--;
+    }
+  }
+
+  void close() {
+    for (int i = 0; i < MAX_REFUSALS; i++) {
+      done(i);
+    }
+  }
+}

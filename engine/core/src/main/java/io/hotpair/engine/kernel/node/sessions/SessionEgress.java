@@ -1,0 +1,232 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kernel.state.AnswerChannel.Result;
+import io.hotpair.engine.kernel.state.AnswerChannel.Status;
+import io.hotpair.engine.kernel.state.NameReply;
+import io.hotpair.engine.kernel.state.ReplyCache;
+import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.service.ReplicatedService;
+import java.nio.charset.StandardCharsets;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Sends the answers for one session. A back-pressured answer is sent later from the session's reply
+ * cache. A client that misses answers while it is disconnected requests them again. Runs on the
+ * apply thread.
+ */
+final class SessionEgress {
+  private static final UnsafeBuffer NO_LONGER_KEPT =
+      new UnsafeBuffer(ReplyCache.EVICTED.getBytes(StandardCharsets.US_ASCII));
+
+  private final Session session;
+  private final AnswerChannel channel;
+  private final DirectBuffer terms;
+  private boolean isOpenedDue;
+  private boolean isEverConnected;
+
+  /** The latest unsent reply about the session's name, or null if there is none. */
+  private DirectBuffer nameReplyDue;
+
+  private long nameReplySequence;
+
+  /** The first client sequence whose answer is unsent, or 0 if all answers were sent. */
+  private long firstUnsent;
+
+  /**
+   * The highest client sequence whose answer is no longer delayed. Unsent answers up to this one
+   * are sent as soon as the channel has room.
+   */
+  private long lastDue;
+
+  /** The value that {@link #lastDue} takes when the current delay expires. */
+  private long lastDueNext;
+
+  private long untilNs;
+  private boolean isWaiting;
+  private boolean prefersOtherNode;
+
+  SessionEgress(Session session, AnswerChannel channel, DirectBuffer terms) {
+    this.session = session;
+    this.channel = channel;
+    this.terms = terms;
+  }
+
+  /** Returns the session's channel if it leads to the given address, or else null. */
+  AnswerChannel channelTo(int responseStreamId, String responseChannel) {
+    boolean isSame =
+        session.responseStreamId() == responseStreamId
+            && session.responseChannel().equals(responseChannel);
+    return isSame ? channel : null;
+  }
+
+  boolean hasBacklog() {
+    return isOpenedDue || nameReplyDue != null || (firstUnsent != 0 && firstUnsent <= lastDue);
+  }
+
+  /**
+   * Handles the client's acknowledgement of all answers up to {@code clientSequence}.
+   *
+   * @param isOwn whether this node's copy of the latest answer arrived first.
+   */
+  void onAnswered(long clientSequence, boolean isOwn) {
+    prefersOtherNode = !isOwn;
+    if (firstUnsent != 0 && clientSequence >= firstUnsent) {
+      firstUnsent = clientSequence < session.lastClientSequence() ? clientSequence + 1 : 0;
+    }
+  }
+
+  boolean prefersOtherNode() {
+    return prefersOtherNode;
+  }
+
+  /**
+   * Delays an answer. Returns true if this starts a new delay, in which case the caller must set
+   * the deadline with {@link #waitUntil}.
+   */
+  boolean delay(long clientSequence) {
+    firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
+    boolean isBeginning = !isWaiting;
+    isWaiting = true;
+    return isBeginning;
+  }
+
+  /** Sets the deadline for the answers that have been delayed so far. */
+  void waitUntil(long timeNs) {
+    lastDueNext = session.lastClientSequence();
+    untilNs = timeNs;
+  }
+
+  boolean isTimeUp(long nowNs) {
+    return nowNs - untilNs >= 0;
+  }
+
+  /**
+   * Sends the delayed answers that are due, or all of them if {@code isAll} is true. Returns
+   * whether any answer is still delayed.
+   */
+  boolean sendDelayed(boolean isAll) {
+    lastDue = isAll ? session.lastClientSequence() : lastDueNext;
+    sendBacklog();
+    isWaiting = firstUnsent != 0 && lastDue < session.lastClientSequence();
+    return isWaiting;
+  }
+
+  void sendOpened() {
+    isOpenedDue = true;
+    sendBacklog();
+  }
+
+  void sendNameReply(long sequence, NameReply reply) {
+    nameReplySequence = sequence;
+    nameReplyDue = reply.encode();
+    sendBacklog();
+  }
+
+  void sendAnswer(long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    if (isOpenedDue || firstUnsent != 0) {
+      firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
+      lastDue = clientSequence;
+    } else {
+      boolean isTooLong = length > ReplicatedService.MAX_ANSWER_LENGTH;
+      Result result =
+          isTooLong
+              ? sendCached(Status.OK, clientSequence)
+              : send(Status.OK, clientSequence, sequence, buffer, length);
+      firstUnsent = needsRetry(result) ? clientSequence : 0;
+      lastDue = clientSequence;
+    }
+  }
+
+  /**
+   * Sends an entry of the reply cache, which is either an answer or the reason why there is none.
+   */
+  private Result sendCached(Status status, long clientSequence) {
+    ReplyCache replies = session.replies();
+    return send(
+        replies.isRefusal(clientSequence) ? Status.NO_ANSWER : status,
+        clientSequence,
+        replies.sequence(clientSequence),
+        replies.buffer(clientSequence),
+        replies.length(clientSequence));
+  }
+
+  void sendRepeat(long clientSequence) {
+    if (hasBacklog()) {
+      return;
+    }
+    if (session.replies().contains(clientSequence)) {
+      sendCached(Status.REPEAT, clientSequence);
+    } else {
+      send(Status.NO_ANSWER, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
+    }
+  }
+
+  void sendClosed() {
+    send(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
+  }
+
+  /** Sends pending messages until the channel is back-pressured. */
+  int sendBacklog() {
+    int count = 0;
+    if (isOpenedDue) {
+      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
+        return count;
+      }
+      isOpenedDue = false;
+      count++;
+    }
+    if (nameReplyDue != null) {
+      if (needsRetry(
+          send(
+              Status.SESSION_NAME,
+              session.firstGeneration(),
+              nameReplySequence,
+              nameReplyDue,
+              nameReplyDue.capacity()))) {
+        return count;
+      }
+      nameReplyDue = null;
+      count++;
+    }
+    ReplyCache replies = session.replies();
+    if (firstUnsent != 0) {
+      // A client that was unreachable for days must not cost a step for each evicted answer.
+      int window = terms.getInt(0);
+      firstUnsent = Math.max(firstUnsent, session.lastClientSequence() - window + 1);
+    }
+    while (firstUnsent != 0 && firstUnsent <= lastDue) {
+      if (replies.contains(firstUnsent) && needsRetry(sendCached(Status.OK, firstUnsent))) {
+        return count;
+      }
+      firstUnsent = firstUnsent == session.lastClientSequence() ? 0 : firstUnsent + 1;
+      count++;
+    }
+    return count;
+  }
+
+  /**
+   * Makes a single attempt to send a message. Other classes may call this only for a message whose
+   * loss is harmless, such as one that will be requested or sent again.
+   */
+  Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
+  }
+
+  /**
+   * Returns whether a message must be retried. Nothing is retried for a client that was connected
+   * and has disconnected.
+   */
+  private boolean needsRetry(Result result) {
+    if (result == Result.SENT) {
+      isEverConnected = true;
+    }
+    return result == Result.BACK_PRESSURED || (result == Result.NOT_CONNECTED && !isEverConnected);
+  }
+
+  void close() {
+    firstUnsent = 0;
+    channel.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** A node's side of client sessions: operations and queries in, answers out. */
+package io.hotpair.engine.kernel.node.sessions;

@@ -1,0 +1,200 @@
+package io.hotpair.engine.kernel.outputs;
+
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.journal.record.OutputPackWriter;
+import java.nio.charset.StandardCharsets;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * This node's send state for one subscriber. Only one thread owns a feed at a time. The {@link
+ * OutputSender} thread is the owner while the subscriber is caught up, and the {@link LaggingFeeds}
+ * thread is the owner while the subscriber is behind.
+ */
+final class Feed {
+  private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+  /** A pack of this length fits in one Ethernet frame, with all headers and a signature. */
+  private static final int MAX_PACK_LENGTH = 1280;
+
+  private final FollowRequest request;
+  private final long streamId;
+  private final AnswerChannel channel;
+
+  /** The outputs that wait for {@link #flush}. */
+  private final OutputPackWriter pack = new OutputPackWriter(MAX_PACK_LENGTH);
+
+  private OutputSender.Clients shared = OutputSender.Clients.NONE;
+  private long lastPacked;
+  private long lastOnOwnChannel;
+  private long next;
+  private long epoch;
+  private long position;
+  private AnswerChannel.Status stopped;
+  private long stoppedNumber;
+  private DirectBuffer stoppedText = NOTHING;
+  private volatile boolean isGivenUp;
+
+  Feed(FollowRequest request, long streamId, AnswerChannel channel) {
+    this.request = request;
+    this.streamId = streamId;
+    this.channel = channel;
+    next = request.number() + 1;
+    epoch = request.epoch();
+  }
+
+  /** Returns a new feed on the same channel that starts at the position in the given request. */
+  Feed restarted(FollowRequest again) {
+    return new Feed(again, streamId, channel);
+  }
+
+  FollowRequest request() {
+    return request;
+  }
+
+  long streamId() {
+    return streamId;
+  }
+
+  /** Returns the number of the next output to send. */
+  long next() {
+    return next;
+  }
+
+  /** Returns the epoch of the output before {@link #next}, or 0 if that epoch is unknown. */
+  long epoch() {
+    return epoch;
+  }
+
+  /** Returns the log position up to which the subscriber needs no more outputs. */
+  long position() {
+    return position;
+  }
+
+  void position(long value) {
+    position = value;
+  }
+
+  /**
+   * Sends an output, unless it is for another stream or was already sent. Returns false on back
+   * pressure, in which case the caller must retry. The output may wait in a pack until {@link
+   * #flush} is called.
+   */
+  boolean send(OutputRecord output, DirectBuffer record, int offset, int length) {
+    if (output.stream() != streamId || output.number() < next) {
+      return true;
+    }
+    if (length <= OutputPackWriter.MAX_RECORD_LENGTH) {
+      if (!pack.add(record, offset, length) && !(flush() && pack.add(record, offset, length))) {
+        return false;
+      }
+      lastPacked = output.number();
+    } else if (!flush()
+        || !sendOutputs(AnswerChannel.Status.OUTPUT, output.number(), record, offset, length)) {
+      return false;
+    }
+    next = output.number() + 1;
+    epoch = output.epoch();
+    return true;
+  }
+
+  /** Sends the outputs that wait in a pack. Returns false on back pressure. */
+  boolean flush() {
+    if (hasUnsent()
+        && sendOutputs(
+            AnswerChannel.Status.OUTPUT_PACK, lastPacked, pack.seal(), 0, pack.length())) {
+      pack.clear();
+    }
+    return !hasUnsent();
+  }
+
+  boolean hasUnsent() {
+    return !pack.isEmpty();
+  }
+
+  /**
+   * Lets this feed use the subscriber's answer channel, where outputs share a datagram with the
+   * answers. The two channels are not ordered, so the feed switches only when its own channel has
+   * delivered everything. Call this on the apply thread.
+   *
+   * @param received the last number that the subscriber has reported.
+   */
+  void share(OutputSender.Clients clients, long received) {
+    shared = received >= lastOnOwnChannel ? clients : OutputSender.Clients.NONE;
+  }
+
+  /** Returns to this feed's own channel. Call this before another thread gets the feed. */
+  void stopSharing() {
+    shared = OutputSender.Clients.NONE;
+  }
+
+  private boolean sendOutputs(
+      AnswerChannel.Status status, long last, DirectBuffer buffer, int offset, int length) {
+    AnswerChannel answers = shared.answerChannel(request);
+    boolean isSent =
+        send(answers == null ? channel : answers, status, last, buffer, offset, length);
+    if (isSent && answers == null) {
+      lastOnOwnChannel = last;
+    }
+    return isSent;
+  }
+
+  /**
+   * Stops the feed because the outputs that the subscriber needs next have been deleted. The
+   * subscriber may resume at output number {@code earliest}.
+   */
+  void stopAtGap(long earliest) {
+    stopped = AnswerChannel.Status.OUTPUTS_GONE;
+    stoppedNumber = earliest;
+  }
+
+  /** Stops the feed, and sets the reason that is sent to the subscriber. */
+  void refuse(String reason) {
+    stopped = AnswerChannel.Status.OUTPUTS_REFUSED;
+    stoppedText = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Returns whether this feed is stopped. A stopped feed sends no outputs until the subscriber
+   * makes a new request.
+   */
+  boolean isStopped() {
+    return stopped != null || request.ask() == 0;
+  }
+
+  /**
+   * Sends the stream's last number, so that the subscriber can detect a gap. A stopped feed sends
+   * the reason for the stop instead.
+   */
+  void sendStatus(long last) {
+    if (stopped == null) {
+      send(channel, AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
+    } else {
+      send(channel, stopped, stoppedNumber, stoppedText, 0, stoppedText.capacity());
+    }
+  }
+
+  private boolean send(
+      AnswerChannel to,
+      AnswerChannel.Status status,
+      long number,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    return to.send(status, request.followerId(), number, 0, buffer, offset, length)
+        == AnswerChannel.Result.SENT;
+  }
+
+  /** Marks the feed as abandoned. Thread-safe. */
+  void giveUp() {
+    isGivenUp = true;
+  }
+
+  boolean isGivenUp() {
+    return isGivenUp;
+  }
+
+  void close() {
+    channel.close();
+  }
+}

@@ -1,0 +1,246 @@
+package io.hotpair.engine.kernel.outputs;
+
+import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Serves a lagging subscriber from the output log. Each output points to the previous output of its
+ * stream. This class follows those pointers back to the first output that the subscriber needs, and
+ * then sends the outputs in order. Runs on one background thread, which may block.
+ */
+final class LaggingFeed {
+  private static final int LIMIT = 256;
+  private static final String CAUSES =
+      "after a restore, a forced promotion or a power failure of all hosts";
+
+  private final Feed feed;
+  private final OutputLog log;
+  private final long lastNumber;
+  private final long lastPosition;
+  private final long end;
+  private final long epoch;
+  private final boolean isDiverged;
+  private final OutputRecord output = new OutputRecord();
+
+  /**
+   * The log positions of the outputs to send, in reverse order. The list is used only if few
+   * outputs are due. Otherwise, the log is read sequentially.
+   */
+  private final LongArrayList few = new LongArrayList();
+
+  private JournalCursor cursor;
+  private boolean isFound;
+  private boolean isRecordWaiting;
+
+  /**
+   * Creates a feed that catches a subscriber up to the stream's last output.
+   *
+   * @param isDiverged the result of {@link AheadCheck#isDiverged} for the subscriber.
+   */
+  LaggingFeed(
+      Feed feed,
+      OutputLog log,
+      long lastNumber,
+      long lastPosition,
+      long epoch,
+      boolean isDiverged) {
+    this.feed = feed;
+    this.log = log;
+    this.lastNumber = lastNumber;
+    this.lastPosition = lastPosition;
+    this.epoch = epoch;
+    this.isDiverged = isDiverged;
+    end = log.end();
+  }
+
+  Feed feed() {
+    return feed;
+  }
+
+  /**
+   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or its
+   * feed has stopped.
+   *
+   * @throws JournalException if the output log cannot be read.
+   */
+  boolean advance() {
+    if (feed.isGivenUp()) {
+      return true;
+    }
+    if (!isFound) {
+      isFound = true;
+      if (feed.next() > lastNumber) {
+        checkEnd();
+        return true;
+      }
+      if (!find()) {
+        return true;
+      }
+    }
+    boolean isOver = few.isEmpty() ? readOn() : readFew();
+    feed.flush(); // after back pressure, the feed's next owner tries again
+    return isOver;
+  }
+
+  /**
+   * Handles a subscriber that is at or beyond the end of the stream. The subscriber is refused if
+   * its history has diverged from this node's.
+   */
+  private void checkEnd() {
+    if (!isDiverged) {
+      feed.position(end);
+      return;
+    }
+    boolean isBeyond = feed.next() - 1 > lastNumber;
+    // This general refusal applies if the log is pruned or unreadable.
+    refuseAtOrBefore(isBeyond ? lastNumber + 1 : lastNumber);
+    if (lastNumber == 0) {
+      refuseFrom(1);
+    } else if (lastPosition >= log.first()) {
+      cursor = log.cursor(lastPosition);
+      read(lastPosition);
+      if (output.epoch() > feed.epoch()) {
+        refuseFromFirstOfLaterEpoch();
+      } else if (isBeyond && feed.epoch() < epoch) {
+        refuseFrom(lastNumber + 1);
+      }
+    }
+  }
+
+  private void refuseFrom(long from) {
+    feed.refuse(
+        "history differs from output "
+            + from
+            + " on, "
+            + CAUSES
+            + ". Undo the effects of those outputs, then resume after output "
+            + (from - 1));
+  }
+
+  /**
+   * Refuses a subscriber whose history diverges from this node's at an unknown point, no later than
+   * output {@code latest}.
+   */
+  private void refuseAtOrBefore(long latest) {
+    feed.refuse(
+        "history differs from output "
+            + latest
+            + " on, or from an earlier one, "
+            + CAUSES
+            + ". Undo the effects of all outputs since the backup or the failure, then resume after"
+            + " the last output before them");
+  }
+
+  /**
+   * Searches the log backwards for the first output that the subscriber needs. Returns false if the
+   * feed was stopped instead, because that output was deleted or the histories differ.
+   */
+  private boolean find() {
+    if (lastPosition < log.first()) {
+      feed.stopAtGap(lastNumber + 1); // the entire stream has been pruned
+      return false;
+    }
+    cursor = log.cursor(lastPosition);
+    read(lastPosition);
+    while (output.number() > feed.next()) {
+      boolean isMarkBehind = output.mark() >= log.first() && output.markNumber() >= feed.next();
+      if (isMarkBehind) {
+        few.clear();
+        few.addLong(0); // marks the list as incomplete
+      } else {
+        few.addLong(output.position());
+      }
+      long back = isMarkBehind ? output.mark() : output.previous();
+      if (back < log.first()) {
+        feed.stopAtGap(output.number());
+        return false;
+      }
+      read(back);
+    }
+    if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
+      refuseBeforeOutput();
+      return false;
+    }
+    long wanted = output.position();
+    few.addLong(wanted);
+    if (few.getLong(0) == 0 || few.size() > OutputStreams.MARK_INTERVAL / 16) {
+      few.clear();
+      feed.position(wanted - 1);
+      cursor.seek(wanted);
+    }
+    return true;
+  }
+
+  /** Refuses a subscriber whose last output has a different epoch in this node's log. */
+  private void refuseBeforeOutput() {
+    if (output.previousEpoch() > feed.epoch()) {
+      refuseFromFirstOfLaterEpoch();
+    } else {
+      refuseAtOrBefore(output.number() - 1);
+    }
+  }
+
+  /**
+   * Refuses the subscriber, and reports the output at which the histories diverge. That is the
+   * stream's first output with a later epoch than the subscriber's, which is found by searching the
+   * log backwards.
+   */
+  private void refuseFromFirstOfLaterEpoch() {
+    while (output.previousEpoch() > feed.epoch() && output.previous() >= log.first()) {
+      read(output.previous());
+    }
+    if (output.previousEpoch() > feed.epoch()) {
+      refuseAtOrBefore(output.number() - 1); // the log does not reach back far enough
+    } else {
+      refuseFrom(output.number());
+    }
+  }
+
+  private void read(long position) {
+    cursor.seek(position);
+    if (!cursor.next()) {
+      throw new JournalException("output " + position + " was just truncated");
+    }
+    output.wrap(cursor);
+  }
+
+  private boolean readFew() {
+    while (!few.isEmpty()) {
+      read(few.getLong(few.size() - 1));
+      if (!feed.send(output, cursor.buffer(), cursor.offset(), cursor.length())) {
+        return false;
+      }
+      few.removeAt(few.size() - 1);
+    }
+    feed.position(end);
+    return true;
+  }
+
+  private boolean readOn() {
+    for (int count = 0; count < LIMIT; count++) {
+      if (!isRecordWaiting) {
+        // Serve only outputs that the node has reproduced since its start.
+        if (feed.position() >= log.end() || !cursor.next()) {
+          return true;
+        }
+        output.wrap(cursor);
+        isRecordWaiting = true;
+      }
+      if (!feed.send(output, cursor.buffer(), cursor.offset(), cursor.length())) {
+        return false;
+      }
+      isRecordWaiting = false;
+      feed.position(output.position());
+    }
+    return log.end() - feed.position() < RecentOutputs.CAPACITY / 8;
+  }
+
+  void close() {
+    if (cursor != null) {
+      cursor.close();
+      cursor = null;
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.hotpair.engine.kernel.state;
+
+import org.agrona.DirectBuffer;
+
+/**
+ * Receives the answers, outputs and session events that the replicated state produces. The default
+ * methods do nothing. Methods are called on the apply thread, and must not block.
+ */
+public interface AnswerOutput {
+  /**
+   * An output that discards everything. Use it for a replay, where the live node has already sent
+   * the answers.
+   */
+  AnswerOutput NONE = new AnswerOutput() {};
+
+  /**
+   * Called when an operation was applied. The answer starts at index 0 of the buffer, which is
+   * valid only during the call. The answer is also in the session's reply cache.
+   */
+  default void onAnswer(
+      Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {}
+
+  /** Called when a client has retransmitted an operation that was already applied. */
+  default void onRepeat(Session session, long clientSequence) {}
+
+  /** Called when a session was opened, or when its client has repeated the request to open it. */
+  default void onOpened(Session session) {}
+
+  /** Called when an operation of a named session was not applied, and never will be. */
+  default void onRejected(Session session, long clientSequence) {}
+
+  /** Called when a request about a session name was applied. */
+  default void onNameReply(Session session, long sequence, NameReply reply) {}
+
+  /**
+   * Called when another session has taken over the name of {@code session}, which may already be
+   * closed.
+   */
+  default void onNameLost(Session session) {}
+
+  /** Called when a version of Hotpair's rules takes effect. */
+  default void onRules(int hotpairRules) {}
+
+  /** Called when a session was closed. */
+  default void onClosed(Session session) {}
+
+  /**
+   * Called when the service has published an output. The buffer holds a record of the output log at
+   * index 0, and is valid only during the call.
+   */
+  default void onOutput(DirectBuffer record, int length) {}
+}

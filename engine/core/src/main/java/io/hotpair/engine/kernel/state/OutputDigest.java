@@ -1,0 +1,63 @@
+package io.hotpair.engine.kernel.state;
+
+import io.hotpair.journal.record.RecordLayout;
+import java.nio.ByteOrder;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+
+/**
+ * A running digest of all answers, in order. Once two nodes have answered differently, their
+ * digests never match again. The mixing step is the finalizer of MurmurHash3 (Austin Appleby,
+ * public domain).
+ */
+final class OutputDigest {
+  private long value;
+
+  void add(long sequence, DirectBuffer buffer, int length) {
+    long hash = mix(value ^ sequence) + length;
+    int index = 0;
+    for (int end = length - BitUtil.SIZE_OF_LONG; index <= end; index += BitUtil.SIZE_OF_LONG) {
+      hash = mix(hash ^ buffer.getLong(index, ByteOrder.LITTLE_ENDIAN));
+    }
+    long rest = 0;
+    for (; index < length; index++) {
+      rest = (rest << Byte.SIZE) | (buffer.getByte(index) & 0xFFL);
+    }
+    value = mix(hash ^ rest);
+  }
+
+  /**
+   * Adds an output to the digest. Hashing the record's header is sufficient, because the header
+   * includes the record's checksum and position.
+   */
+  void add(DirectBuffer record, int length) {
+    add(length, record, RecordLayout.PAYLOAD_OFFSET);
+  }
+
+  /** Adds the result of a request about a session name. */
+  void add(long sequence, long result, long lastApplied) {
+    value = mix(mix(mix(value ^ sequence) ^ result) ^ lastApplied);
+  }
+
+  long with(long stateDigest) {
+    return mix(value ^ mix(stateDigest));
+  }
+
+  long value() {
+    return value;
+  }
+
+  void restore(long saved) {
+    value = saved;
+  }
+
+  private static long mix(long bits) {
+    long hash = bits;
+    hash ^= hash >>> 33;
+    hash *= 0xff51afd7ed558ccdL;
+    hash ^= hash >>> 33;
+    hash *= 0xc4ceb9fe1a85ec53L;
+    hash ^= hash >>> 33;
+    return hash;
+  }
+}

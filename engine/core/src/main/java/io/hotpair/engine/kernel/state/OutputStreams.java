@@ -1,0 +1,219 @@
+package io.hotpair.engine.kernel.state;
+
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.OutputEncoder;
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Numbers a service's outputs and encodes them as records of the output log. The position of each
+ * stream is part of the replicated state, so every node gives an output the same number and the
+ * same bytes. This class allocates only for a stream's first output. Used only on the apply thread.
+ */
+public final class OutputStreams implements Outputs {
+  /**
+   * The distance between a stream's marks. A mark is an output whose number is a multiple of this
+   * value. Each output points to the previous mark, which speeds up the backward search for an old
+   * output.
+   */
+  public static final int MARK_INTERVAL = 1024;
+
+  private static final int OUTPUT_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
+
+  /** The maximum length in bytes of a record in the output log. */
+  public static final int MAX_RECORD_LENGTH = OUTPUT_OFFSET + MAX_LENGTH;
+
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]{0,63}");
+
+  /** The position of one stream. */
+  static final class Stream {
+    long number;
+    long epoch;
+    long position;
+    long mark;
+  }
+
+  private final List<String> names;
+  private final AnswerOutput output;
+  private final OutputDigest digest;
+  private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
+  private final UnsafeBuffer record = new UnsafeBuffer(new byte[MAX_RECORD_LENGTH]);
+  private final UnsafeBuffer payload = new UnsafeBuffer(record, OUTPUT_OFFSET, MAX_LENGTH);
+  private final RecordWriter writer = new RecordWriter();
+  private final OutputEncoder encoder = new OutputEncoder();
+  private boolean isEnabled;
+  private long position;
+  private long epoch;
+  private long madeBy;
+  private long timestampNs;
+
+  OutputStreams(AnswerOutput output, OutputDigest digest, String... names) {
+    this.output = output;
+    this.digest = digest;
+    this.names = List.of(names);
+    for (String name : names) {
+      if (!NAME.matcher(name).matches()
+          || this.names.indexOf(name) != this.names.lastIndexOf(name)) {
+        throw new IllegalArgumentException(
+            "stream '"
+                + name
+                + "': names must be unique, and may contain only lower-case letters, digits, . and"
+                + " -");
+      }
+    }
+  }
+
+  /**
+   * Enables or disables outputs. Outputs are discarded while they are disabled, which lasts until
+   * the cluster's rules version supports them.
+   */
+  void enable(boolean isPossible) {
+    isEnabled = isPossible;
+  }
+
+  /**
+   * Sets the record that is being applied. Outputs published after this call are attributed to that
+   * record.
+   */
+  void at(long recordEpoch, long sequence, long recordTimestampNs) {
+    epoch = recordEpoch;
+    madeBy = sequence;
+    timestampNs = recordTimestampNs;
+  }
+
+  @Override
+  public MutableDirectBuffer buffer() {
+    return payload;
+  }
+
+  @Override
+  public long toOwner(long owner, int length) {
+    if (owner < 0) {
+      throw new IllegalArgumentException("owner " + owner + " must not be negative");
+    }
+    return publish(owner, length);
+  }
+
+  @Override
+  public long toStream(int stream, int length) {
+    if (stream < 1 || stream > names.size()) {
+      throw new IllegalArgumentException(
+          "stream "
+              + stream
+              + " does not exist: the service declared streams 1 to "
+              + names.size()
+              + " in onStart");
+    }
+    return publish(-stream, length);
+  }
+
+  private long publish(long streamId, int length) {
+    if (length < 0 || length > MAX_LENGTH) {
+      throw new IllegalArgumentException(
+          "the output has "
+              + length
+              + " bytes, but must have 0 to "
+              + MAX_LENGTH
+              + ". Publish it in parts");
+    }
+    if (!isEnabled) {
+      return 0;
+    }
+    Stream stream = streams.get(streamId);
+    if (stream == null) {
+      stream = new Stream();
+      streams.put(streamId, stream);
+    }
+    position++;
+    long number = stream.number + 1;
+    int payloadLength = OutputEncoder.BLOCK_LENGTH + length;
+    writer.encode(record, 0, RecordKind.OUTPUT, streamId, number, payloadLength);
+    encoder
+        .wrap(record, RecordLayout.PAYLOAD_OFFSET)
+        .madeBy(madeBy)
+        .previousEpoch(stream.epoch)
+        .previous(stream.position)
+        .mark(stream.mark);
+    writer.stamp(epoch, position, timestampNs).seal();
+    stream.number = number;
+    stream.epoch = epoch;
+    stream.position = position;
+    if (number % MARK_INTERVAL == 0) {
+      stream.mark = position;
+    }
+    digest.add(record, writer.length());
+    output.onOutput(record, writer.length());
+    return number;
+  }
+
+  /** Returns the names of the public streams. */
+  public List<String> names() {
+    return names;
+  }
+
+  /**
+   * Returns the position of the last output in the output log, or 0 if there is none. Positions are
+   * contiguous.
+   */
+  public long position() {
+    return position;
+  }
+
+  /** Returns the epoch of the record being applied, or 0 if no record was applied since startup. */
+  public long epoch() {
+    return epoch;
+  }
+
+  /** Returns the epoch of the last output, or 0 if there is none. */
+  public long lastEpoch() {
+    long last = 0;
+    for (Stream stream : streams.values()) {
+      last = Math.max(last, stream.epoch);
+    }
+    return last;
+  }
+
+  /** Returns the epoch of a stream's last output, or 0 if there is none. */
+  public long lastEpoch(long streamId) {
+    Stream stream = streams.get(streamId);
+    return stream == null ? 0 : stream.epoch;
+  }
+
+  /** Returns the number of a stream's last output, or 0 if there is none. */
+  public long lastNumber(long streamId) {
+    Stream stream = streams.get(streamId);
+    return stream == null ? 0 : stream.number;
+  }
+
+  /** Returns the log position of a stream's last output, or 0 if there is none. */
+  public long lastPosition(long streamId) {
+    Stream stream = streams.get(streamId);
+    return stream == null ? 0 : stream.position;
+  }
+
+  /** Returns the ids of the streams that have outputs, in ascending order. */
+  long[] idsSorted() {
+    return streams.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+  }
+
+  Stream stream(long streamId) {
+    return streams.get(streamId);
+  }
+
+  void clear() {
+    streams.clear();
+    position = 0;
+  }
+
+  /** Restores a stream from a snapshot. */
+  void restore(long streamId, Stream stream) {
+    streams.put(streamId, stream);
+    position = Math.max(position, stream.position);
+  }
+}

@@ -1,0 +1,44 @@
+package io.hotpair.engine.kernel.state;
+
+import io.hotpair.engine.service.Operation;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
+
+/**
+ * Applies journal records to a replicated state, in the same way as a live node's apply stage. It
+ * is used for replays, snapshots and reference runs. Not thread-safe.
+ */
+public final class RecordPlayer {
+  private final RecordFlyweight record;
+
+  /**
+   * The reusable operation that is passed to the service. It is marked as a possible repeat,
+   * because a journaled operation may have been answered before.
+   */
+  private final BytesOperation operation = new BytesOperation(true);
+
+  /**
+   * Creates a player. The caller points {@code record} at each record before calling {@link
+   * #apply}.
+   */
+  public RecordPlayer(RecordFlyweight record) {
+    this.record = record;
+  }
+
+  /** Applies the current record. */
+  public void apply(ReplicatedState state) {
+    state.apply(record.kind(), record.epoch(), operation());
+  }
+
+  /** Returns the current record as the service sees it. */
+  public Operation operation() {
+    int length =
+        record.kind() == RecordKind.OPERATION
+            ? LinkSession.operationLength(record.sessionId(), record.payloadLength())
+            : record.payloadLength();
+    return operation
+        .wrap(record.buffer(), record.payloadOffset(), length)
+        .at(record.sequence(), record.timestampNs())
+        .by(record.sessionId(), record.clientSequence());
+  }
+}

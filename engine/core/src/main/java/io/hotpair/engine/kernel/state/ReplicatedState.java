@@ -1,0 +1,471 @@
+package io.hotpair.engine.kernel.state;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableDirectByteBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Everything that committed records change: the service, its sessions, cached answers and timers.
+ * Applying the same records in the same order produces the same state, answers and digest. That
+ * holds on a live node, in a replay and in a drill's reference run. Not thread-safe.
+ */
+public final class ReplicatedState implements ServiceContext {
+  /** The highest version of Hotpair's rules that this build can apply. */
+  public static final int RULES = 7;
+
+  /** The first rules version in which a name's generation rises even across lost history. */
+  public static final int GENERATIONS_FOLLOW_TIME = 7;
+
+  /** The first rules version in which every node stores skips with its journal. */
+  public static final int SKIPS_ARE_STORED = 7;
+
+  /** The first rules version in which a link is bound to its source's cluster. */
+  public static final int LINKS_ARE_BOUND = 7;
+
+  /** The first rules version that supports durable session names. */
+  public static final int SESSIONS_HAVE_NAMES = 6;
+
+  /** The first rules version in which every node can read packs in its output log. */
+  public static final int OUTPUTS_ARE_PACKED = 6;
+
+  /** The first rules version that supports links from other components. */
+  public static final int LINKS_ARE_CARRIED = 4;
+
+  /** The first rules version that supports linearizable queries. */
+  public static final int QUERIES_ARE_SEQUENCED = 5;
+
+  /** The first rules version that bounds the total size of the cached answers. */
+  private static final int ANSWERS_HAVE_A_BUDGET = 7;
+
+  /** The first rules version in which a timer never fires before its deadline. */
+  private static final int TIMERS_KEEP_THEIR_TIME = 2;
+
+  /** The first rules version that supports outputs. */
+  private static final int OUTPUTS_ARE_CARRIED = 3;
+
+  private static final int INITIAL_ANSWER_CAPACITY = 4096;
+
+  private final ReplicatedService service;
+  private final AnswerOutput output;
+  private final int window;
+  private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
+  private final TimerTable timers = new TimerTable();
+  private final OutputDigest digest = new OutputDigest();
+  private final ClosedSessions closed = new ClosedSessions();
+  private final SessionNames names;
+  private final ReplyBudget replies;
+  private final ExpandableDirectByteBuffer answer =
+      new ExpandableDirectByteBuffer(INITIAL_ANSWER_CAPACITY);
+  private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
+  private Supplier<SkipTable> skips = () -> SkipTable.NONE;
+  private OutputStreams outputs;
+  private RuleVersions rules = RuleVersions.FIRST;
+  private long ignored;
+  private long failedAt;
+
+  /**
+   * True while a service callback that may change the state is running. The flag stays set if the
+   * callback throws.
+   */
+  private boolean isServiceRunning;
+
+  /**
+   * Creates an empty state and starts the service.
+   *
+   * @param window the maximum number of unanswered operations per session. It must be a power of
+   *     two, and the same on all nodes.
+   */
+  public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
+    this(service, output, window, ReplyBudget.MAX_BYTES);
+  }
+
+  ReplicatedState(ReplicatedService service, AnswerOutput output, int window, long replyBytes) {
+    this.service = service;
+    this.output = output;
+    this.window = window;
+    names = new SessionNames(output, window);
+    replies = new ReplyBudget(sessions.values(), names, replyBytes);
+    service.onStart(this);
+  }
+
+  /**
+   * Sets the source of the operations that {@link #apply} skips. It is called for each operation.
+   */
+  public void skipping(Supplier<SkipTable> source) {
+    skips = source;
+  }
+
+  /**
+   * Applies the next record. The {@code record} argument supplies its payload, sequence and
+   * timestamp.
+   */
+  public void apply(RecordKind kind, long epoch, Operation record) {
+    at(epoch, record.sequence(), record.timestampNs());
+    switch (kind) {
+      case OPERATION -> {
+        if (skips.get().contains(epoch, record.sequence())) {
+          leaveOut(record);
+        } else {
+          onOperation(record);
+        }
+      }
+      case SESSION_OPEN -> {
+        sessionOpened.wrap(
+            record.buffer(),
+            record.offset(),
+            SessionOpenedDecoder.BLOCK_LENGTH,
+            SessionOpenedDecoder.SCHEMA_VERSION);
+        int streamId = sessionOpened.responseStreamId();
+        String channel = sessionOpened.responseChannel();
+        onSessionOpen(record.sessionId(), streamId, channel, record.timestampNs());
+      }
+      case SESSION_CLOSE -> onSessionClose(record.sessionId(), record.timestampNs());
+      case SESSION_NAME -> onSessionName(record);
+      case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
+      case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
+      case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
+        // These records do not affect the service.
+      }
+    }
+  }
+
+  /**
+   * Sets the epoch, sequence and timestamp of the next record. Call this before the method that
+   * applies the record.
+   */
+  public void at(long epoch, long sequence, long timestampNs) {
+    if (outputs != null) {
+      outputs.at(epoch, sequence, timestampNs);
+    }
+  }
+
+  /** Applies an operation. A duplicate is not applied, and gets its original answer again. */
+  public void onOperation(Operation operation) {
+    Session session = toApply(operation);
+    if (session != null) {
+      onAnswered(session, operation, answerTo(operation));
+    }
+  }
+
+  /**
+   * Records an empty answer for an operation without passing the operation to the service. Use this
+   * to skip an operation that makes the service throw. Every node must skip the same operation, or
+   * the nodes diverge.
+   */
+  public void leaveOut(Operation operation) {
+    Session session = toApply(operation);
+    if (session != null) {
+      onAnswered(session, operation, 0);
+    }
+  }
+
+  /** Returns the operation's session, or null if the operation must not be applied. */
+  private Session toApply(Operation operation) {
+    Session session = sessions.get(operation.sessionId());
+    if (session == null) {
+      ignored++;
+    } else if (isRejected(session, operation.clientSequence())) {
+      ignored++;
+      output.onRejected(session, operation.clientSequence());
+      return null;
+    } else if (operation.clientSequence() <= session.lastClientSequence()) {
+      output.onRepeat(session, operation.clientSequence());
+      return null;
+    }
+    return session;
+  }
+
+  /**
+   * Returns whether an operation must be rejected, either because its session has lost its name or
+   * because the operation would leave a gap in a named session. Without gaps, the last client
+   * sequence alone shows which operations were applied (C2).
+   */
+  private static boolean isRejected(Session session, long clientSequence) {
+    return session.naming() == Session.Naming.NAMED
+        ? clientSequence > session.lastClientSequence() + 1
+        : session.hasLostName();
+  }
+
+  private int answerTo(Operation operation) {
+    // This stays set if the service throws anything, including an Error.
+    failedAt = operation.sequence();
+    int length;
+    try {
+      length = service.onOperation(operation, answer);
+    } catch (RuntimeException e) {
+      length = service.onFailedOperation(operation, e, answer);
+    }
+    failedAt = 0;
+    return length;
+  }
+
+  private void onAnswered(Session session, Operation operation, int length) {
+    long clientSequence = operation.clientSequence();
+    long sequence = operation.sequence();
+    if (session.cachesReplies()) {
+      replies.put(session.replies(), clientSequence, sequence, answer, length);
+    }
+    session.onApplied(clientSequence);
+    if (session.isLink()) {
+      session.linkEpoch(LinkSession.epochOf(operation));
+    }
+    digest.add(sequence, answer, length);
+    output.onAnswer(session, clientSequence, sequence, answer, length);
+  }
+
+  /** Passes a query to the service, which writes its answer to {@code to} at index 0. */
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer to) {
+    return service.onQuery(query, offset, length, to);
+  }
+
+  /**
+   * Returns the sequence of the operation on which the service threw, or 0 if there is none. After
+   * such a failure, the state may be inconsistent.
+   */
+  public long failedAt() {
+    return failedAt;
+  }
+
+  /**
+   * Returns whether the service's state may be inconsistent, because a callback that can change the
+   * state has not returned normally.
+   */
+  public boolean isInDoubt() {
+    return failedAt != 0 || isServiceRunning;
+  }
+
+  /** Opens a session. An existing session is left unchanged. */
+  public void onSessionOpen(
+      long sessionId, int responseStreamId, String responseChannel, long timestampNs) {
+    Session session = sessions.get(sessionId);
+    if (session == null) {
+      session = new Session(sessionId, responseStreamId, responseChannel, window);
+      sessions.put(sessionId, session);
+      replies.onCachesChanged();
+      isServiceRunning = true;
+      service.onSessionOpen(sessionId, timestampNs);
+      isServiceRunning = false;
+    }
+    output.onOpened(session);
+  }
+
+  private void onSessionName(Operation record) {
+    Session session = sessions.get(record.sessionId());
+    NameRequest request = NameRequest.decode(record.buffer(), record.offset(), record.length());
+    if (session == null || request == null) {
+      return;
+    }
+    if (session.isLink()) {
+      session.bindLink(request.holderId());
+    } else {
+      long generation =
+          rules.hotpair() >= GENERATIONS_FOLLOW_TIME
+              ? Generations.next(names.lastGeneration(), record.timestampNs())
+              : record.sequence();
+      NameReply reply = names.apply(session, request, generation);
+      replies.onCachesChanged();
+      // The reason is left out, because its wording may differ between builds.
+      digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
+      output.onNameReply(session, record.sequence(), reply);
+    }
+  }
+
+  public void onSessionClose(long sessionId, long timestampNs) {
+    Session session = sessions.remove(sessionId);
+    if (session != null) {
+      closed.add(sessionId);
+      replies.onCachesChanged();
+      isServiceRunning = true;
+      service.onSessionClose(sessionId, timestampNs);
+      isServiceRunning = false;
+      output.onClosed(session);
+    }
+  }
+
+  /**
+   * Switches to another rules version.
+   *
+   * @throws IllegalStateException if this build does not support that version.
+   */
+  public void onRules(RuleVersions next) {
+    RuleVersions applicable = new RuleVersions(RULES, service.rulesVersion());
+    if (!applicable.covers(next)) {
+      throw new IllegalStateException(
+          "the next records need rules version "
+              + next
+              + ", but this build supports only up to "
+              + applicable
+              + "; run the newer build on this node");
+    }
+    if (next.service() != rules.service()) {
+      isServiceRunning = true;
+      service.onRulesVersion(next.service());
+      isServiceRunning = false;
+    }
+    rules = next;
+    replies.enforce(next.hotpair() >= ANSWERS_HAVE_A_BUDGET);
+    output.onRules(next.hotpair());
+    updateOutputsEnabled();
+  }
+
+  private void updateOutputsEnabled() {
+    if (outputs != null) {
+      outputs.enable(rules.hotpair() >= OUTPUTS_ARE_CARRIED);
+    }
+  }
+
+  /**
+   * Fires a timer if it is still pending. Under rules version 1, a timer that was rescheduled while
+   * its TIMER record was in flight fires at its old deadline.
+   */
+  public void onTimer(long correlationId, long timestampNs) {
+    boolean isFiring =
+        rules.hotpair() >= TIMERS_KEEP_THEIR_TIME
+            ? timers.fire(correlationId, timestampNs)
+            : timers.cancel(correlationId);
+    if (isFiring) {
+      isServiceRunning = true;
+      service.onTimer(correlationId, timestampNs);
+      isServiceRunning = false;
+    }
+  }
+
+  /**
+   * Returns a digest of the state and of all answers so far. Two nodes that have applied the same
+   * records have the same digest, provided that the service is deterministic. Does not allocate.
+   */
+  public long digest() {
+    return digest.with(service.digest());
+  }
+
+  /** Returns the digest that would result from skipping the next record. Changes nothing. */
+  public long digestIfSkipped(long sequence) {
+    OutputDigest next = new OutputDigest();
+    next.restore(digest.value());
+    next.add(sequence, answer, 0);
+    return next.with(service.digest());
+  }
+
+  /**
+   * Writes the entire state, including the service's state, as a series of frames. Equal states
+   * produce equal bytes, provided that the service writes its own state deterministically.
+   */
+  public void writeSnapshot(SnapshotOutput out) {
+    new StateSnapshotWriter(out).write(sessions, names, timers, digest, closed, outputs, rules);
+    service.writeSnapshot(out);
+  }
+
+  /**
+   * Replaces the entire state, including the service's state, with the frames that {@link
+   * #writeSnapshot} wrote.
+   *
+   * @throws IllegalArgumentException if the frames are not a valid snapshot. The state is then
+   *     unusable until another snapshot has been read.
+   */
+  public void readSnapshot(SnapshotInput input) {
+    sessions.clear();
+    names.clear();
+    replies.onCachesChanged();
+    timers.clear();
+    closed.clear();
+    if (outputs != null) {
+      outputs.clear();
+    }
+    StateSnapshotReader reader =
+        new StateSnapshotReader(window, sessions, names, timers, digest, closed, outputs);
+    onRules(reader.read(input));
+    service.readSnapshot(input);
+  }
+
+  /** Returns the service's name, which is used to detect snapshots of a different service. */
+  public String serviceName() {
+    return service.name();
+  }
+
+  /** Returns the session with the given id, or null if there is none. */
+  public Session session(long sessionId) {
+    return sessions.get(sessionId);
+  }
+
+  /**
+   * Returns the generation of a session name, which changes each time the name is opened. Returns 0
+   * if the name does not exist.
+   */
+  public long generationOf(String name) {
+    return names.generationOf(name);
+  }
+
+  /**
+   * Returns a live view of all sessions. Replicated behavior must not depend on the iteration
+   * order.
+   */
+  public Iterable<Session> sessions() {
+    return sessions.values();
+  }
+
+  /** Returns the recently closed sessions of remote clients. */
+  public ClosedSessions closedSessions() {
+    return closed;
+  }
+
+  /** Returns the rules version in effect. */
+  public RuleVersions rules() {
+    return rules;
+  }
+
+  /** Returns the pending timers. */
+  public TimerTable timers() {
+    return timers;
+  }
+
+  /**
+   * Returns how many operations were ignored because their session was closed or fenced, or because
+   * they would have left a gap in a named session.
+   */
+  public long ignored() {
+    return ignored;
+  }
+
+  @Override
+  public Outputs outputs(String... streams) {
+    if (outputs != null) {
+      throw new IllegalStateException("a service may declare its outputs only once, in onStart");
+    }
+    outputs = new OutputStreams(output, digest, streams);
+    updateOutputsEnabled();
+    return outputs;
+  }
+
+  /** Returns the service's output streams, or null if the service has declared no outputs. */
+  public OutputStreams outputStreams() {
+    return outputs;
+  }
+
+  @Override
+  public String link(long sessionId) {
+    Session session = sessions.get(sessionId);
+    return session != null && session.isLink() ? session.responseChannel() : "";
+  }
+
+  @Override
+  public void scheduleTimer(long correlationId, long deadlineNs) {
+    timers.schedule(correlationId, deadlineNs);
+  }
+
+  @Override
+  public boolean cancelTimer(long correlationId) {
+    return timers.cancel(correlationId);
+  }
+}

@@ -1,0 +1,173 @@
+package io.hotpair.engine.kernel.state;
+
+/** The replicated state of one client session. Used only on the apply thread. */
+public final class Session {
+  /**
+   * The parameter that carries a client key's name in a response channel. If a client uses its own
+   * key, the transport appends this parameter and the key's name to the channel.
+   */
+  private static final String KEY_PARAMETER = "|alias=";
+
+  private final long id;
+  private final int responseStreamId;
+  private final String responseChannel;
+  private ReplyCache replies;
+  private Naming naming = Naming.ANONYMOUS;
+  private long lastClientSequence;
+  private long firstGeneration;
+  private long linkEpoch;
+  private long linkCluster;
+
+  /** A session's relation to a durable name. A session only moves forward through these states. */
+  enum Naming {
+    ANONYMOUS,
+    NAMED,
+    /** A later session has opened this session's name. */
+    FENCED,
+    RELEASED
+  }
+
+  /**
+   * Creates a session.
+   *
+   * @param id the session id, which the client has chosen.
+   * @param responseChannel the client's address. It is empty for an in-process client. For a link,
+   *     it names the source component and stream.
+   * @param window the session window, a power of two.
+   */
+  public Session(long id, int responseStreamId, String responseChannel, int window) {
+    this.id = id;
+    this.responseStreamId = responseStreamId;
+    this.responseChannel = responseChannel;
+    replies = new ReplyCache(isRemote() ? window : 1);
+  }
+
+  /** Records that an operation was applied. */
+  public void onApplied(long clientSequence) {
+    lastClientSequence = clientSequence;
+  }
+
+  /**
+   * Attaches this session to a name. The session inherits the name's client sequence and cached
+   * answers.
+   */
+  void name(long lastApplied, ReplyCache cached) {
+    naming = Naming.NAMED;
+    lastClientSequence = lastApplied;
+    replies = cached;
+  }
+
+  /**
+   * Detaches this session from its name. The session also gives up its reply cache, because the
+   * name's next holder uses the same client sequences for different operations.
+   */
+  void loseName(Naming how) {
+    naming = how;
+    replies = new ReplyCache(1);
+  }
+
+  /**
+   * Returns the generation with which this session's name was created. The result is 0 without a
+   * name, and for a name that was created under rules version 6.
+   */
+  public long firstGeneration() {
+    return firstGeneration;
+  }
+
+  void firstGeneration(long generation) {
+    firstGeneration = generation;
+  }
+
+  Naming naming() {
+    return naming;
+  }
+
+  /**
+   * Returns whether the session was fenced or has released its name. Its operations are then no
+   * longer applied.
+   */
+  public boolean hasLostName() {
+    return naming == Naming.FENCED || naming == Naming.RELEASED;
+  }
+
+  /**
+   * Returns whether this session's answers are cached. Caching is needed if a remote client, or the
+   * next holder of the session's name, may ask for the answers again.
+   */
+  boolean cachesReplies() {
+    return isRemote() || naming == Naming.NAMED;
+  }
+
+  /**
+   * Returns the name of the client's own key. Returns an empty string if the client uses the
+   * cluster's key or no key.
+   */
+  String clientKey() {
+    int at = responseChannel.lastIndexOf(KEY_PARAMETER);
+    return at < 0 ? "" : responseChannel.substring(at + KEY_PARAMETER.length());
+  }
+
+  public long id() {
+    return id;
+  }
+
+  /**
+   * Returns whether the client is another process, as opposed to an in-process client or a link.
+   */
+  public boolean isRemote() {
+    return id > 0;
+  }
+
+  /** Returns whether this session belongs to a link from another component. */
+  public boolean isLink() {
+    return LinkSession.isLink(id);
+  }
+
+  /** Returns the epoch of the last output that a link has delivered, or 0 if there was none. */
+  public long linkEpoch() {
+    return linkEpoch;
+  }
+
+  void linkEpoch(long epoch) {
+    linkEpoch = epoch;
+  }
+
+  /** Returns the id of the cluster to which a link is bound, or 0 if it is not bound yet. */
+  public long linkCluster() {
+    return linkCluster;
+  }
+
+  /** Returns whether a link's binding is permanent, because the link has delivered outputs. */
+  public boolean isBindingFinal() {
+    return linkCluster != 0 && lastClientSequence > 0;
+  }
+
+  void bindLink(long clusterId) {
+    if (!isBindingFinal()) {
+      linkCluster = clusterId;
+    }
+  }
+
+  /** Returns the Aeron stream id on which the client receives answers. */
+  public int responseStreamId() {
+    return responseStreamId;
+  }
+
+  /**
+   * Returns the Aeron channel on which the client receives answers. It is empty for an in-process
+   * client.
+   */
+  public String responseChannel() {
+    return responseChannel;
+  }
+
+  /** Returns the client sequence of the last applied operation, or 0 if there was none. */
+  public long lastClientSequence() {
+    return lastClientSequence;
+  }
+
+  /** Returns the cache of this session's latest answers. */
+  public ReplyCache replies() {
+    return replies;
+  }
+}

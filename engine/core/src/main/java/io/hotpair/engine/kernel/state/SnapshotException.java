@@ -1,0 +1,31 @@
+package io.hotpair.engine.kernel.state;
+
+import io.hotpair.journal.JournalException;
+
+/**
+ * Thrown when a snapshot cannot be written, read or used. The message names the file and the
+ * remedy.
+ */
+public class SnapshotException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public SnapshotException(String message) {
+    super(message);
+  }
+
+  public SnapshotException(String message, Throwable cause) {
+    super(message, cause);
+  }
+
+  /**
+   * Describes a failure in one line. For an unexpected exception, the line includes its type and
+   * where it was thrown.
+   */
+  public static String describe(Throwable failure) {
+    if (failure instanceof SnapshotException || failure instanceof JournalException) {
+      return failure.getMessage();
+    }
+    StackTraceElement[] trace = failure.getStackTrace();
+    return trace.length == 0 ? failure.toString() : failure + " at " + trace[0];
+  }
+}

@@ -1,0 +1,124 @@
+package io.hotpair.engine.kernel.watchdog;
+
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.status.GrantReason;
+import io.hotpair.engine.kernel.watchdog.status.Invariants;
+import io.hotpair.engine.kernel.watchdog.status.Reason;
+import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
+import io.hotpair.engine.kernel.watchdog.takeover.RegisterContent;
+import io.hotpair.engine.kernel.watchdog.takeover.Timelines;
+
+/** Switches a watchdog between the active role and the standby role. */
+final class Roles {
+  private final SharedParts parts;
+  private final ActiveRole active;
+  private Role current;
+
+  /** The last timeline for which {@link #isPremature} has begun to wait. */
+  private Timeline awaited = Timeline.ROOT;
+
+  private long awaitedSinceNs;
+
+  /** Starts in the active role if the register is usable, and otherwise in the standby role. */
+  Roles(SharedParts parts, long nowNs) {
+    this.parts = parts;
+    active = new ActiveRole(parts, this, nowNs);
+    current = active;
+    Register register = parts.register();
+    int wireVersion = register.metadata().wireVersion();
+    if (register.id() == 0) {
+      stepDown(new Reason.RegisterMissing(), nowNs);
+    } else if (register.isMoved()) {
+      stepDown(new Reason.RegisterMoved(register.read().version()), nowNs);
+    } else if (!parts.roster().supports(wireVersion)) {
+      // The version may have risen under another watchdog. The nodes' answers will show that.
+      stepDown(new Reason.WireUnsupported(parts.roster().wire(), wireVersion), nowNs);
+    } else {
+      parts.machine().enter(WatchdogState.ACTIVE, nowNs);
+    }
+  }
+
+  Role current() {
+    return current;
+  }
+
+  /** Returns the active role's object. It keeps its state even while the watchdog is a standby. */
+  ActiveRole active() {
+    return active;
+  }
+
+  boolean isActive() {
+    return current == active;
+  }
+
+  /**
+   * Handles a ballot that a process has reported, after {@link Timelines} has seen the report. An
+   * active watchdog becomes a standby if the ballot or the timeline is newer than its own (W5). It
+   * also does so if an abandoned journal has a higher epoch, because only a takeover may raise its
+   * numbers (R2).
+   */
+  void onBallot(long ballot, long nowNs) {
+    Register register = parts.register();
+    Timelines timelines = parts.timelines();
+    boolean isOutnumbered =
+        timelines.abandonedEpoch() > register.read().epoch()
+            && !parts.machine().is(WatchdogState.FORCING);
+    boolean isAbandoned = !timelines.current().is(register.metadata().timeline());
+    if (isActive() && (ballot > register.id() || isAbandoned || isOutnumbered)) {
+      stepDown(new Reason.RegisterSuperseded(), nowNs);
+    }
+  }
+
+  /**
+   * Returns whether to drop a message of the abandoned side, because its numbers would cause a
+   * takeover before the primary has stored the new timeline. That takeover would start from the
+   * abandoned view, and so void the operator's decision. The sender repeats its message.
+   */
+  boolean isPremature(Timeline timeline, long ballot, long lastEpoch, long nowNs) {
+    Register register = parts.register();
+    Timeline own = register.metadata().timeline();
+    if (!isActive()
+        || !own.descendsFrom(timeline)
+        || (ballot <= register.id() && lastEpoch <= register.read().epoch())) {
+      return false;
+    }
+    if (!own.is(awaited)) {
+      awaited = own;
+      awaitedSinceNs = nowNs;
+    }
+    NodeWatch primary = parts.nodes().find(register.read().primaryId());
+    return primary != null
+        && !primary.report().timeline().is(own)
+        && nowNs - awaitedSinceNs < parts.timings().startPatienceNs();
+  }
+
+  /**
+   * Switches to the standby role. If no node turns out to have a stored view, the standby reports
+   * {@code cause} as the reason why it is blocked.
+   */
+  void stepDown(Reason cause, long nowNs) {
+    active.onStepDown();
+    current = new StandbyRole(parts, this, cause, nowNs);
+    parts.events().becameStandby(cause, nowNs);
+  }
+
+  /**
+   * Writes new content to the register, and switches to the active role. The content's ballot
+   * supersedes every other register of the cluster.
+   */
+  void activate(RegisterContent content, GrantReason reason, long nowNs) {
+    Register register = parts.register();
+    Invariants.check(content.ballot() > register.id(), "ballots only rise");
+    register.takeOver(
+        content.ballot(),
+        content.clusterId(),
+        content.view(),
+        content.former(),
+        content.metadata());
+    parts.timelines().enter(register.metadata().timeline());
+    current = active;
+    active.onActivated(content.view(), reason, nowNs);
+  }
+}

@@ -1,0 +1,60 @@
+package io.hotpair.engine.kernel.watchdog.takeover;
+
+import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.registration.ConfigurationRule;
+import io.hotpair.engine.kernel.watchdog.registration.Promises.Answer;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Everything that a takeover or a forced promotion writes to the register, in one write. */
+public record RegisterContent(
+    long ballot, long clusterId, View view, List<Member> former, ClusterMetadata metadata) {
+  /**
+   * Rebuilds the cluster metadata for a new ballot (W4).
+   *
+   * @param stored the highest view that a node has stored.
+   * @param registrations the known registrations, updated with the directories that an operator has
+   *     accepted.
+   * @param answers the responses to the watchdog's poll, from processes that are running or are
+   *     registered in {@code stored}.
+   */
+  public static ClusterMetadata rebuildMetadata(
+      Register register,
+      long ballot,
+      StoredView stored,
+      List<ProcessRegistration> registrations,
+      List<Answer> answers,
+      int wireVersion) {
+    List<ProcessRegistration> all = new ArrayList<>(registrations);
+    for (Answer answer : answers) {
+      Member process = answer.process();
+      if (process.incarnation() != 0
+          && all.stream().map(ProcessRegistration::member).noneMatch(process::equals)) {
+        all.add(new ProcessRegistration(process, answer.request().storage()));
+      }
+    }
+    ClusterMetadata own = register.metadata();
+    boolean isBehind = stored.isAfter(register.kept(register.read()));
+    return new ClusterMetadata(
+        Math.max(own.lastIncarnation(), Ballot.base(ballot)),
+        isBehind || own.configuration() == null
+            ? ConfigurationRule.adopt(stored, answers)
+            : own.configuration(),
+        ProcessRegistration.atMost(ClusterMetadata.MAX_REGISTRATIONS, all, stored::needs),
+        ballot,
+        isBehind ? stored.forcedNodeId() : own.forcedNodeId(),
+        wireVersion,
+        stored.timeline(),
+        stored.lossEpoch());
+  }
+
+  public RegisterContent with(View other, ClusterMetadata next) {
+    return new RegisterContent(ballot, clusterId, other, former, next);
+  }
+}

@@ -1,0 +1,123 @@
+package io.hotpair.engine.kernel.watchdog.views;
+
+import io.hotpair.engine.kernel.watchdog.registration.Registrar;
+import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
+import io.hotpair.engine.kernel.watchdog.status.Blocker;
+import io.hotpair.engine.kernel.watchdog.status.Reason;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the primary after all members have died (P9). The last primary may restart alone if its
+ * host has not rebooted (I7). Otherwise all members must restart in their original directories
+ * (I1). The member with the most advanced journal then becomes primary, provided that it has every
+ * record that is known to be committed (I2).
+ *
+ * <p>Before comparing journals, the watchdog issues a roll call: a view with the same members and a
+ * new version. Only heartbeats with that version are compared, because an older heartbeat may not
+ * show where the journal really ends.
+ */
+public final class ColdStart {
+  private final NodeTable nodes;
+  private final RestartCheck restartCheck;
+  private final Registrar registrar;
+  private final RestartEpoch epoch;
+
+  public ColdStart(
+      NodeTable nodes, RestartCheck restartCheck, Registrar registrar, RestartEpoch epoch) {
+    this.nodes = nodes;
+    this.restartCheck = restartCheck;
+    this.registrar = registrar;
+    this.epoch = epoch;
+  }
+
+  /**
+   * Evaluates a view whose members are all dead.
+   *
+   * @param former members of earlier views that may still be needed
+   * @param isRollCalled whether the view was granted after the last member died
+   */
+  Verdict judge(View view, List<Member> former, boolean isRollCalled, long nowNs) {
+    NodeWatch last = nodes.get(view.primaryId());
+    Member primary = new Member(last.nodeId(), view.incarnationOf(last.nodeId()));
+    if (nodes.isEveryoneHeard()
+        && last.isAlive(last.report().incarnation(), nowNs)
+        && restartCheck.hasLostNothing(primary, last)) {
+      // The primary appends each record before any other node can (P4).
+      return start(view, last);
+    }
+    List<Member> missing = new ArrayList<>();
+    for (Member member : view.members()) {
+      if (!restartCheck.isBack(member, nodeOf(member))) {
+        missing.add(member);
+      }
+    }
+    for (Member member : former) {
+      boolean hasSurvived = nodeOf(member).report().incarnation() == member.incarnation();
+      if (!hasSurvived && !restartCheck.isBack(member, nodeOf(member))) {
+        missing.add(member);
+      }
+    }
+    if (!missing.isEmpty()) {
+      List<AwaitedNode> awaited = registrar.awaited(missing, nowNs);
+      return new Verdict.Block(
+          Blocker.of(new Reason.MembersMissing(AwaitedNode.ids(awaited)), awaited));
+    }
+    List<Member> needed = Stream.concat(view.members().stream(), former.stream()).toList();
+    List<Member> silent = needed.stream().filter(each -> nodeOf(each).isSuspected()).toList();
+    if (!silent.isEmpty()) {
+      List<AwaitedNode> awaited = registrar.awaited(silent, nowNs);
+      return new Verdict.Block(
+          Blocker.of(new Reason.NodesUnresponsive(AwaitedNode.ids(awaited)), awaited));
+    }
+    return isRollCalled ? startFromMostAdvanced(view, needed, nowNs) : NextView.rollCall(view);
+  }
+
+  private Verdict startFromMostAdvanced(View view, List<Member> needed, long nowNs) {
+    List<Member> late =
+        needed.stream().filter(each -> nodeOf(each).report().version() != view.version()).toList();
+    if (!late.isEmpty()) {
+      return new Verdict.Pending(late);
+    }
+    Member best = needed.get(0);
+    for (Member member : needed) {
+      best = FailoverRule.isAhead(nodeOf(member), nodeOf(best)) ? member : best;
+    }
+    NodeWatch chosen = nodeOf(best);
+    // It may have died while all nodes were silent, when the failure detector suspects none.
+    if (!chosen.isAlive(chosen.report().incarnation(), nowNs)) {
+      return new Verdict.Pending(List.of(best));
+    }
+    Reason loss = restartCheck.findLoss(chosen, needed.stream().map(this::nodeOf).toList());
+    return loss == null ? start(view, chosen) : new Verdict.Block(Blocker.of(loss));
+  }
+
+  private Verdict start(View view, NodeWatch node) {
+    Member primary = new Member(node.nodeId(), node.report().incarnation());
+    return NextView.coldStart(view, epoch.after(view), primary, !hasAllCommitted(view, node));
+  }
+
+  /**
+   * Returns whether the chosen node provably has every committed record (R3). A longer journal in
+   * the last epoch reveals a rollback (P4), whereas one in an earlier epoch only has an uncommitted
+   * end.
+   */
+  private boolean hasAllCommitted(View view, NodeWatch chosen) {
+    Member last = new Member(view.primaryId(), view.incarnationOf(view.primaryId()));
+    return restartCheck.hasLostNothing(last, nodeOf(last))
+        && Stream.of(nodes.all())
+            .noneMatch(
+                other ->
+                    other.report().lastEpoch() == view.epoch()
+                        && FailoverRule.isAhead(other, chosen));
+  }
+
+  private NodeWatch nodeOf(Member member) {
+    return nodes.get(member.nodeId());
+  }
+}

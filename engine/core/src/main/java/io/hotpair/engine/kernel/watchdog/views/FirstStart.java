@@ -1,0 +1,59 @@
+package io.hotpair.engine.kernel.watchdog.views;
+
+import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
+import io.hotpair.engine.kernel.watchdog.status.Blocker;
+import io.hotpair.engine.kernel.watchdog.status.Reason;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeTable;
+import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
+import io.hotpair.engine.protocol.Member;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Issues the first view of a new register, once every configured node is running (P9). All nodes'
+ * journals must be empty. A journal with records belongs to an existing cluster whose register was
+ * lost.
+ */
+public final class FirstStart {
+  private final NodeTable nodes;
+
+  public FirstStart(NodeTable nodes) {
+    this.nodes = nodes;
+  }
+
+  public Verdict judge(long registerId, long nowNs) {
+    Reason journal = findJournal();
+    if (journal != null) {
+      return new Verdict.Block(Blocker.of(journal));
+    }
+    List<AwaitedNode> missing = new ArrayList<>();
+    for (NodeWatch node : nodes.all()) {
+      if (!node.isAlive(node.report().incarnation(), nowNs)) {
+        missing.add(AwaitedNode.anyProcess(node.nodeId()));
+      }
+    }
+    if (!missing.isEmpty()) {
+      return new Verdict.Block(
+          Blocker.of(new Reason.FirstStartIncomplete(AwaitedNode.ids(missing)), missing));
+    }
+    NodeWatch first = nodes.all()[0];
+    return NextView.firstStart(
+        Ballot.base(registerId), new Member(first.nodeId(), first.report().incarnation()));
+  }
+
+  /**
+   * Returns the reason to block the first start if a node has reported a non-empty journal. Returns
+   * null if all journals are empty.
+   */
+  public Reason findJournal() {
+    for (NodeWatch node : nodes.all()) {
+      NodeReport report = node.report();
+      if (report.held() > 0 || report.lastEpoch() > 0) {
+        return new Reason.JournalWithoutRegister(node.nodeId(), report.journal());
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotpair.engine.kernel.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests unsequenced queries. */
+class QueryHandlerTest {
+  private static final UnsafeBuffer QUERY = new UnsafeBuffer(new byte[3]);
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldNotAnswerFromAStateOlderThanWhatTheClientHasSeen() {
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      long applied = primary.node.applied();
+      ask(primary, 1, applied + 1);
+      assertEquals(List.of("SESSION_OPENED 5.0"), primary.sent);
+      ask(primary, 2, applied);
+      assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.2"), primary.sent);
+    }
+  }
+
+  private static void ask(LonePrimary primary, long number, long atLeast) {
+    primary.hear(ingress -> ingress.onQuery(5, number, atLeast, true, QUERY, 0, 3));
+    primary.pass(LonePrimary.TURN_NS);
+  }
+}

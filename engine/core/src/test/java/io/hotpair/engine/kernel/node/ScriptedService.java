@@ -1,0 +1,90 @@
+package io.hotpair.engine.kernel.node;
+
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A service that its operations control. Each operation specifies the answer's length, and a delay
+ * for timer 1 (0 for none). The service logs every callback as text.
+ */
+public final class ScriptedService implements ReplicatedService {
+  public final List<String> told = new ArrayList<>();
+  private ServiceContext context;
+
+  /** Encodes an operation. */
+  public static UnsafeBuffer operation(long answerLength, long timerAfterNs) {
+    UnsafeBuffer bytes = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+    bytes.putLong(0, answerLength);
+    bytes.putLong(Long.BYTES, timerAfterNs);
+    return bytes;
+  }
+
+  /** Counts the logged callbacks that start with the given text. */
+  public long count(String beginning) {
+    return told.stream().filter(line -> line.startsWith(beginning)).count();
+  }
+
+  @Override
+  public void onStart(ServiceContext serviceContext) {
+    context = serviceContext;
+  }
+
+  @Override
+  public int onOperation(Operation operation, MutableDirectBuffer answer) {
+    int length = (int) operation.buffer().getLong(operation.offset());
+    long timerAfterNs = operation.buffer().getLong(operation.offset() + Long.BYTES);
+    if (timerAfterNs != 0) {
+      context.scheduleTimer(1, operation.timestampNs() + timerAfterNs);
+    }
+    if (length > 0) {
+      answer.putByte(length - 1, (byte) 1);
+    }
+    told.add("operation " + operation.sessionId() + "." + operation.clientSequence());
+    return length;
+  }
+
+  @Override
+  public void onTimer(long correlationId, long timestampNs) {
+    told.add("timer " + timestampNs);
+  }
+
+  @Override
+  public void onSessionOpen(long sessionId, long timestampNs) {
+    told.add("open " + sessionId);
+  }
+
+  @Override
+  public void onSessionClose(long sessionId, long timestampNs) {
+    told.add("close " + sessionId);
+  }
+
+  /** Answers with the number of logged callbacks. */
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    answer.putLong(0, told.size());
+    return Long.BYTES;
+  }
+
+  @Override
+  public long digest() {
+    return told.size();
+  }
+
+  @Override
+  public void writeSnapshot(SnapshotOutput output) {
+    throw new UnsupportedOperationException("no snapshots in this test");
+  }
+
+  @Override
+  public void readSnapshot(SnapshotInput input) {
+    throw new UnsupportedOperationException("no snapshots in this test");
+  }
+}

@@ -1,0 +1,76 @@
+package io.hotpair.engine.kernel.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.sbe.RecordKind;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests linearizable queries. */
+class SequencedQueryTest {
+  private static final Member OWN = new Member(0, LonePrimary.INCARNATION);
+  private static final Member OTHER = new Member(1, 3);
+  private static final UnsafeBuffer QUERY = new UnsafeBuffer(new byte[3]);
+
+  @TempDir private Path directory;
+  private final ScriptedService service = new ScriptedService();
+
+  private static void ask(LonePrimary primary, long number) {
+    primary.hear(ingress -> ingress.onSequencedQuery(5, number, true, QUERY, 0, 3));
+    primary.pass(LonePrimary.TURN_NS);
+  }
+
+  /** A deposed primary never gets these acks, so it cannot return a stale answer. */
+  @Test
+  void shouldBeAnsweredOnceEveryMemberHasAppendedThem() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.adoptWith(OTHER);
+      long digest = primary.node.replicated().digest();
+      ask(primary, 1);
+      assertEquals(List.of("SESSION_OPENED 5.0"), primary.sent);
+      primary.hear(OTHER, ReplicatedState.RULES);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.1"), primary.sent);
+      assertEquals(digest, primary.node.replicated().digest(), "a question changes nothing");
+      assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.QUERY));
+    }
+  }
+
+  @Test
+  void shouldBeRefusedWhileAMemberDoesNotKnowThem() {
+    List<Member> members = List.of(OWN, OTHER);
+    try (LonePrimary primary =
+        new LonePrimary(directory, service, SnapshotTransfers.NONE, members)) {
+      primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
+      ask(primary, 1);
+      primary.hear(OTHER, ReplicatedState.QUERIES_ARE_SEQUENCED - 1);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals("QUERY_REFUSED 5.1", primary.sent.get(primary.sent.size() - 1));
+      assertEquals(0, Collections.frequency(primary.kinds(), RecordKind.QUERY));
+    }
+  }
+
+  @Test
+  void shouldAnswerAnOlderClientThatTakesItsGenerationForASequence() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.hear(ingress -> ingress.onQuery(5, 1, 1L << 52, false, QUERY, 0, 3));
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.1"), primary.sent);
+      assertEquals(1, Collections.frequency(primary.kinds(), RecordKind.QUERY));
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.hotpair.engine.kernel.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.Baseline;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.record.EpochTable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the installation of a snapshot that was received from the primary. */
+class SnapshotInstallerTest {
+  private static final long LAST = 1000;
+
+  @TempDir private Path directory;
+  private StateSnapshot received = new ReceivedSnapshot();
+  private int restored;
+  private boolean isRestoringLater;
+  private Runnable later;
+  private final SnapshotTransfers transfers =
+      Silent.except(SnapshotTransfers.class, this::onTransfers);
+
+  private Object onTransfers(String methodName, Object... arguments) {
+    if (methodName.equals("baseline")) {
+      return Baseline.NONE;
+    }
+    StateSnapshot snapshot = received;
+    if (methodName.equals("onReceivedUsed")) {
+      received = null;
+    }
+    if (methodName.equals("restore")) {
+      later = (Runnable) arguments[0];
+      if (!isRestoringLater) {
+        later.run();
+      }
+    }
+    return methodName.equals("received") ? snapshot : null;
+  }
+
+  /** Other nodes' commits depend on a member's journal. */
+  @Test
+  void shouldNotReplaceTheJournalOfAMember() {
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.pass(LonePrimary.TURN_NS);
+      assertNull(received, "it is not kept for later either");
+      assertEquals(0, restored);
+      assertEquals(node.kinds().size(), node.node.applied());
+    }
+  }
+
+  @Test
+  void shouldReplaceJournalAndStateOfANodeThatIsCatchingUp() {
+    StateSnapshot snapshot = received;
+    received = null;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      received = snapshot;
+      node.pass(4 * LonePrimary.TURN_NS);
+      assertNull(received);
+      assertEquals(1, restored);
+      assertEquals(LAST, node.node.applied());
+      assertEquals(LAST, node.node.protocol().committed());
+    }
+  }
+
+  /** The apply thread may also send heartbeats, including those of other components. */
+  @Test
+  void shouldKeepRunningWhileALargeStateIsRestored() {
+    StateSnapshot snapshot = received;
+    received = null;
+    isRestoringLater = true;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      long before = node.node.applied();
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      received = snapshot;
+      node.pass(4 * LonePrimary.TURN_NS);
+      assertEquals(0, restored);
+      assertEquals(before, node.node.applied());
+      later.run();
+      node.pass(4 * LonePrimary.TURN_NS);
+      assertEquals(1, restored);
+      assertEquals(LAST, node.node.applied());
+    }
+  }
+
+  private final class ReceivedSnapshot implements StateSnapshot {
+    @Override
+    public SnapshotHeader header() {
+      EpochTable epochs = new EpochTable();
+      epochs.restore(1, 1);
+      epochs.restoreEnd(LAST);
+      return new SnapshotHeader("test", "scripted", LAST, 1, 1, 0, epochs);
+    }
+
+    @Override
+    public void forEachSession(SessionVisitor visitor) {}
+
+    @Override
+    public void forEachClosedSession(LongConsumer visitor) {}
+
+    @Override
+    public RuleVersions rules() {
+      return new RuleVersions(1, 1);
+    }
+
+    @Override
+    public void restore(ReplicatedState state) {
+      restored++;
+    }
+  }
+}

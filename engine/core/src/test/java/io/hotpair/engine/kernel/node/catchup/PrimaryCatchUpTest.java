@@ -1,0 +1,292 @@
+package io.hotpair.engine.kernel.node.catchup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.outputs.OutputLog;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.EpochTable;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Test;
+
+/** The primary's side of a catch-up, in simulated time. */
+class PrimaryCatchUpTest {
+  private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long NOTHING_HELD = Long.MAX_VALUE;
+  private static final long SNAPSHOT = 50;
+  private static final long LAST = 100;
+  private static final Member PRIMARY = new Member(0, 1);
+  private static final Member JOINER = new Member(1, 1);
+
+  private final List<PeerMessage> sent = new ArrayList<>();
+  private final List<String> unreadable = new ArrayList<>();
+  private final Surroundings around = new Surroundings();
+  private final CatchUp catchUp =
+      new CatchUp(new FakeJournal(), around, around, around, () -> false, unreadable::add, () -> 0);
+  private View view = new View(1, 1, 0, List.of(PRIMARY));
+  private long damaged;
+  private boolean hasSnapshot = true;
+  private int snapshotUsers;
+  private long nowNs = SECOND_NS;
+
+  private void pass(int seconds, boolean isJoinerAlive) {
+    for (int i = 0; i < seconds; i++) {
+      if (isJoinerAlive) {
+        catchUp.onHeartbeat(JOINER.nodeId());
+      }
+      catchUp.poll(nowNs);
+      nowNs += SECOND_NS;
+    }
+  }
+
+  private void requestSnapshot() {
+    catchUp.on(new PeerMessage.SnapshotRequest(JOINER, 0, 1, 0, 0, 1000));
+    pass(1, true);
+  }
+
+  private void requestRecords(long from, long to) {
+    catchUp.on(new PeerMessage.CatchUpRequest(JOINER, 0, 1, from, to));
+    pass(1, true);
+  }
+
+  @Test
+  void shouldHoldTheRecordsAfterASnapshotUntilTheReplicaHasCaughtUp() {
+    requestSnapshot();
+    catchUp.onAck(1, 1, 10);
+    pass(600, true); // verifying the snapshot
+    assertEquals(SNAPSHOT + 1, catchUp.heldFrom());
+    assertEquals(0, snapshotUsers, "the file is not needed for that");
+
+    requestRecords(51, 60);
+    requestRecords(61, 70);
+    requestRecords(71, 80);
+    catchUp.onAck(1, 1, 80);
+    pass(600, true); // restoring it, with a full ring
+    assertEquals(61, catchUp.heldFrom());
+
+    catchUp.onAck(1, 1, 81);
+    pass(1, true);
+    assertEquals(NOTHING_HELD, catchUp.heldFrom());
+  }
+
+  @Test
+  void shouldEndTheHoldOfASilentReplica() {
+    requestSnapshot();
+    pass(30, false);
+    assertEquals(SNAPSHOT + 1, catchUp.heldFrom());
+    pass(1, false);
+    assertEquals(NOTHING_HELD, catchUp.heldFrom());
+  }
+
+  @Test
+  void shouldDirectAJoiningReplicaToASnapshotIfARecordIsDamaged() {
+    damaged = 7;
+    requestRecords(1, 20);
+    assertEquals(List.of("record 7 is damaged"), unreadable);
+    requestRecords(7, 20);
+    assertEquals(8, ((PeerMessage.AlignReply) sent.get(0)).firstSequence());
+  }
+
+  @Test
+  void shouldReportAnUnreadableOutputAndSkipItUntilTheNextAlignment() {
+    List<String> outputErrors = new ArrayList<>();
+    Journal log = new FakeJournal();
+    catchUp.withOutputs(new OutputLog(log), log, outputErrors::add);
+    damaged = 7;
+    requestOutputs(1, 20);
+    assertEquals(List.of("record 7 is damaged"), outputErrors);
+    assertEquals(List.of(), unreadable, "a snapshot is no remedy for an output");
+    requestOutputs(7, 20);
+    assertEquals(List.of(new PeerMessage.OutputsReply(0, JOINER, 1, 8)), sent);
+
+    damaged = 0;
+    sent.clear();
+    catchUp.firstRecordFor(new PeerMessage.AlignRequest(JOINER, 0, 1, 0, 0));
+    requestOutputs(1, 20);
+    assertEquals(List.of(), sent, "the error was temporary, so no output is skipped");
+  }
+
+  private void requestOutputs(long from, long to) {
+    catchUp.on(new PeerMessage.OutputsRequest(JOINER, 0, 1, from, to));
+    pass(1, true);
+  }
+
+  @Test
+  void shouldRetryAnUnreadableRecordWhileThereIsNoSnapshot() {
+    hasSnapshot = false;
+    damaged = 7;
+    requestRecords(1, 20);
+    for (int i = 0; i < 49; i++) {
+      requestSnapshot();
+      assertEquals(8, lastFirstSequence());
+    }
+    requestSnapshot();
+    assertEquals(1, lastFirstSequence());
+
+    sent.clear(); // the reply is lost
+    requestSnapshot();
+    assertEquals(1, lastFirstSequence());
+
+    requestRecords(7, 20);
+    requestRecords(7, 20);
+    assertEquals(8, lastFirstSequence());
+    assertEquals(List.of("record 7 is damaged"), unreadable);
+  }
+
+  @Test
+  void shouldSendTheFirstRecordWithASnapshotThatTheReplicaNoLongerNeeds() {
+    damaged = 70;
+    requestRecords(61, 80);
+    catchUp.firstRecordFor(new PeerMessage.AlignRequest(new Member(2, 1), 0, 1, 1, LAST));
+    requestSnapshot();
+    assertEquals(1, lastFirstSequence());
+  }
+
+  private long lastFirstSequence() {
+    return ((PeerMessage.AlignReply) sent.get(sent.size() - 1)).firstSequence();
+  }
+
+  @Test
+  void shouldFailOnADamagedRecordIfAMemberCanTakeOver() {
+    view = new View(2, 1, 0, List.of(PRIMARY, JOINER));
+    damaged = 7;
+    assertThrows(JournalException.class, () -> requestRecords(1, 20));
+  }
+
+  private final class Surroundings
+      implements AdoptedView, CatchUpOutput, SnapshotTransfers, SnapshotTransfers.Served {
+    @Override
+    public Member self() {
+      return PRIMARY;
+    }
+
+    @Override
+    public View view() {
+      return view;
+    }
+
+    @Override
+    public boolean isSequencing() {
+      return true;
+    }
+
+    @Override
+    public boolean isOutside() {
+      return false;
+    }
+
+    @Override
+    public void send(PeerMessage message) {
+      sent.add(message);
+    }
+
+    @Override
+    public boolean catchUp(int nodeId, long incarnation, long epoch, JournalCursor record) {
+      return true;
+    }
+
+    @Override
+    public boolean snapshotPiece(Member replica, long epoch, SnapshotChunk chunk) {
+      return true;
+    }
+
+    @Override
+    public Served served(long leastSequence, long preferredSequence) {
+      if (!hasSnapshot) {
+        return null;
+      }
+      snapshotUsers++;
+      return this;
+    }
+
+    @Override
+    public void release() {
+      snapshotUsers--;
+    }
+
+    @Override
+    public long sequence() {
+      return SNAPSHOT;
+    }
+
+    @Override
+    public long epoch() {
+      return 1;
+    }
+
+    @Override
+    public long length() {
+      return 1000;
+    }
+
+    @Override
+    public int read(long position, MutableDirectBuffer target, int length) {
+      return length;
+    }
+  }
+
+  private final class FakeJournal implements Journal {
+    @Override
+    public long firstSequence() {
+      return 1;
+    }
+
+    @Override
+    public long lastSequence() {
+      return LAST;
+    }
+
+    @Override
+    public JournalCursor cursor(long from) {
+      long[] next = {from};
+      return (JournalCursor)
+          Proxy.newProxyInstance(
+              JournalCursor.class.getClassLoader(),
+              new Class<?>[] {JournalCursor.class},
+              (proxy, method, arguments) ->
+                  method.getName().equals("next") ? has(next[0]++) : null);
+    }
+
+    private boolean has(long sequence) {
+      if (sequence == damaged) {
+        throw new JournalException("record " + sequence + " is damaged");
+      }
+      return sequence <= LAST;
+    }
+
+    @Override
+    public EpochTable epochs() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void append(DirectBuffer buffer, int offset, int length) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void cut(long lastSequence) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void force() {}
+
+    @Override
+    public void close() {}
+  }
+}

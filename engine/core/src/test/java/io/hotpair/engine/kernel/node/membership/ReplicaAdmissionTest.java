@@ -1,0 +1,147 @@
+package io.hotpair.engine.kernel.node.membership;
+
+import static io.hotpair.engine.kernel.node.LogRig.INCARNATION;
+import static io.hotpair.engine.kernel.node.LogRig.SELF;
+import static io.hotpair.engine.kernel.node.LogRig.view;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.node.LogRig;
+import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.protocol.Member;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the conditions that a joining replica must meet before commits wait for it. */
+class ReplicaAdmissionTest {
+  private static final ProtocolSettings SETTINGS = ProtocolSettings.DEFAULT;
+  private static final long STEP_NS = SETTINGS.settleNs() / 10;
+  private static final int STEPS = 9;
+
+  private final LogRig rig = new LogRig();
+
+  @BeforeEach
+  void startAsPrimaryAlone() {
+    rig.start(SETTINGS);
+    rig.view(view(1, 1, SELF, SELF, INCARNATION));
+    rig.journal(1);
+  }
+
+  @Test
+  void shouldAdmitAReplicaThatHasKeptUpForAWhile() {
+    assertAdmittedAfterAWhile(11);
+  }
+
+  @Test
+  void shouldSendLiveRecordsToAReplicaThatIsNearlyCaughtUp() {
+    assertFalse(rig.protocol.hasListener());
+    keepClose(1, 11, 1);
+    assertTrue(rig.protocol.hasListener());
+  }
+
+  @Test
+  void shouldRestartTheWaitIfTheReplicaFallsFarBehind() {
+    keepClose(1, 11, STEPS);
+    journal(16 * SETTINGS.admitLag() + 1);
+    rig.tick(STEP_NS);
+    assertFalse(rig.protocol.hasListener(), "it gets its records out of the journal again");
+    assertAdmittedAfterAWhile(11);
+  }
+
+  @Test
+  void shouldNotRestartTheWaitIfTheReplicaFallsSlightlyBehind() {
+    keepClose(1, 11, STEPS);
+    journal(SETTINGS.admitLag() + 1);
+    rig.tick(2 * STEP_NS);
+    assertFalse(rig.output.hasSaid("admit"), "commits would wait for it");
+    keepClose(1, 11, 1);
+    assertEquals("admit v1 1.11", rig.output.last());
+  }
+
+  @Test
+  void shouldRestartTheWaitForANewIncarnation() {
+    keepClose(1, 11, STEPS);
+    assertAdmittedAfterAWhile(12);
+  }
+
+  @Test
+  void shouldRestartTheWaitAfterACancelledAdmit() {
+    assertAdmittedAfterAWhile(11);
+    rig.journalAdmit(1, 1, 11, 1);
+    rig.tick(SETTINGS.admitTimeoutNs());
+    assertEquals("cancel v1 1.11", rig.output.last());
+    rig.journal(1);
+    rig.protocol.onCancelAdmitJournaled(1, 11);
+    rig.output.said.clear();
+    assertAdmittedAfterAWhile(11);
+  }
+
+  @Test
+  void shouldNotLetASecondReplicaDisplaceOneThatKeepsUp() {
+    keepClose(2, 21, STEPS);
+    rig.ack(1, 11, 1, rig.epochs.lastSequence());
+    keepClose(2, 21, 2);
+    assertEquals("admit v1 2.21", rig.output.last());
+  }
+
+  @Test
+  void shouldCancelIfTheReplicaStopsAppendingWhileTheRequestWaitsForFsync() {
+    rig.protocol.newcomers().noteIn(registerOnAHungDisk(new Member(1, 11)));
+    assertAdmittedAfterAWhile(11);
+    rig.journalAdmit(1, 1, 11, 1);
+    for (int i = 0; i < 4; i++) {
+      journal(1);
+      ackAndWait(rig.epochs.lastSequence() - 1);
+    }
+    for (int i = 0; i < 4; i++) {
+      ackAndWait(rig.epochs.lastSequence());
+    }
+    assertEquals("admit v1 1.11", rig.output.last());
+
+    journal(1);
+    ackAndWait(rig.epochs.lastSequence() - 1);
+    ackAndWait(rig.epochs.lastSequence() - 1);
+    assertEquals("cancel v1 1.11", rig.output.last());
+  }
+
+  private void ackAndWait(long held) {
+    rig.ack(1, 11, 1, held);
+    rig.tick(SETTINGS.admitTimeoutNs() * 2 / 3);
+  }
+
+  private StoredRegister registerOnAHungDisk(Member replica) {
+    StorageIdentity storage = new StorageIdentity("host", "boot", "address", 1, 2, 3, false, "dir");
+    List<ProcessRegistration> registrations = List.of(new ProcessRegistration(replica, storage));
+    StoredView stored =
+        new StoredView(1, rig.protocol.view(), List.of(), registrations, -1, 4, Timeline.ROOT, 0);
+    StoredRegister.Store neverForced = Silent.of(StoredRegister.Store.class);
+    return new StoredRegister(new FollowedRegister(1), neverForced, stored, null);
+  }
+
+  private void assertAdmittedAfterAWhile(long incarnation) {
+    keepClose(1, incarnation, STEPS);
+    assertFalse(rig.output.hasSaid("admit"), "its code may be cold, and commits would wait for it");
+    keepClose(1, incarnation, 2);
+    assertEquals("admit v1 1." + incarnation, rig.output.last());
+  }
+
+  private void journal(long records) {
+    for (long i = 0; i < records; i++) {
+      rig.journal(1);
+    }
+  }
+
+  private void keepClose(int nodeId, long incarnation, int steps) {
+    for (int i = 0; i < steps; i++) {
+      rig.ack(nodeId, incarnation, 1, rig.epochs.lastSequence());
+      rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
+      rig.tick(STEP_NS);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kernel.state.Session;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+class EgressTest {
+  private static final int WINDOW = 16;
+
+  private final List<String> sent = new ArrayList<>();
+  private final List<Session> sessions = new ArrayList<>();
+  private final SharedRole sharedRole = new SharedRole();
+  private long nowNs;
+  private final List<Integer> opened = new ArrayList<>();
+  private final List<Integer> told = new ArrayList<>();
+  private final Egress egress =
+      new Egress(
+          (streamId, channel) -> {
+            opened.add(streamId);
+            return new WrittenChannel();
+          },
+          sharedRole,
+          new InProcessClients(),
+          PipelineSettings.DEFAULT,
+          () -> nowNs);
+  private final UnsafeBuffer answer = new UnsafeBuffer(new byte[8]);
+
+  EgressTest() {
+    egress.sessions(sessions);
+    sessions.add(new Session(1, 5, "aeron:udp?endpoint=127.0.0.1:1", WINDOW));
+  }
+
+  @Test
+  void shouldAnswerOnlyWhileTheNodeIsAMember() {
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    answer(0, 1);
+    sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
+    answer(0, 2);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    answer(0, 3);
+    assertEquals(List.of("OK 1.1", "OK 1.3"), sent);
+  }
+
+  @Test
+  void shouldAnswerClientsThatCameWhileTheNodeCaughtUp() {
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    egress.poll();
+    sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
+    egress.poll();
+    sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
+    egress.onOpened(sessions.get(1));
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    answer(1, 1);
+    assertEquals(List.of("OK 2.1"), sent);
+  }
+
+  @Test
+  void shouldOpenClientChannelsBeforeItStartsToAnswer() {
+    sharedRole.set(NodeRole.CATCHING_UP, 0, true, false);
+    egress.poll();
+    sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
+    egress.onOpened(sessions.get(1));
+    answer(0, 1);
+    assertEquals(List.of(5, 6), opened);
+    assertEquals(List.of(), sent);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    answer(0, 2);
+    answer(1, 1);
+    assertEquals(List.of("OK 1.2", "OK 2.1"), sent);
+    assertEquals(List.of(5, 6), opened);
+  }
+
+  @Test
+  void shouldSendTheClusterSettingsWhenASessionOpens() {
+    egress.onRules(6);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
+    egress.onOpened(sessions.get(0));
+    assertEquals(List.of("SESSION_OPENED 1.0"), sent);
+    assertEquals(List.of(4096, 2048, 30_000, 10_000, 6), told);
+  }
+
+  private void answer(int session, long clientSequence) {
+    egress.onAnswer(sessions.get(session), clientSequence, clientSequence, answer, 8);
+  }
+
+  private final class WrittenChannel implements AnswerChannel {
+    @Override
+    public Result send(
+        Status status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      sent.add(status + " " + sessionId + "." + clientSequence);
+      for (int i = 0; status == Status.SESSION_OPENED && i < length; i += Integer.BYTES) {
+        told.add(buffer.getInt(offset + i));
+      }
+      return Result.SENT;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,93 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.kernel.node.LonePrimary;
+import io.hotpair.engine.kernel.node.ScriptedService;
+import io.hotpair.engine.protocol.Member;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Problems that a single client can cause are tested in {@link
+ * io.hotpair.engine.kernel.node.ClientIsolationTest}.
+ */
+class IngressFeedTest {
+  private static final Member OTHER = new Member(1, 3);
+  private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
+  private static final UnsafeBuffer TOO_LONG = new UnsafeBuffer(new byte[513]);
+
+  @TempDir private Path directory;
+  private final ScriptedService service = new ScriptedService();
+
+  @Test
+  void shouldSequenceOperationsOfOpenSessionsInTheirOrder() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.offer(6, 1, OPERATION); // nobody has opened this session
+      primary.offer(5, 2, OPERATION); // out of order, so the client retransmits it
+      primary.offer(5, 1, TOO_LONG);
+      primary.offer(5, 1, OPERATION);
+      primary.offer(5, 2, OPERATION);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5", "operation 5.1", "operation 5.2"), service.told);
+    }
+  }
+
+  @Test
+  void shouldApplyBackPressureWhileTheRingIsFull() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.adoptWith(OTHER); // the new member has not acked anything yet
+      long taken = 0;
+      while (taken < LonePrimary.RING_SIZE && isTaken(primary, taken + 1)) {
+        taken++;
+      }
+      assertTrue(taken > 0 && taken < LonePrimary.RING_SIZE, "taken: " + taken);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.hear(OTHER, 1);
+      primary.pass(LonePrimary.TURN_NS);
+      assertTrue(isTaken(primary, taken + 1), "there is room again");
+      primary.pass(LonePrimary.TURN_NS);
+      primary.hear(OTHER, 1);
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(
+          LongStream.rangeClosed(1, taken + 1).mapToObj(i -> "operation 5." + i).toList(),
+          service.told.subList(1, service.told.size()));
+    }
+  }
+
+  private static boolean isTaken(LonePrimary primary, long clientSequence) {
+    boolean[] isTaken = {false};
+    primary.hear(
+        ingress ->
+            isTaken[0] = ingress.onOffer(5, clientSequence, OPERATION, 0, OPERATION.capacity()));
+    return isTaken[0];
+  }
+
+  /** An operation in flight survives the primary's failure without any action by its client. */
+  @Test
+  void shouldSequencePendingOperationsWhenPromoted() {
+    try (LonePrimary node = new LonePrimary(directory, service)) {
+      node.open(5);
+      node.pass(LonePrimary.TURN_NS);
+      node.adoptWith(OTHER);
+      node.follow(OTHER);
+      node.offer(5, 1, OPERATION);
+      node.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5"), service.told);
+
+      node.leadAlone();
+      node.pass(LonePrimary.TURN_NS);
+      node.hear(ingress -> ingress.onKeepAlive(5));
+      node.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5", "operation 5.1"), service.told);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.state.AnswerChannel;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Tests refusals on channels that take seconds to connect, as those of an overloaded node do. */
+class RefusedClientsTest {
+  private final List<String> events = new ArrayList<>();
+  private long nowNs;
+
+  @Test
+  void shouldDeliverARefusalOnAChannelThatConnectsSlowly() {
+    RefusedClients refused = withChannelsThatConnectAfter(SECONDS.toNanos(5));
+    for (int second = 0; second <= 5; second++) {
+      nowNs = SECONDS.toNanos(second);
+      refused.refuse(7, true, 1, "");
+      refused.poll();
+    }
+    assertEquals(List.of("SESSION_REFUSED 7", "closed"), events);
+  }
+
+  @Test
+  void shouldCloseAChannelThatNeverConnects() {
+    RefusedClients refused = withChannelsThatConnectAfter(Long.MAX_VALUE);
+    refused.refuse(7, true, 1, "");
+    nowNs = SECONDS.toNanos(60);
+    refused.poll();
+    assertEquals(List.of("closed"), events);
+  }
+
+  private RefusedClients withChannelsThatConnectAfter(long delayNs) {
+    return new RefusedClients(
+        (streamId, channel) -> new SlowChannel(delayNs), new SharedRole(), () -> nowNs);
+  }
+
+  private final class SlowChannel implements AnswerChannel {
+    private final long openedNs = nowNs;
+    private final long delayNs;
+
+    SlowChannel(long delayNs) {
+      this.delayNs = delayNs;
+    }
+
+    @Override
+    public Result send(
+        Status status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      if (nowNs - openedNs < delayNs) {
+        return Result.NOT_CONNECTED;
+      }
+      events.add(status + " " + sessionId);
+      return Result.SENT;
+    }
+
+    @Override
+    public void close() {
+      events.add("closed");
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.hotpair.engine.kernel.outputs;
+
+import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.OutputEncoder;
+import io.hotpair.journal.sbe.RecordKind;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Creates the output records of one stream, with the epochs that a test specifies. */
+public final class OutputRecords {
+  static final long STREAM = -1;
+  private static final int LENGTH =
+      RecordLayout.recordLength(OutputEncoder.BLOCK_LENGTH + Long.BYTES);
+
+  private OutputRecords() {}
+
+  /** Creates output number n, which contains n and has log position n. */
+  static UnsafeBuffer record(long number, long epoch, long previousEpoch) {
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
+    RecordWriter writer = new RecordWriter();
+    writer.encode(
+        buffer, 0, RecordKind.OUTPUT, STREAM, number, OutputEncoder.BLOCK_LENGTH + Long.BYTES);
+    new OutputEncoder()
+        .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
+        .madeBy(10 * number)
+        .previousEpoch(previousEpoch)
+        .previous(number - 1)
+        .mark(0);
+    buffer.putLong(LENGTH - Long.BYTES, number);
+    writer.stamp(epoch, number, number).seal();
+    return buffer;
+  }
+
+  /** Like {@link #record}, but wrapped as a subscriber reads it. */
+  public static OutputRecord output(long number, long epoch, long previousEpoch) {
+    return new OutputRecord().wrap(record(number, epoch, previousEpoch), 0, LENGTH);
+  }
+}

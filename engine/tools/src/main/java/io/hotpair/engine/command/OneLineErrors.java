@@ -1,0 +1,122 @@
+package io.hotpair.engine.command;
+
+import io.hotpair.engine.backup.BackupException;
+import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.flow.FlowException;
+import io.hotpair.engine.internal.host.NativeAccess;
+import io.hotpair.engine.internal.host.OutOfMemory;
+import io.hotpair.engine.internal.operator.NotDoneException;
+import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.journal.JournalException;
+import io.hotpair.transport.TransportException;
+import picocli.CommandLine;
+
+/**
+ * Prints each error as one line. A stack trace is added only for unexpected errors, which indicate
+ * a bug.
+ */
+public final class OneLineErrors {
+  /** The exit code that shells report for a process terminated by SIGINT. */
+  private static final int INTERRUPTED_EXIT = 130;
+
+  private OneLineErrors() {}
+
+  /** Reports an invalid option, and returns the exit code. */
+  public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
+    CommandLine command = error.getCommandLine();
+    print(command, line(error) + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
+    return CommandLine.ExitCode.USAGE;
+  }
+
+  /** Reports an exception from a command, and returns the exit code. */
+  public static int onFailure(
+      Exception error, CommandLine command, CommandLine.ParseResult parseResult) {
+    if (error instanceof SettingsException) {
+      print(command, line(error));
+      return CommandLine.ExitCode.USAGE;
+    }
+    if (error instanceof InterruptedException) {
+      print(command, "interrupted; all child processes were stopped");
+      return INTERRUPTED_EXIT;
+    }
+    if (hasUserMessage(error) || outOfMemoryIn(error) != null) {
+      print(command, describe(error));
+    } else {
+      print(command, "unexpected error: " + error);
+      error.printStackTrace(command.getErr());
+    }
+    return CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /**
+   * Reports an {@link Error}, which picocli does not catch. Rethrows the error if it has no known
+   * remedy.
+   */
+  public static int onError(Error error, CommandLine command) {
+    if (error instanceof OutOfMemoryError) {
+      print(command, describe(error));
+      return CommandLine.ExitCode.SOFTWARE;
+    }
+    try {
+      NativeAccess.require();
+    } catch (NativeAccess.UnavailableException e) {
+      print(command, line(e));
+      return CommandLine.ExitCode.SOFTWARE;
+    }
+    throw error;
+  }
+
+  /**
+   * Returns the error or its direct cause if either is an {@link OutOfMemoryError}, and null
+   * otherwise.
+   */
+  private static OutOfMemoryError outOfMemoryIn(Throwable error) {
+    if (error instanceof OutOfMemoryError itself) {
+      return itself;
+    }
+    return error.getCause() instanceof OutOfMemoryError cause ? cause : null;
+  }
+
+  private static boolean hasUserMessage(Throwable error) {
+    return error instanceof CommandException
+        || error instanceof BackupException
+        || error instanceof FlowException
+        || error instanceof JournalException
+        || error instanceof NativeAccess.UnavailableException
+        || error instanceof NotDoneException
+        || error instanceof RegisterException
+        || error instanceof TransportException;
+  }
+
+  /**
+   * Formats an error's message as one line. Adds the class name if the message was not written for
+   * users.
+   */
+  public static String describe(Throwable error) {
+    OutOfMemoryError memory = outOfMemoryIn(error);
+    if (memory == null) {
+      return hasUserMessage(error)
+          ? line(error)
+          : error.getClass().getSimpleName() + ": " + line(error);
+    }
+    String advice = OutOfMemory.describe(memory) + "; JVM options go in HOTPAIR_JAVA_OPTIONS";
+    if (!hasUserMessage(error)) {
+      return advice;
+    }
+    return line(error).contains(advice) ? line(error) : line(error) + "; " + advice;
+  }
+
+  private static String line(Throwable error) {
+    String line = String.valueOf(error.getMessage()).replaceAll("\\s*[\\r\\n]+\\s*", " ");
+    // Java reports this for a file name that the locale's charset cannot encode.
+    return line.contains("unmappable characters")
+        ? line + "; start Java with LC_ALL=C.UTF-8"
+        : line;
+  }
+
+  private static void print(CommandLine command, String message) {
+    command.getErr().println("hotpair: " + message);
+    command.getErr().flush();
+  }
+}

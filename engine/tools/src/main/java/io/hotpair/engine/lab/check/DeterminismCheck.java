@@ -1,0 +1,289 @@
+package io.hotpair.engine.lab.check;
+
+import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.ServiceRun;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Runs a service repeatedly, changes one environmental factor in each run, and compares the runs.
+ */
+public final class DeterminismCheck {
+  private static final int LONGEST_VALUE = 300;
+
+  /**
+   * The number of extra, identical runs that look for random behavior. A random result may repeat
+   * once by chance, but rarely this many times.
+   */
+  private static final int MORE_RUNS = 3;
+
+  private static final String ROW = "%-40s %s%n";
+
+  private final ServiceKind service;
+  private final String classPath;
+  private final PrintWriter out;
+  private final Path directory;
+  private final Path operations;
+  private final boolean hasSnapshots;
+  private long count;
+  private Path first;
+  private int tried;
+  private int different;
+
+  /** The index of the first service call at which two identical runs differed. */
+  private long firstRandomIndex = Long.MAX_VALUE;
+
+  private int moreRuns = MORE_RUNS;
+
+  private DeterminismCheck(
+      ServiceKind service,
+      String classPath,
+      boolean hasSnapshots,
+      PrintWriter out,
+      Path directory) {
+    this.service = service;
+    this.classPath = classPath;
+    this.hasSnapshots = hasSnapshots;
+    this.out = out;
+    this.directory = directory;
+    operations = directory.resolve("operations");
+  }
+
+  /**
+   * Checks a service with all operations of a source.
+   *
+   * @param classPath an additional class path that may contain the service class
+   * @param hasSnapshots whether the service's snapshots must also match
+   * @return true if all runs agree
+   */
+  public static boolean run(
+      ServiceKind service,
+      String classPath,
+      OperationSource source,
+      boolean hasSnapshots,
+      PrintWriter out)
+      throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory("hotpair-check");
+    try {
+      DeterminismCheck check =
+          new DeterminismCheck(service, classPath, hasSnapshots, out, directory);
+      check.write(source);
+      return check.run();
+    } finally {
+      IoUtil.delete(directory.toFile(), true);
+    }
+  }
+
+  /** Writes the operations to the file that every run reads. */
+  private void write(OperationSource source) throws IOException, InterruptedException {
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
+    try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations))) {
+      int length = source.next(buffer, 0);
+      for (; length != OperationSource.END; length = source.next(buffer, 0)) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        file.write(buffer, 0, length);
+        count++;
+      }
+    }
+  }
+
+  private boolean run() throws IOException, InterruptedException {
+    out.printf(Locale.ROOT, "%s, %,d operations%n", service, count);
+    out.flush();
+    first = trial(Variation.FIRST);
+    requireNoFailure();
+    for (Variation variation : Variation.all(OtherJava.find())) {
+      compare(variation);
+    }
+    out.println(
+        different == 0
+            ? "no differences found"
+            : different + " of " + tried + " runs differed: two nodes would diverge");
+    out.flush();
+    return different == 0;
+  }
+
+  private void compare(Variation variation) throws IOException, InterruptedException {
+    Optional<Difference> found = differenceTo(variation);
+    if (found.isPresent() && found.get().index() < firstRandomIndex) {
+      probeRandomness(found.get().index());
+    }
+    boolean isChance =
+        found.isPresent()
+            && !variation.equals(Variation.AGAIN)
+            && found.get().index() >= firstRandomIndex;
+    if (isChance) {
+      tried++;
+      out.printf(ROW, variation.name(), "the same, apart from what differs in every run");
+    } else {
+      report(variation, variation.name(), found);
+    }
+    out.flush();
+  }
+
+  /**
+   * Repeats the baseline run unchanged, to check whether the service behaves randomly at or before
+   * the call with the given index.
+   */
+  private void probeRandomness(long index) throws IOException, InterruptedException {
+    for (; moreRuns > 0 && index < firstRandomIndex; moreRuns--) {
+      Optional<Difference> found = differenceTo(Variation.AGAIN);
+      if (index >= firstRandomIndex) {
+        report(Variation.AGAIN, "the same once more", found);
+      }
+    }
+  }
+
+  private void report(Variation variation, String name, Optional<Difference> found)
+      throws IOException {
+    tried++;
+    out.printf(ROW, name, found.isEmpty() ? "the same" : "DIFFERENT");
+    if (found.isPresent()) {
+      different++;
+      show(found.get(), variation);
+    }
+  }
+
+  private Optional<Difference> differenceTo(Variation variation)
+      throws IOException, InterruptedException {
+    Path trace = trial(variation);
+    Optional<Difference> found =
+        new Difference.Search(first, trace, hasSnapshots, service.newCodec())
+            .run(variation.begin() == Trial.Begin.SNAPSHOT);
+    IoUtil.delete(trace.toFile(), false);
+    if (variation.equals(Variation.AGAIN) && found.isPresent()) {
+      firstRandomIndex = Math.min(firstRandomIndex, found.get().index());
+    }
+    return found;
+  }
+
+  private void requireNoFailure() throws IOException {
+    try (DataInputStream steps = StateFrames.open(TrialTrace.steps(first))) {
+      for (Step step = Step.read(steps); step != null; step = Step.read(steps)) {
+        if (step.isFailed()) {
+          throw new CommandException(
+              "the service fails at "
+                  + where(step.event(), step.number())
+                  + ": "
+                  + step.failure()
+                  + "; a replica would stop there");
+        }
+      }
+    }
+  }
+
+  private void show(Difference difference, Variation variation) throws IOException {
+    String where = where(difference.event(), difference.number());
+    out.println("  first " + difference.what() + " that differs: " + where);
+    out.println("    < " + shortened(difference.first()));
+    out.println("    > " + shortened(difference.second()));
+    out.println("  look for " + variation.advice());
+    if (difference.what().equals(Difference.SNAPSHOT)) {
+      out.println(
+          "  (use --no-snapshots if these bytes are not state, such as padding or a map's"
+              + " capacity)");
+    }
+  }
+
+  private String where(String event, long number) throws IOException {
+    if (event.equals(ServiceRun.OPERATION)) {
+      return operation(number);
+    }
+    return number == 0 ? event : event + ", after operation " + number;
+  }
+
+  private String operation(long number) throws IOException {
+    StringBuilder text = new StringBuilder("operation ").append(number).append(' ');
+    try (OperationSource source =
+        FlowSources.open(FlowKind.RECORDED, Optional.of(operations), 0, number)) {
+      UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
+      int length = 0;
+      for (long i = 0; i < number; i++) {
+        length = source.next(buffer, 0);
+      }
+      service.newCodec().describeOperation(buffer, 0, length, text);
+    }
+    return shortened(text.toString());
+  }
+
+  private static String shortened(String text) {
+    return text.length() <= LONGEST_VALUE ? text : text.substring(0, LONGEST_VALUE) + "...";
+  }
+
+  /** Runs the service once in a separate process, and returns the directory with its trace. */
+  private Path trial(Variation variation) throws IOException, InterruptedException {
+    Path trace = Files.createTempDirectory(directory, "trace");
+    Path output = trace.resolve("output");
+    ChildProcess process = ChildProcess.start("trial", command(variation, trace), output);
+    try {
+      process.awaitEnd(Long.MAX_VALUE);
+      if (process.exitCode() != 0) {
+        throw new CommandException(
+            "the run with "
+                + variation.name()
+                + " ended with exit code "
+                + process.exitCode()
+                + ": "
+                + reason(output));
+      }
+    } finally {
+      process.kill();
+    }
+    return trace;
+  }
+
+  /**
+   * Returns the error message in a process's output, or the first line if there is no such message.
+   */
+  private static String reason(Path output) throws IOException {
+    List<String> lines =
+        new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().toList();
+    return lines.stream()
+        .filter(line -> line.startsWith("hotpair: "))
+        .findFirst()
+        .orElse(lines.isEmpty() ? "it printed nothing" : lines.get(0));
+  }
+
+  private List<String> command(Variation variation, Path trace) {
+    boolean isShared = variation == Variation.FIRST || variation.begin() == Trial.Begin.SNAPSHOT;
+    Path snapshot = isShared ? directory.resolve("snapshot") : directory.resolve("unused");
+    List<String> jvmOptions = new ArrayList<>(Variation.FIRST.jvmOptions());
+    jvmOptions.addAll(CollectionOrder.JVM_OPTIONS);
+    jvmOptions.addAll(variation.jvmOptions());
+    Path javaHome =
+        variation.javaHome() == null
+            ? Path.of(System.getProperty("java.home"))
+            : variation.javaHome();
+    return JavaCommand.of(
+        javaHome,
+        jvmOptions,
+        "trial",
+        "--service=" + service.name(),
+        "--jar=" + classPath,
+        "--operations=" + operations,
+        "--count=" + count,
+        "--offset=" + variation.offset(),
+        "--snapshot=" + snapshot,
+        "--begin=" + variation.begin(),
+        "--trace=" + trace);
+  }
+}

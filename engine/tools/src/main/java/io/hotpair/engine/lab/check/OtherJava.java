@@ -1,0 +1,57 @@
+package io.hotpair.engine.lab.check;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+
+/** Finds an installed JDK whose feature release differs from that of the running JDK. */
+final class OtherJava {
+  private static final int OLDEST = 17;
+
+  private OtherJava() {}
+
+  /**
+   * Returns the newest installed JDK whose feature release differs from the running JDK's. Searches
+   * only the parent directory of the running JDK.
+   */
+  static Optional<Path> find() {
+    Path own = Path.of(System.getProperty("java.home"));
+    Path newest = null;
+    int release = 0;
+    try (DirectoryStream<Path> homes = Files.newDirectoryStream(own.toRealPath().getParent())) {
+      for (Path home : homes) {
+        int found = releaseOf(home);
+        if (found >= OLDEST && found != Runtime.version().feature() && found > release) {
+          newest = home;
+          release = found;
+        }
+      }
+    } catch (IOException e) {
+      return Optional.empty(); // Treat an unreadable directory as empty.
+    }
+    return Optional.ofNullable(newest);
+  }
+
+  /**
+   * Returns the feature version in a JDK's {@code release} file, or 0 if the directory is not a
+   * usable JDK.
+   */
+  private static int releaseOf(Path home) {
+    Path file = home.resolve("release");
+    if (!Files.isReadable(file) || !Files.isExecutable(home.resolve("bin/java"))) {
+      return 0;
+    }
+    Properties release = new Properties();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      release.load(reader);
+      String version = release.getProperty("JAVA_VERSION", "0").replace("\"", "");
+      return Runtime.Version.parse(version).feature();
+    } catch (IOException | IllegalArgumentException e) {
+      return 0;
+    }
+  }
+}

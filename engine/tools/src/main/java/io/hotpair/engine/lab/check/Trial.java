@@ -1,0 +1,124 @@
+package io.hotpair.engine.lab.check;
+
+import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.ServiceRun;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Runs a service over a file of operations in the current process. Records the result of each call,
+ * and takes a snapshot halfway through and at the end.
+ */
+public final class Trial {
+  /** The starting point of a run. */
+  public enum Begin {
+    /** The run starts with the first operation. */
+    FIRST,
+    /**
+     * The run starts with the first operation, after another service instance has run in the same
+     * process.
+     */
+    SECOND_INSTANCE,
+    /** The run starts from the snapshot that another run wrote. */
+    SNAPSHOT
+  }
+
+  private final ServiceKind kind;
+  private final Path operations;
+  private final long count;
+  private final int offset;
+  private final Path snapshot;
+  private ServiceRun run;
+
+  /**
+   * Prepares a run.
+   *
+   * @param operations a file of length-prefixed operations
+   * @param count the number of operations to apply
+   * @param offset the offset of each operation in its buffer. If the offset is not 0, the
+   *     surrounding bytes are nonzero.
+   * @param snapshot the snapshot file that the run writes or starts from
+   */
+  public Trial(ServiceKind kind, Path operations, long count, int offset, Path snapshot) {
+    this.kind = kind;
+    this.operations = operations;
+    this.count = count;
+    this.offset = offset;
+    this.snapshot = snapshot;
+  }
+
+  /**
+   * Runs until the operations end or the service fails, and writes the results to the {@code trace}
+   * directory.
+   */
+  public void run(Begin begin, Path trace) throws IOException {
+    CollectionOrder.set();
+    if (begin == Begin.SECOND_INSTANCE) {
+      run(Begin.FIRST, trace);
+    }
+    long half = count / 2;
+    long number = begin == Begin.SNAPSHOT ? half : 0;
+    try (TrialTrace steps = new TrialTrace(trace, number);
+        OperationSource source =
+            FlowSources.open(FlowKind.RECORDED, Optional.of(operations), 0, count)) {
+      UnsafeBuffer buffer =
+          new UnsafeBuffer(new byte[2 * offset + source.longest() + ServiceRun.TRAILER_LENGTH]);
+      for (long i = 0; i < number; i++) {
+        source.next(buffer, offset);
+      }
+      steps.call(TrialTrace.BEGINNING, () -> start(steps, number));
+      if (begin == Begin.SNAPSHOT) {
+        steps.snapshot(TrialTrace.HALF_WAY);
+      } else {
+        run.begin();
+      }
+      for (long next = number + 1; next <= count; next++) {
+        buffer.setMemory(0, buffer.capacity(), (byte) (offset == 0 ? 0 : -1));
+        run.apply(buffer, offset, source.next(buffer, offset));
+        if (next == half) {
+          steps.snapshot(TrialTrace.HALF_WAY);
+          writeSnapshot();
+        }
+      }
+      run.end();
+      steps.snapshot(TrialTrace.AT_THE_END);
+    } catch (TrialTrace.Stopped e) {
+      return; // The last step of the trace records the failure.
+    }
+  }
+
+  private void start(TrialTrace steps, long applied) {
+    run = steps.start(kind);
+    if (applied > 0) {
+      readSnapshot();
+    }
+  }
+
+  private void writeSnapshot() throws IOException {
+    try (StateFrames frames = new StateFrames(snapshot)) {
+      run.writeSnapshot(frames);
+    }
+  }
+
+  private void readSnapshot() {
+    try (DataInputStream in = StateFrames.open(snapshot)) {
+      run.readSnapshot(
+          handler -> {
+            byte[] frame = StateFrames.read(in);
+            if (frame != null) {
+              handler.frame(new UnsafeBuffer(frame), 0, frame.length);
+            }
+            return frame != null;
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

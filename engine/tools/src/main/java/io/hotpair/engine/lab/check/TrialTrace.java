@@ -1,0 +1,108 @@
+package io.hotpair.engine.lab.check;
+
+import io.hotpair.engine.process.Effects;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.engine.service.ReplicatedService;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Records the result of each call to a service. Not thread-safe. */
+final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
+  static final String BEGINNING = "the beginning";
+  static final String HALF_WAY = "half way";
+  static final String AT_THE_END = "at the end";
+
+  private static final String STEPS = "steps";
+  private static final byte[] NOTHING = {};
+  private static final int LONGEST_FAILURE = 1000;
+
+  private final Path directory;
+  private final DataOutputStream out;
+  private final Effects effects = new Effects();
+  private ReplicatedService service;
+  private byte[] fingerprint;
+  private long number;
+
+  /** Thrown when the service has failed. A replica would stop at this point. */
+  static final class Stopped extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /**
+   * Starts a trace. {@code number} is the number of operations that another run has already
+   * applied.
+   */
+  TrialTrace(Path directory, long number) throws IOException {
+    this.directory = directory;
+    this.number = number;
+    out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(steps(directory))));
+  }
+
+  static Path steps(Path directory) {
+    return directory.resolve(STEPS);
+  }
+
+  /** Returns the snapshot file for {@link #HALF_WAY} or {@link #AT_THE_END}. */
+  static Path snapshot(Path directory, String moment) {
+    return directory.resolve(moment);
+  }
+
+  /** Creates a service instance, and returns a run whose calls are recorded in this trace. */
+  ServiceRun start(ServiceKind kind) {
+    service = kind.newService();
+    return new ServiceRun(service, kind.link(), effects, this);
+  }
+
+  @Override
+  public void call(String event, Runnable call) {
+    number += event.equals(ServiceRun.OPERATION) ? 1 : 0;
+    effects.clear();
+    fingerprint = null;
+    Step step;
+    try {
+      call.run();
+      byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
+      step = new Step(event, number, "", answer, effects.outputs(), service.digest());
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      String text = e.toString();
+      String failure = text.substring(0, Math.min(text.length(), LONGEST_FAILURE));
+      step = new Step(event, number, failure, NOTHING, NOTHING, 0);
+    }
+    try {
+      step.write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (step.isFailed()) {
+      throw new Stopped();
+    }
+  }
+
+  /**
+   * Takes a snapshot of the service and records its fingerprint. The service's state does not
+   * change.
+   */
+  void snapshot(String moment) {
+    call(
+        moment,
+        () -> {
+          try (StateFrames frames = new StateFrames(snapshot(directory, moment))) {
+            service.writeSnapshot(frames);
+            fingerprint = frames.fingerprint();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  @Override
+  public void close() throws IOException {
+    Step.writeEnd(out);
+    out.close();
+  }
+}

@@ -1,0 +1,122 @@
+package io.hotpair.engine.lab.check;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An environmental factor that may differ between two nodes, and must not affect a service's
+ * results.
+ *
+ * @param advice the likely cause if this variation changes the results
+ * @param jvmOptions JVM options that override those of the first run
+ * @param javaHome the JDK to use, or null for the running JDK
+ * @param offset the offset of each operation in its buffer
+ */
+record Variation(
+    String name,
+    String advice,
+    List<String> jvmOptions,
+    Path javaHome,
+    Trial.Begin begin,
+    int offset) {
+  private static final int ELSEWHERE = 64;
+
+  /** Repeats the first run without any change. */
+  static final Variation AGAIN =
+      of("the same again", "a clock, a random source, other threads, the process id");
+
+  /**
+   * The baseline run, with which all other runs are compared. In this run, all objects have the
+   * same identity hash code. A dependency on identity hash codes therefore shows only in the run
+   * that varies those codes. The time zone is UTC-12, so that the local date always differs from
+   * the date in the run that varies the time zone.
+   */
+  static final Variation FIRST =
+      of(
+          "first run",
+          "",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:hashCode=2",
+          "-XX:ActiveProcessorCount=8",
+          "-XX:TieredStopAtLevel=1",
+          "-Duser.timezone=Etc/GMT+12",
+          "-Duser.language=en",
+          "-Duser.country=US",
+          "-Dfile.encoding=UTF-8");
+
+  /** Returns all variations to test on this machine. */
+  static List<Variation> all(Optional<Path> otherJava) {
+    List<Variation> all = new ArrayList<>();
+    all.add(AGAIN);
+    all.add(
+        of(
+            "other identity hash codes",
+            "the iteration order of a hash set or map whose keys use the identity hash code,"
+                + " including enums",
+            "-XX:hashCode=5"));
+    all.add(
+        of(
+            "another order of Set.of and Map.of",
+            "iteration over a Set.of, Map.of, copyOf or toUnmodifiableSet, whose order differs in"
+                + " each JVM: use a List or a TreeMap, or sort first",
+            CollectionOrder.REVERSED));
+    all.add(of("another time zone", "the default time zone", "-Duser.timezone=Pacific/Kiritimati"));
+    all.add(
+        of(
+            "another locale",
+            "the default locale, as in String.format or toUpperCase",
+            "-Duser.language=tr",
+            "-Duser.country=TR",
+            "-Duser.language.format=ar",
+            "-Duser.country.format=EG"));
+    all.add(
+        of(
+            "another charset",
+            "the default charset, as in getBytes()",
+            "-Dfile.encoding=ISO-8859-1"));
+    all.add(
+        of(
+            "one core instead of eight",
+            "dependence on the number of cores, as in parallel streams",
+            "-XX:ActiveProcessorCount=1"));
+    otherJava.ifPresent(
+        home ->
+            all.add(
+                new Variation(
+                    "JDK " + home,
+                    "behavior that differs between Java releases",
+                    List.of(),
+                    home,
+                    Trial.Begin.FIRST,
+                    0)));
+    all.add(
+        of(
+            "operations at another buffer offset",
+            "reads before offset() or beyond length()",
+            Trial.Begin.FIRST,
+            ELSEWHERE));
+    all.add(
+        of(
+            "a second instance in one process",
+            "a static field that keeps state",
+            Trial.Begin.SECOND_INSTANCE,
+            0));
+    all.add(
+        of(
+            "from a snapshot half way",
+            "state that writeSnapshot leaves out, or readSnapshot does not restore",
+            Trial.Begin.SNAPSHOT,
+            0));
+    return all;
+  }
+
+  private static Variation of(String name, String advice, Trial.Begin begin, int offset) {
+    return new Variation(name, advice, List.of(), null, begin, offset);
+  }
+
+  private static Variation of(String name, String advice, String... jvmOptions) {
+    return new Variation(name, advice, List.of(jvmOptions), null, Trial.Begin.FIRST, 0);
+  }
+}

@@ -1,0 +1,169 @@
+package io.hotpair.engine.lab.commands;
+
+import io.hotpair.engine.command.OptionChecks;
+import io.hotpair.engine.command.ServiceOptions;
+import io.hotpair.engine.command.SettingsOptions;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.lab.harness.load.LoadObserver;
+import io.hotpair.engine.lab.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadResult;
+import io.hotpair.engine.lab.harness.load.LoadRunner;
+import io.hotpair.engine.lab.harness.load.LoadTrace;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.EndSignals;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Sends load to a running cluster as a remote client. */
+@Command(
+    name = "load",
+    description = {
+      "Sends operations to a running cluster, and reports latencies. The rate is fixed (open loop),"
+          + " and each latency is measured from the intended send time.",
+      "The exit code is 0 only if every operation was answered."
+    },
+    showDefaultValues = true)
+public final class LoadCommand extends Subcommand {
+  private static final int MAX_RATE = 10_000_000;
+  private static final long SHOW_MS = 1_000;
+  private static final long LAST_ANSWERS_S = 5;
+
+  @Mixin private SettingsOptions options;
+  @Mixin private ServiceOptions serviceOptions;
+  @Mixin private FlowOptions flow;
+
+  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
+  private long seed;
+
+  @Option(names = "--rate", description = "Operations per second.", defaultValue = "10000")
+  private long rate;
+
+  @Option(names = "--count", description = "Maximum number of operations. Default: no limit.")
+  private Long count;
+
+  @Option(names = "--seconds", description = "Maximum duration in seconds.", defaultValue = "10")
+  private long seconds;
+
+  @Option(names = "--json", description = "Print the result as one JSON object.")
+  private boolean isJson;
+
+  @Option(names = "--trace", hidden = true)
+  private Path trace;
+
+  private volatile boolean isEnding;
+
+  @Override
+  public Integer call() throws Exception {
+    OptionChecks.requireIn(spec, "--rate", rate, 1, MAX_RATE);
+    OptionChecks.require(spec, count == null || count >= 1, "--count " + count, "1 or more");
+    OptionChecks.require(spec, seconds >= 1, "--seconds " + seconds, "1 or more");
+    Settings settings = serviceOptions.over(options.settings());
+    ServiceKind service = ServiceKind.of(settings);
+    Optional<Path> file = flow.fileFor(service);
+    Optional<String> remark = FlowSources.check(service.flow(), file);
+    if (!isJson) {
+      remark.ifPresent(this::printLine);
+    }
+    long most = count == null ? Math.multiplyExact(rate, seconds) : count;
+    LoadPlan plan = LoadPlan.of(most, rate);
+    if (count == null) {
+      plan = plan.inTime();
+    }
+    try (OperationSource source = service.open(file, seed, most);
+        LoadTrace traced = trace == null ? null : LoadTrace.create(trace)) {
+      LoadRunner load =
+          new LoadRunner(settings, source, plan, traced == null ? LoadObserver.NONE : traced);
+      if (traced != null) {
+        traced.session(load::sessionId);
+      }
+      return run(load);
+    }
+  }
+
+  /**
+   * Handles a termination signal. After the first signal, the load stops sending and waits briefly
+   * for the outstanding answers. A second signal stops the load immediately.
+   */
+  private void end(LoadRunner load) {
+    if (isEnding || load.startNs() == 0) {
+      load.stop();
+    }
+    isEnding = true;
+    load.finish();
+    CompletableFuture.delayedExecutor(LAST_ANSWERS_S, TimeUnit.SECONDS).execute(load::stop);
+  }
+
+  private int run(LoadRunner load) throws InterruptedException {
+    EndSignals.handle(() -> end(load));
+    Thread thread = new Thread(load, "load-client");
+    thread.start();
+    for (thread.join(SHOW_MS); thread.isAlive(); thread.join(SHOW_MS)) {
+      if (load.startNs() != 0 && !isJson) {
+        printLine(
+            String.format(
+                Locale.ROOT, "offered %,d  answered %,d", load.offered(), load.answered()));
+      }
+    }
+    if (load.trouble() != null && load.offered() == 0) {
+      throw new CommandException(load.trouble());
+    }
+    printLine(isJson ? json(load) : summary(load));
+    if (load.trouble() != null) {
+      throw new CommandException(load.trouble());
+    }
+    return load.result().lost() == 0 ? 0 : 1;
+  }
+
+  private static String summary(LoadRunner load) {
+    LoadResult result = load.result();
+    return String.format(
+        Locale.ROOT,
+        "offered %,d at %,.0f/s  answered %,d  lost %,d  second answers %,d  sent again %,d  out of"
+            + " order %,d%nlatency without the warm-up: p50 %,.1f µs  p90 %,.1f µs  p99 %,.1f µs "
+            + " p99.9 %,.1f µs  max %,.1f µs",
+        result.offered(),
+        result.measuredRate(),
+        result.answered(),
+        result.lost(),
+        load.client().secondAnswers(),
+        load.client().sentAgain(),
+        result.outOfOrder(),
+        result.latencyMicros(50),
+        result.latencyMicros(90),
+        result.latencyMicros(99),
+        result.latencyMicros(99.9),
+        result.latencyMicros(100));
+  }
+
+  private static String json(LoadRunner load) {
+    LoadResult result = load.result();
+    Json latencies =
+        new Json()
+            .put("p50", result.latencyMicros(50))
+            .put("p90", result.latencyMicros(90))
+            .put("p99", result.latencyMicros(99))
+            .put("p999", result.latencyMicros(99.9))
+            .put("max", result.latencyMicros(100));
+    return new Json()
+        .put("offered", result.offered())
+        .put("answered", result.answered())
+        .put("lost", result.lost())
+        .put("secondAnswers", load.client().secondAnswers())
+        .put("sentAgain", load.client().sentAgain())
+        .put("outOfOrder", result.outOfOrder())
+        .put("measuredRate", result.measuredRate())
+        .put("latencyMicros", latencies)
+        .toString();
+  }
+}

@@ -1,0 +1,290 @@
+package io.hotpair.engine.lab.commands;
+
+import io.hotpair.engine.command.ServiceOptions;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.simulation.Fault;
+import io.hotpair.engine.simulation.InjectedBug;
+import io.hotpair.engine.simulation.InjectedBugResult;
+import io.hotpair.engine.simulation.MinimizedRun;
+import io.hotpair.engine.simulation.RunKind;
+import io.hotpair.engine.simulation.SimRunResult;
+import io.hotpair.engine.simulation.SimulationOptions;
+import io.hotpair.engine.simulation.SimulationReport;
+import io.hotpair.engine.simulation.Simulator;
+import io.hotpair.engine.simulation.UserService;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.UnsafeBuffer;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** Runs the simulator, or checks that it detects injected bugs. */
+@Command(
+    name = "simulate",
+    description = {
+      "Runs the production code against a simulated network, disks and clocks, and checks every"
+          + " invariant after every step. Each seed determines one run with its own faults. With"
+          + " --service or --jar, your service runs alongside the simulator's own.",
+      "The exit code is 0 only if no run failed (with --breaks: if every injected bug was detected)."
+    })
+public final class SimulateCommand extends Subcommand {
+  private static final int MOST_FAILURES_SHOWN = 5;
+  private static final int MOST_OPERATIONS = 10_000;
+  private static final long PROGRESS_INTERVAL = 5_000;
+
+  /** A long-life run takes about as long as this many other runs. */
+  private static final int SEEDS_PER_LONG_LIFE = 20;
+
+  /** The options that determine a run, apart from its seed, kind and cluster size. */
+  private static final Set<String> OF_THE_RUN =
+      Set.of("--faults", "--service", "--jar", "--operations");
+
+  @Option(
+      names = "--seeds",
+      description =
+          "Number of seeds for each kind of run and cluster size (default: "
+              + "${DEFAULT-VALUE}). If other kinds run too, the slow long-life kind uses only one"
+              + " seed in "
+              + SEEDS_PER_LONG_LIFE
+              + ".",
+      defaultValue = "1000")
+  private long seeds;
+
+  @Option(
+      names = "--from",
+      description = "The first seed (default: ${DEFAULT-VALUE}).",
+      defaultValue = "1")
+  private long from;
+
+  @Option(
+      names = "--kinds",
+      split = ",",
+      paramLabel = "KIND",
+      description =
+          "Kinds of run (default: all). transient: faults come and go. permanent: most "
+              + "faults are never repaired. One node, one watchdog and one client still work, and"
+              + " must keep committing. long-life: hundreds of restarts, takeovers and sessions, "
+              + "with size limits checked. recovery: an operator runs promote and accept, and "
+              + "only the announced loss is allowed.")
+  private List<RunKind> kinds = List.of(RunKind.values());
+
+  @Option(
+      names = "--nodes",
+      split = ",",
+      paramLabel = "N",
+      description = "Numbers of nodes, 2 or 3 (default: ${DEFAULT-VALUE}).",
+      defaultValue = "2,3")
+  private List<Integer> nodes;
+
+  @Option(
+      names = "--watchdogs",
+      split = ",",
+      paramLabel = "N",
+      description = "Numbers of watchdogs, 1 to 3, such as 1,2,3 (default: ${DEFAULT-VALUE}).",
+      defaultValue = "1")
+  private List<Integer> watchdogs;
+
+  @Option(
+      names = "--faults",
+      split = ",",
+      paramLabel = "FAULT",
+      description =
+          "The faults from which each run draws its mix (default: all): ${COMPLETION-CANDIDATES}.")
+  private List<Fault> faults = List.of();
+
+  @Option(
+      names = "--threads",
+      description = "Number of concurrent runs (default: ${DEFAULT-VALUE}).",
+      defaultValue = "1")
+  private int threads;
+
+  @Option(
+      names = "--twice",
+      negatable = true,
+      fallbackValue = "true",
+      defaultValue = "true",
+      description =
+          "Run each seed twice and compare the traces' digests (default: ${DEFAULT-VALUE}).")
+  private boolean isTwice;
+
+  @Option(
+      names = "--trace",
+      description =
+          "Number of events to show from the end of a failed run; 0 lists the failed runs without minimizing them (default: ${DEFAULT-VALUE}).",
+      defaultValue = "60")
+  private int events;
+
+  @Mixin private ServiceOptions serviceOptions;
+  @Mixin private OperationsOption operations;
+
+  @Option(
+      names = "--breaks",
+      description =
+          "Inject one bug after another, and show which invariant detects each and after "
+              + "how many seeds. --seeds limits the number of seeds tried for each bug. The "
+              + "simulator chooses the faults and the cluster size that provoke each bug.")
+  private boolean isBreaks;
+
+  @Override
+  public Integer call() {
+    if (isBreaks) {
+      return showBreaks() ? 0 : 1;
+    }
+    Map<RunKind, Long> runs = new EnumMap<>(RunKind.class);
+    long failed = 0;
+    for (SimulationOptions batch : batches()) {
+      failed += simulate(batch);
+      runs.merge(batch.kind(), batch.seeds(), Long::sum);
+    }
+    StringJoiner byKind = new StringJoiner(", ");
+    runs.forEach((kind, count) -> byKind.add(count + " " + kind));
+    long total = runs.values().stream().mapToLong(count -> count).sum();
+    printf("total: %d runs (%s), %d failed%n", total, byKind, failed);
+    return failed == 0 ? 0 : 1;
+  }
+
+  /**
+   * Returns the options for each combination of run kind and cluster size that is to be simulated.
+   * All combinations are validated before any run starts.
+   */
+  private List<SimulationOptions> batches() {
+    Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
+    Set<RunKind> selected = EnumSet.copyOf(kinds);
+    List<SimulationOptions> batches = new ArrayList<>();
+    try {
+      UserService userService = userService();
+      for (RunKind kind : selected) {
+        boolean isSampled = kind == RunKind.LONG_LIFE && selected.size() > 1 && seeds > 0;
+        long count = isSampled ? Math.max(1, seeds / SEEDS_PER_LONG_LIFE) : seeds;
+        for (int nodeCount : nodes) {
+          for (int watchdogCount : watchdogs) {
+            batches.add(
+                new SimulationOptions(
+                    from,
+                    count,
+                    nodeCount,
+                    allowed,
+                    threads,
+                    isTwice,
+                    userService,
+                    watchdogCount,
+                    kind));
+          }
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage());
+    }
+    return batches;
+  }
+
+  /** Runs the range of seeds in the given options, and returns the number of failed runs. */
+  private int simulate(SimulationOptions options) {
+    AtomicLong done = new AtomicLong();
+    SimulationReport report =
+        Simulator.run(
+            options,
+            result -> {
+              if (result.isFailed()) {
+                printLine(oneLine(result, options));
+              } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
+                printf("%s: %d of %d seeds%n", options.label(), done.get(), options.seeds());
+              }
+            });
+    List<SimRunResult> failures = report.failures();
+    failures.stream()
+        .limit(events > 0 ? MOST_FAILURES_SHOWN : 0)
+        .forEach(failed -> show(failed, options));
+    printf(
+        "%s, seeds %d to %d: %s%n",
+        options.label(), from, from + options.seeds() - 1, report.summary());
+    return failures.size();
+  }
+
+  /**
+   * Loads the user's service, if any, and its operations. Loads only as many operations as one run
+   * can use.
+   */
+  private UserService userService() {
+    if (!serviceOptions.isGiven()) {
+      return UserService.NONE;
+    }
+    ServiceKind kind = ServiceKind.of(serviceOptions.over(Settings.defaults()));
+    List<byte[]> played = new ArrayList<>();
+    try (OperationSource source = kind.open(operations.anyFileFor(kind), 1, MOST_OPERATIONS)) {
+      UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
+      int length = source.next(buffer, 0);
+      for (; length != OperationSource.END; length = source.next(buffer, 0)) {
+        played.add(Arrays.copyOf(buffer.byteArray(), length));
+      }
+    }
+    return new UserService(kind::newService, played);
+  }
+
+  private static String oneLine(SimRunResult result, SimulationOptions options) {
+    String why = result.violation().getMessage();
+    return "seed " + result.seed() + " (" + options.label() + "): " + why;
+  }
+
+  /**
+   * Prints a failed run. The run is minimized before it is printed, except if it is a long-life run
+   * or its failure is not reproducible.
+   */
+  private void show(SimRunResult failed, SimulationOptions options) {
+    out().println();
+    SimRunResult result = Simulator.trace(failed.seed(), options, events);
+    if (result.isFailed()
+        && options.kind() != RunKind.LONG_LIFE
+        && options.kind() != RunKind.RECOVERY) {
+      MinimizedRun least = MinimizedRun.of(result, options, events);
+      result = least.result();
+      out().println(oneLine(result, options));
+      out().println(least);
+    }
+    out().println(result.mix());
+    result.trace().forEach(out()::println);
+    printf(
+        "again: hotpair simulate --from %d --seeds 1 --kinds %s --nodes %d --watchdogs %d%s --trace 400%n%n",
+        result.seed(), options.kind(), options.nodes(), options.watchdogs(), optionsOfTheRun());
+  }
+
+  /** Returns the options in {@link #OF_THE_RUN} that were given, quoted for a shell. */
+  private String optionsOfTheRun() {
+    StringBuilder text = new StringBuilder();
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+      if (OF_THE_RUN.contains(option.longestName())) {
+        String value = String.join(",", option.originalStringValues());
+        boolean isPlain = value.matches("[\\w,./:-]+");
+        text.append(' ').append(option.longestName()).append(' ');
+        text.append(isPlain ? value : "'" + value.replace("'", "'\\''") + "'");
+      }
+    }
+    return text.toString();
+  }
+
+  private boolean showBreaks() {
+    printLine(InjectedBugResult.HEADING);
+    boolean isEachCaught = true;
+    for (InjectedBug what : InjectedBug.values()) {
+      InjectedBugResult result = InjectedBugResult.search(what, from, seeds);
+      isEachCaught &= result.isCaught();
+      printLine(result);
+    }
+    printLine(
+        isEachCaught ? "every injected bug was detected" : "SOME INJECTED BUGS WERE NOT DETECTED");
+    return isEachCaught;
+  }
+}

@@ -1,0 +1,43 @@
+package io.hotpair.engine.lab.commands;
+
+import io.hotpair.engine.lab.check.Trial;
+import io.hotpair.engine.process.ServiceKind;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Executes one run of {@code hotpair check} in a child process. */
+@Command(name = "trial", hidden = true)
+public final class TrialCommand implements Callable<Integer> {
+  @Option(names = "--service", required = true)
+  private String service;
+
+  @Option(names = "--jar", required = true)
+  private String classPath;
+
+  @Option(names = "--operations", required = true)
+  private Path operations;
+
+  @Option(names = "--count", required = true)
+  private long count;
+
+  @Option(names = "--offset", required = true)
+  private int offset;
+
+  @Option(names = "--snapshot", required = true)
+  private Path snapshot;
+
+  @Option(names = "--begin", required = true)
+  private Trial.Begin begin;
+
+  @Option(names = "--trace", required = true)
+  private Path trace;
+
+  @Override
+  public Integer call() throws Exception {
+    ServiceKind kind = ServiceKind.of(service, classPath);
+    new Trial(kind, operations, count, offset, snapshot).run(begin, trace);
+    return 0;
+  }
+}

@@ -1,0 +1,72 @@
+package io.hotpair.engine.lab.drill;
+
+import io.hotpair.engine.lab.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadResult;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Warms up the cluster and the client, and chooses the drill's rate. The warm-up sends the first
+ * operations of the drill's own flow in the first client's session. The drill therefore verifies
+ * them like all other operations, and the sequence of operations does not depend on timing.
+ */
+final class DrillWarmUp {
+  /** The warm-up uses at most one in this many of the planned operations. */
+  private static final int SHARE = 4;
+
+  private final WarmUpPlan plan;
+  private final long rate;
+  private final long count;
+  private final Screen screen;
+  private final NanoClock clock;
+
+  /** Creates the warm-up for a drill with the given planned rate and number of operations. */
+  DrillWarmUp(WarmUpPlan plan, long rate, long count, Screen screen, NanoClock clock) {
+    this.plan = plan;
+    this.rate = rate;
+    this.count = count;
+    this.screen = screen;
+    this.clock = clock;
+  }
+
+  /** Returns the most operations that the warm-up sends. */
+  long mostCount() {
+    return count / SHARE;
+  }
+
+  /**
+   * Runs steps of one second each, and returns the pace for the rest of the drill.
+   *
+   * @param load runs one step, and waits for its answers
+   */
+  Pace run(Function<LoadPlan, LoadResult> load) {
+    RateProbe probe = new RateProbe(rate);
+    screen.note("warm-up", format("from %,d/s up to %,d/s", probe.nextRate(), rate));
+    long deadlineNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
+    long sent = 0;
+    while (!probe.isDone() && sent < mostCount() && clock.nanoTime() - deadlineNs < 0) {
+      long stepCount = Math.min(probe.nextRate(), mostCount() - sent);
+      LoadResult step = load.apply(LoadPlan.of(stepCount, probe.nextRate()).withoutWarmUp());
+      sent += step.offered();
+      if (step.offered() == 0 || step.lost() > 0) {
+        break; // The drill was stopped or the cluster does not answer. The verdict reports that.
+      }
+      probe.onStep(step.latencyMicros(50), step.latencyMicros(90));
+    }
+    long chosen = plan.choosesRate() ? probe.chosenRate() : rate;
+    screen.note("warmed up", format("with %,d operations", sent));
+    if (plan.choosesRate()) {
+      String why = chosen == rate ? "the default" : "the machine did not hold a higher rate";
+      screen.note("rate", format("chose %,d/s (%s); --rate sets another", chosen, why));
+    }
+    long left = count - sent;
+    long planned = plan.isCountFixed() ? left : Math.max(1, left * chosen / rate);
+    return new Pace(chosen, planned, sent, plan.choosesRate());
+  }
+
+  private static String format(String format, Object... arguments) {
+    return String.format(Locale.ROOT, format, arguments);
+  }
+}

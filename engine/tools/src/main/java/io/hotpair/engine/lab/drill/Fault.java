@@ -1,0 +1,124 @@
+package io.hotpair.engine.lab.drill;
+
+import io.hotpair.engine.lab.harness.Testbed;
+import io.hotpair.engine.lab.harness.network.LinkState;
+import io.hotpair.engine.process.CommandException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A fault that a drill injects, written as {@code ACTION:TARGET}.
+ *
+ * @param targets the affected roles. For a fault on one link, these are the link's two ends.
+ * @param isOneWay whether the fault affects only traffic from the first target to the second
+ */
+public record Fault(Action action, List<String> targets, boolean isOneWay) {
+  static final String PRIMARY = "primary";
+  static final String HOT = "hot";
+  static final String WATCHDOG = "watchdog";
+  static final String CLIENT = Testbed.CLIENT;
+  private static final List<String> ALL = List.of(PRIMARY, HOT, WATCHDOG, CLIENT);
+
+  /** The kind of fault. */
+  public enum Action {
+    /** Sends SIGKILL, then restarts the process. */
+    KILL,
+    /** Sends SIGSTOP, then SIGCONT when the fault ends. */
+    STOP,
+    /**
+     * Kills the process repeatedly with SIGKILL. Each kill comes soon after the process has
+     * restarted.
+     */
+    STORM,
+    /** Drops all frames. */
+    CUT,
+    /** Drops some frames. */
+    LOSS,
+    /** Delays frames. */
+    DELAY,
+    /** Duplicates frames. */
+    DUPLICATE,
+    /** Reorders frames. */
+    REORDER;
+
+    /**
+     * Returns the link state that injects this fault, or null if the fault applies to processes.
+     */
+    LinkState linkState() {
+      return switch (this) {
+        case KILL, STOP, STORM -> null;
+        case CUT -> LinkState.CUT;
+        case LOSS -> LinkState.LOSSY;
+        case DELAY -> LinkState.SLOW;
+        case DUPLICATE -> LinkState.DUPLICATING;
+        case REORDER -> LinkState.REORDERING;
+      };
+    }
+  }
+
+  /** Returns whether this is a network fault. Network faults need network namespaces. */
+  public boolean isOfLinks() {
+    return action.linkState() != null;
+  }
+
+  /** Returns whether this fault kills or stops a client process. */
+  public boolean isOfClient() {
+    return !isOfLinks() && targets.contains(CLIENT);
+  }
+
+  public Fault {
+    targets = List.copyOf(targets);
+  }
+
+  /**
+   * Parses a fault. Examples are {@code kill:primary+watchdog}, {@code cut:primary-hot}, {@code
+   * cut:hot>watchdog} (one direction), {@code cut:primary} (isolates the primary) and {@code
+   * loss:all}.
+   */
+  public static Fault parse(String text) {
+    String[] parts = text.toLowerCase(Locale.ROOT).split(":", -1);
+    if (parts.length != 2) {
+      throw refused(text, "must be like kill:primary");
+    }
+    Action action = action(text, parts[0]);
+    boolean isOfLinks = action.linkState() != null;
+    boolean isOneWay = isOfLinks && parts[1].contains(">");
+    String separator = !isOfLinks ? "\\+" : isOneWay ? ">" : "-";
+    List<String> targets = List.of(parts[1].split(separator, -1));
+    if (isOfLinks && parts[1].equals("all")) {
+      return new Fault(action, List.of(), false);
+    }
+    for (String target : targets) {
+      if (!ALL.contains(target)) {
+        throw refused(text, "'" + target + "' is not one of " + String.join(", ", ALL));
+      }
+    }
+    boolean isDouble = targets.stream().distinct().count() != targets.size();
+    if (isDouble || (isOfLinks && targets.size() > 2)) {
+      throw refused(text, "a link needs two different ends, and no process may be named twice");
+    }
+    return new Fault(action, targets, isOneWay);
+  }
+
+  private static Action action(String text, String name) {
+    for (Action action : Action.values()) {
+      if (action.name().toLowerCase(Locale.ROOT).equals(name)) {
+        return action;
+      }
+    }
+    throw refused(
+        text,
+        "'" + name + "' is not one of kill, stop, storm, cut, loss, delay, duplicate, reorder");
+  }
+
+  private static CommandException refused(String text, String why) {
+    return new CommandException("--fault " + text + ": " + why);
+  }
+
+  @Override
+  public String toString() {
+    String separator = !isOfLinks() ? "+" : isOneWay ? ">" : "-";
+    String names = targets.isEmpty() ? "all" : String.join(separator, targets);
+    return action.name().toLowerCase(Locale.ROOT) + ":" + names;
+  }
+}

@@ -1,0 +1,104 @@
+package io.hotpair.engine.lab.harness;
+
+import io.hotpair.engine.process.CommandException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A process started by the current process. */
+public final class ChildProcess implements AutoCloseable {
+  private static final long END_TIMEOUT_S = 15;
+
+  private final String name;
+  private final Process process;
+  private final Path output;
+
+  private ChildProcess(String name, Process process, Path output) {
+    this.name = name;
+    this.process = process;
+    this.output = output;
+  }
+
+  /** Starts a process, and appends its standard output and standard error to the given file. */
+  public static ChildProcess start(String name, List<String> command, Path output)
+      throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // A test starts many nodes on few cores. A run that needs warm nodes sets hotpair.warm.up.
+    builder.environment().putIfAbsent("HOTPAIR_WARM_UP", "failover");
+    builder.redirectErrorStream(true);
+    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+    return new ChildProcess(name, builder.start(), output);
+  }
+
+  /** Returns the process's name, such as node-0 or watchdog. */
+  public String name() {
+    return name;
+  }
+
+  public long pid() {
+    return process.pid();
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /**
+   * Returns the exit code as a shell reports it, such as 137 for SIGKILL. The process must have
+   * exited.
+   */
+  public int exitCode() {
+    return process.exitValue();
+  }
+
+  /** Sends SIGKILL. Thread-safe. */
+  public void kill() {
+    process.destroyForcibly();
+  }
+
+  /** Sends SIGTERM. */
+  void terminate() {
+    process.destroy();
+  }
+
+  public boolean awaitEnd(long timeoutMs) throws InterruptedException {
+    return process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Throws if the process has exited. The exception's message includes the last line of the
+   * process's output, which usually gives the cause.
+   */
+  public void requireAlive() {
+    if (!isAlive()) {
+      throw new CommandException(
+          name + " exited unexpectedly: " + lastLine() + " (see " + output + ")");
+    }
+  }
+
+  /** Returns the last line of the process's output, for reporting why it exited. */
+  public String lastLine() {
+    try {
+      List<String> lines = Files.readAllLines(output);
+      return lines.isEmpty() ? "(no output)" : lines.get(lines.size() - 1);
+    } catch (IOException e) {
+      return "(its output " + output + " cannot be read: " + e.getMessage() + ")";
+    }
+  }
+
+  /** Sends SIGTERM, then SIGKILL if the process does not exit within 15 seconds. */
+  @Override
+  public void close() {
+    terminate();
+    try {
+      if (!process.waitFor(END_TIMEOUT_S, TimeUnit.SECONDS)) {
+        process.destroyForcibly().waitFor();
+      }
+    } catch (InterruptedException e) {
+      kill();
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.hotpair.engine.lab.harness;
+
+import io.hotpair.engine.JvmOptions;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Builds the command line for another Hotpair process. By default, that process uses the same JDK,
+ * JVM options and class path as the current process.
+ */
+public final class JavaCommand {
+  /** The main class of the {@code hotpair} command. */
+  public static final String MAIN_CLASS = "io.hotpair.engine.cli.Hotpair";
+
+  private static final List<String> NOT_INHERITED =
+      List.of(
+          "-Xm", "-XX:+Use", "-XX:MaxDirectMemorySize", "-Dhotpair.", "-javaagent", "-agentlib");
+
+  /**
+   * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and
+   * watchdogs with the same options.
+   *
+   * <ul>
+   *   <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken.
+   *       Without this option, the first failover would take those branches and deoptimize the
+   *       failover code.
+   *   <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would
+   *       allocate an iterator for each loop over a list.
+   *   <li>Without {@code UseDynamicNumberOfCompilerThreads}, all compiler threads exist when the
+   *       process sets their priority.
+   * </ul>
+   */
+  public static final List<String> OF_NODES =
+      List.of(
+          "-Xms32m",
+          "-Xmn4m",
+          "-Xmx1g",
+          "-XX:+UseSerialGC",
+          "-XX:-UsePerfData",
+          "-XX:PerMethodTrapLimit=0",
+          "-XX:TypeProfileLevel=121",
+          "-XX:-UseDynamicNumberOfCompilerThreads");
+
+  private JavaCommand() {}
+
+  /**
+   * Returns this JVM's options, plus the options that open JDK packages. The latter are added
+   * explicitly, because this JVM may have received them only through the jar's manifest.
+   */
+  private static Set<String> options() {
+    Set<String> options = new LinkedHashSet<>(JvmOptions.list());
+    options.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    return options;
+  }
+
+  /**
+   * Returns a Hotpair command line for the given JDK. The given JVM options override those of the
+   * current process.
+   */
+  public static List<String> of(Path javaHome, List<String> jvmOptions, String... arguments) {
+    return of(javaHome, jvmOptions, MAIN_CLASS, List.of(arguments));
+  }
+
+  /** Returns a command line that runs the given main class on the current JDK. */
+  public static List<String> of(List<String> jvmOptions, String mainClass, List<String> arguments) {
+    return of(Path.of(System.getProperty("java.home")), jvmOptions, mainClass, arguments);
+  }
+
+  private static List<String> of(
+      Path javaHome, List<String> jvmOptions, String mainClass, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(javaHome.resolve("bin").resolve("java").toString());
+    for (String option : options()) {
+      if (NOT_INHERITED.stream().noneMatch(option::startsWith)) {
+        command.add(option);
+      }
+    }
+    if (javaHome.equals(Path.of(System.getProperty("java.home")))) {
+      ClassArchive.ofEnvironment()
+          .filter(Files::exists)
+          .ifPresent(
+              archive -> command.addAll(List.of(ClassArchive.OPTION + archive, "-Xlog:cds=off")));
+    } else {
+      command.removeIf(option -> option.startsWith(ClassArchive.OPTION));
+    }
+    command.addAll(OF_NODES);
+    command.addAll(jvmOptions);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+    command.addAll(arguments);
+    return command;
+  }
+}

@@ -1,0 +1,100 @@
+package io.hotpair.engine.lab.harness.load;
+
+import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.process.CommandException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
+/** A load target that uses {@link HotpairClient}. */
+public final class HotpairTarget implements LoadTarget, AnswerListener {
+  private static final long OPEN_TIMEOUT_S = 60;
+  private static final String WHAT_TO_CHECK =
+      "check that the watchdog and the nodes are running, and that they use the same cluster,"
+          + " channel, group, ports and interface as this command";
+
+  private final AnswerSink sink;
+  private final HotpairClient client;
+
+  /** Connects, and waits until the session is open. */
+  public HotpairTarget(ClientContext context, AnswerSink sink) {
+    this(context, sink, () -> false);
+  }
+
+  HotpairTarget(ClientContext context, AnswerSink sink, BooleanSupplier isStopped) {
+    this.sink = sink;
+    client = HotpairClient.connect(context.listener(this));
+    try {
+      awaitOpen(isStopped);
+    } catch (IllegalStateException e) {
+      client.close();
+      throw new CommandException(e.getMessage(), e);
+    } catch (CommandException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Waits for the session to open. If the cluster reports that it is stalled, prints the reason
+   * immediately and keeps waiting.
+   */
+  private void awaitOpen(BooleanSupplier isStopped) {
+    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(OPEN_TIMEOUT_S);
+    IdleStrategy idle = new BackoffIdleStrategy();
+    boolean hasPrinted = false;
+    while (!client.isOpen()) {
+      idle.idle(client.poll());
+      String why = client.standstill();
+      if (why != null && !hasPrinted) {
+        hasPrinted = true;
+        System.err.println("hotpair: no session yet: " + why);
+      }
+      if (isStopped.getAsBoolean()) {
+        throw new CommandException("stopped before a session was open; nothing was sent");
+      }
+      if (System.nanoTime() - deadlineNs > 0) {
+        throw new CommandException(
+            "no primary opened a session within "
+                + OPEN_TIMEOUT_S
+                + " s: "
+                + (why == null ? WHAT_TO_CHECK : why));
+      }
+    }
+  }
+
+  public HotpairClient client() {
+    return client;
+  }
+
+  @Override
+  public long offer(DirectBuffer buffer, int offset, int length) {
+    long number = client.offer(buffer, offset, length);
+    return number > 0 ? number : NO_ROOM;
+  }
+
+  @Override
+  public int poll() {
+    return client.poll();
+  }
+
+  @Override
+  public void onAnswer(
+      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    sink.onAnswer(clientSequence, nodeId, System.nanoTime(), buffer, offset, length);
+  }
+
+  @Override
+  public void onSessionLost(String reason) {
+    throw new CommandException("the client's session was lost: " + reason);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

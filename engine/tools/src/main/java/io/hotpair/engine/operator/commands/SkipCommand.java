@@ -1,0 +1,96 @@
+package io.hotpair.engine.operator.commands;
+
+import io.hotpair.engine.command.SettingsOptions;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.snapshot.OperationSkipper;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.directory.NodeFiles;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Skips an operation that makes the service throw. */
+@Command(
+    name = "skip",
+    description = {
+      "Skips an operation that makes the service throw on every node. Stop all nodes, then run this"
+          + " on each node's host with that node's settings.",
+      "The operation stays in the journal, and its client gets an empty answer. The event log"
+          + " records the exception and your reason."
+    })
+public final class SkipCommand extends Subcommand {
+
+  @Mixin private SettingsOptions options;
+
+  @Parameters(
+      paramLabel = "SEQUENCE",
+      description = "Sequence number from the notice OPERATION_FAILED.")
+  private long sequence;
+
+  @Option(
+      names = "--why",
+      paramLabel = "TEXT",
+      required = true,
+      description = "Your reason for skipping the operation, for the event log.")
+  private String why;
+
+  @Override
+  public Integer call() throws Exception {
+    Settings settings = options.nodeSettings();
+    Path directory = Path.of(settings.get(Setting.DIR));
+    return RootOwnedFiles.transferAfter(directory, err(), () -> skip(settings, directory));
+  }
+
+  private int skip(Settings settings, Path directory) {
+    if (!Files.isDirectory(directory)) {
+      throw new CommandException(
+          directory + " does not exist. Run this on a node's host, with that node's settings");
+    }
+    String name = "node-" + settings.get(Setting.NODE_ID);
+    try (ChronicleJournal journal = open(settings, directory);
+        EventLog log = EventLog.open(directory.resolve(name + "-events.jsonl"), name)) {
+      Throwable failure =
+          new OperationSkipper(
+                  journal,
+                  () -> open(settings, directory.resolve(NodeFiles.OUTPUTS)),
+                  directory,
+                  settings.get(Setting.CLUSTER),
+                  ServiceKind.of(settings)::newService,
+                  settings.getInt(Setting.SESSION_WINDOW))
+              .leaveOut(sequence);
+      log.event("leftOut", "sequence", sequence, "threw", failure.toString(), "why", why);
+      printLine(
+          "record "
+              + sequence
+              + " was skipped on "
+              + name
+              + "; the service threw "
+              + failure
+              + ". Run the same command for the other nodes, then start all nodes");
+      return 0;
+    } catch (SnapshotException | JournalException e) {
+      throw new CommandException("nothing was skipped: " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new CommandException(directory + " is not writable: " + e, e);
+    }
+  }
+
+  private static ChronicleJournal open(Settings settings, Path directory) {
+    return ChronicleJournal.open(
+        new ChronicleJournal.Context()
+            .directory(directory)
+            .clusterName(settings.get(Setting.CLUSTER))
+            .nodeId(settings.getInt(Setting.NODE_ID)));
+  }
+}

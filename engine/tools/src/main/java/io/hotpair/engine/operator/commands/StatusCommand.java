@@ -1,0 +1,193 @@
+package io.hotpair.engine.operator.commands;
+
+import io.hotpair.engine.command.NodeNames;
+import io.hotpair.engine.command.SettingsOptions;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.internal.status.NodeStatus;
+import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.engine.internal.text.JsonText;
+import io.hotpair.engine.internal.watchdog.Drains;
+import io.hotpair.engine.kernel.model.ViewNumbers;
+import io.hotpair.engine.operator.console.ShownProcess;
+import io.hotpair.engine.process.CommandException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows the status of the processes that use a given directory. */
+@Command(
+    name = "status",
+    description = {
+      "Shows the roles, problems and notices of this host's processes. It finds every process that"
+          + " uses the configured hotpair.dir, including embedded ones.",
+      "It reads only shared memory. It sends nothing to the processes, and works while a disk is"
+          + " stalled."
+    },
+    exitCodeListHeading = "Exit codes:%n",
+    exitCodeList = {
+      "0:the cluster is fully redundant, or --check was not given",
+      "1:no process is running with this hotpair.dir",
+      "2:an option or a setting is invalid",
+      "3:with --check: the cluster is not fully redundant"
+    })
+public final class StatusCommand extends Subcommand {
+  private static final int NOT_REDUNDANT = 3;
+  private static final double NS_PER_MS = 1e6;
+  private static final String ROW = "  %-10s %-11s %9s %10s %13s %13s %9s %10s %10s %10s  %s%n";
+
+  @Mixin private SettingsOptions options;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean isJson;
+
+  @Option(names = "--check", description = "Exit with 3 if the cluster is not fully redundant.")
+  private boolean isCheck;
+
+  @Override
+  public Integer call() throws Exception {
+    List<ShownProcess> found = ShownProcess.of(options.onThisHost());
+    if (found.isEmpty()) {
+      throw new CommandException(
+          "no process is running with "
+              + (options.isOfSystem()
+                  ? "this system's directories"
+                  : "the directory " + ShownProcess.directoryOf(options.settings()))
+              + " (hotpair.dir). Start one, or give the --config of the running process");
+    }
+    boolean isFullyRedundant = found.stream().allMatch(each -> each.state().troubles().isEmpty());
+    List<String> drained =
+        options.isOfSystem() ? Drains.of(options.watchdogDirectory()) : List.of();
+    if (isJson) {
+      Map<String, Object> all = new LinkedHashMap<>();
+      all.put("whole", isFullyRedundant);
+      all.put("processes", found.stream().map(ShownProcess::toJson).toList());
+      if (options.isOfSystem()) {
+        all.put("drained", drained);
+      }
+      out().println(JsonText.of(all));
+    } else {
+      NodeNames names = options.nodeNames();
+      found.forEach(each -> print(each, names));
+      drained.forEach(host -> out().println("host " + host + " is drained: it gets no primaries"));
+    }
+    return isCheck && !isFullyRedundant ? NOT_REDUNDANT : 0;
+  }
+
+  private void print(ShownProcess shown, NodeNames names) {
+    ProcessState state = shown.state();
+    out().print(shown.name() + ", pid " + state.process().pid());
+    if (!state.process().isAlive()) {
+      out().println(": not running");
+    } else if (state.isNode()) {
+      printNode(state.own());
+    } else {
+      printWatchdog(state, names);
+    }
+    shown.storageText().forEach(out()::println);
+    state.troubles().forEach(trouble -> out().println("  DEGRADED: " + names.in(trouble)));
+    state.process().notices().values().forEach(notice -> out().println("  NOTICE: " + notice));
+  }
+
+  private void printWatchdog(ProcessState state, NodeNames names) {
+    NodeStatus own = state.own();
+    printf(
+        ": %sview %s, epoch %s, primary %s; view changes %d, suspicions %d (false %d), own stalls"
+            + " %d, slowest register write %.1f ms; wire %s%n",
+        own.value("stands by") == 0 ? "" : "standby; ",
+        shortForm(own, "version"),
+        shortForm(own, "epoch"),
+        own.known("primary node").isEmpty()
+            ? "none"
+            : "node " + names.of((int) own.value("primary node")),
+        own.value("view changes"),
+        own.value("suspicions"),
+        own.value("false suspicions"),
+        own.value("own stalls"),
+        own.value("register force max ns") / NS_PER_MS,
+        plain(own, "wire version"));
+    printf(
+        ROW,
+        "node",
+        "role",
+        "version",
+        "epoch",
+        "appended",
+        "applied",
+        "lag",
+        "silent ms",
+        "longest ms",
+        "timeout ms",
+        "");
+    for (Map.Entry<Integer, NodeStatus> each : state.nodes().entrySet()) {
+      NodeStatus node = each.getValue();
+      printf(
+          ROW,
+          names.of(each.getKey()),
+          node.role(),
+          shortForm(node, "version"),
+          shortForm(node, "epoch"),
+          grouped(node, "held"),
+          grouped(node, "applied"),
+          grouped(node, "lag"),
+          ms(node, "silent ns"),
+          ms(node, "silence max ns"),
+          ms(node, "patience ns"),
+          node.value("suspected") == 0 ? "" : "SUSPECTED");
+    }
+  }
+
+  private void printNode(NodeStatus own) {
+    printf(
+        ": %s in view %s, epoch %s (%s, rules version %d.%d); appended %s, committed %s, applied"
+            + " %s, lag %s%s; watchdog %s%n",
+        own.role(),
+        shortForm(own, "version"),
+        shortForm(own, "epoch"),
+        own.state(),
+        own.value("rules of hotpair"),
+        own.value("rules of the service"),
+        grouped(own, "held"),
+        grouped(own, "committed"),
+        grouped(own, "applied"),
+        grouped(own, "lag"),
+        warmth(own),
+        own.known("watchdog silent ns").isEmpty()
+            ? "never seen"
+            : "seen " + ms(own, "watchdog silent ns") + " ms ago");
+  }
+
+  /** Returns an empty string for a node whose build does not report whether it is warm. */
+  private static String warmth(NodeStatus own) {
+    if (own.known("warm").isEmpty()) {
+      return "";
+    }
+    return own.value("warm") == 1 ? "; warm" : "; not warm yet";
+  }
+
+  private static String plain(NodeStatus node, String name) {
+    return text(node, name, Long::toString);
+  }
+
+  private static String shortForm(NodeStatus node, String name) {
+    return text(node, name, ViewNumbers::format);
+  }
+
+  private static String grouped(NodeStatus node, String name) {
+    return text(node, name, value -> String.format(Locale.ROOT, "%,d", value));
+  }
+
+  private static String ms(NodeStatus node, String name) {
+    return text(node, name, ns -> String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS));
+  }
+
+  private static String text(NodeStatus node, String name, LongFunction<String> format) {
+    OptionalLong value = node.known(name);
+    return value.isPresent() ? format.apply(value.getAsLong()) : "-";
+  }
+}

@@ -1,0 +1,160 @@
+package io.hotpair.engine.operator.commands;
+
+import io.hotpair.engine.command.OneLineErrors;
+import io.hotpair.engine.command.SettingsOptions;
+import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.watchdog.RunningWatchdog;
+import io.hotpair.engine.internal.watchdog.WatchdogErrors;
+import io.hotpair.engine.internal.watchdog.WatchdogGroup;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
+import io.hotpair.engine.kernel.model.ViewNumbers;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.ProcessLog;
+import io.hotpair.engine.protocol.PlacementPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** Runs the watchdog. */
+@Command(
+    name = "watchdog",
+    description = {
+      "Runs the watchdog until it receives SIGTERM or Ctrl-C.",
+      "With --system, one process watches all components."
+    })
+public final class WatchdogCommand extends Subcommand {
+  private static final String NAME = "watchdog";
+
+  @Mixin private SettingsOptions options;
+  @Mixin private OperatorDecisions decisions;
+
+  @Option(
+      names = "--create",
+      description = "Create the register of a new cluster (hotpair.register.create).")
+  private boolean isCreating;
+
+  @Option(
+      names = "--create-for",
+      paramLabel = "ID",
+      converter = ClusterIdConverter.class,
+      description =
+          "Create an empty register for the cluster with this id, and rebuild it from the "
+              + "nodes. An empty hotpair.dir does the same, unless two clusters with the same name "
+              + "are on the network.")
+  private long lostClusterId;
+
+  @Option(names = "--end-with-stdin", hidden = true)
+  private boolean isTied;
+
+  @Override
+  public Integer call() throws Exception {
+    return RootOwnedFiles.transferAfter(options.directory(), err(), this::run);
+  }
+
+  private int run() throws Exception {
+    if (options.isOfWholeSystem()) {
+      watchSystem();
+      return 0;
+    }
+    WatchdogSettings settings = read(options.watchdogSettings(null));
+    Servers.serveAlone(
+        new Serving("the watchdog", settings, RunningWatchdog::launch, new Lifetime(isTied)));
+    return 0;
+  }
+
+  private void watchSystem() throws InterruptedException {
+    if (decisions.areAny() || lostClusterId != 0) {
+      throw new CommandException(
+          "--force, --accept, --accept-register and --create-for apply to one component. Add "
+              + "--component, or start the watchdog without them and run 'hotpair promote COMPONENT' "
+              + "or 'hotpair accept COMPONENT'");
+    }
+    SystemSettings system = options.system();
+    // Validate first, so that invalid settings leave no files behind.
+    system.components().forEach(each -> read(system.watchdog(each)));
+    Lifetime lifetime = new Lifetime(isTied);
+    try (WatchdogGroup watch =
+        new WatchdogGroup(system, PlacementPolicy.PREFERRED_THEN_IDLEST, lifetime::fail)) {
+      List<Server> servers = new ArrayList<>();
+      for (String name : system.components()) {
+        WatchdogSettings each = read(system.watchdog(name));
+        String title = "the watchdog of " + each.all().get(Setting.CLUSTER);
+        servers.add(new Serving(title, each, watch.launcher(name), lifetime.part()));
+      }
+      watch.serveOperators();
+      new Servers(err()).serve(servers);
+    }
+  }
+
+  private WatchdogSettings read(Settings settings) {
+    return WatchdogSettings.read(
+        isCreating ? settings.with(Setting.REGISTER_CREATE, true) : settings, lostClusterId);
+  }
+
+  /** Runs the watchdog of one cluster or component until it is stopped. */
+  private final class Serving implements Server {
+    private final String title;
+    private final WatchdogSettings settings;
+    private final RunningWatchdog.Launcher launcher;
+    private final Lifetime lifetime;
+
+    Serving(
+        String title,
+        WatchdogSettings settings,
+        RunningWatchdog.Launcher launcher,
+        Lifetime lifetime) {
+      this.title = title;
+      this.settings = settings;
+      this.launcher = launcher;
+      this.lifetime = lifetime;
+    }
+
+    @Override
+    public String title() {
+      return title;
+    }
+
+    @Override
+    public Throwable serve() throws Exception {
+      try (ProcessLog log = ProcessLog.open(settings.all(), NAME)) {
+        Throwable failure = serve(log);
+        log.end(failure == null ? null : OneLineErrors.describe(failure));
+        return failure;
+      }
+    }
+
+    private Throwable serve(ProcessLog log) throws Exception {
+      WatchdogErrors errors = new WatchdogErrors(log.events(), lifetime::fail);
+      try (RunningWatchdog watchdog = launcher.launch(settings, log.events(), errors)) {
+        log.events().event("serving", "counters", watchdog.driverDirectory());
+        StartLine.print(
+            out(), NAME, settings.all(), "view " + ViewNumbers.format(watchdog.view().version()));
+        decisions.carryOut(watchdog, lifetime, out());
+        return lifetime.await();
+      }
+    }
+  }
+
+  /** Parses a cluster id in the hexadecimal form that notices and events use. */
+  static final class ClusterIdConverter implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      try {
+        return Long.parseUnsignedLong(value, 16);
+      } catch (NumberFormatException e) {
+        throw new TypeConversionException(
+            "'"
+                + value
+                + "' must be a cluster id: 16 hexadecimal digits, as in the event 'otherCluster'");
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands that run and operate a cluster. */
+package io.hotpair.engine.operator.commands;

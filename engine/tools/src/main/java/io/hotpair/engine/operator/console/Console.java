@@ -1,0 +1,114 @@
+package io.hotpair.engine.operator.console;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.text.JsonText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Builds the console's HTTP responses. Data that comes from disk is cached. All other data is read
+ * again for each request.
+ */
+final class Console {
+  private final Map<String, Settings> processes;
+  private final List<ShownPair> pairs;
+  private final Collection<String> consoles;
+  private final Map<String, DiskReadCache<StorageStatus>> storages = new HashMap<>();
+  private final Map<Path, DiskReadCache<FailoverSteps.Known>> failovers = new HashMap<>();
+
+  /** Names of the processes that have run in this console's directories, such as node-0. */
+  private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+  Console(Map<String, Settings> processes, List<ShownPair> pairs, Collection<String> consoles) {
+    this.processes = processes;
+    this.pairs = pairs;
+    this.consoles = consoles;
+  }
+
+  private List<ShownProcess> find() {
+    List<ShownProcess> found = ShownProcess.of(processes);
+    found.forEach(shown -> seen.add(shown.state().process().name()));
+    return found;
+  }
+
+  private synchronized Optional<StorageStatus> storage(ShownProcess shown) {
+    return shown.hasStorage()
+        ? storages
+            .computeIfAbsent(shown.name(), name -> new DiskReadCache<>(shown::readStorage))
+            .get()
+        : Optional.empty();
+  }
+
+  private synchronized FailoverSteps.Known failovers(ProcessFile.Entry process) {
+    return failovers
+        .computeIfAbsent(
+            process.events(), file -> new DiskReadCache<>(new FailoverSteps(file)::read))
+        .get()
+        .orElse(FailoverSteps.Known.NOTHING);
+  }
+
+  /** Returns the JSON status that the web page displays. */
+  byte[] status() {
+    List<ShownProcess> found = find();
+    Map<String, Object> all = new LinkedHashMap<>();
+    all.put("consoles", consoles);
+    all.put("pairs", pairs.stream().map(pair -> pair.toJson(seen)).toList());
+    all.put("processes", found.stream().map(this::toJson).toList());
+    return JsonText.of(all).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private Map<String, Object> toJson(ShownProcess shown) {
+    ProcessFile.Entry process = shown.state().process();
+    Map<String, Object> object = shown.toJson(storage(shown));
+    object.put("process", process.name());
+    object.put("cluster", shown.settings().get(Setting.CLUSTER));
+    object.put("failovers", failovers(process).steps());
+    waits(shown).ifPresent(waits -> object.put("waits", toJson(waits)));
+    return object;
+  }
+
+  private static Map<String, Object> toJson(WaitTimes.Counted waits) {
+    DoubleStream bounds =
+        IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds);
+    return Map.of(
+        "boundsSeconds", bounds.boxed().toList(),
+        "counts", LongStream.of(waits.counts()).boxed().toList());
+  }
+
+  private static Optional<WaitTimes.Counted> waits(ShownProcess shown) {
+    ProcessFile.Entry process = shown.state().process();
+    if (!shown.state().isNode() || !process.isAlive()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(WaitTimes.read(process.counters(), process.name(), process.group()));
+    } catch (IOException e) {
+      return Optional.empty(); // The process has just exited, or is an older build.
+    }
+  }
+
+  /** Returns the metrics in the Prometheus text format. */
+  byte[] metrics() {
+    HostMetrics metrics = new HostMetrics();
+    pairs.forEach(metrics::add);
+    for (ShownProcess shown : find()) {
+      metrics.add(shown, storage(shown), waits(shown), failovers(shown.state().process()));
+    }
+    return metrics.text();
+  }
+}

@@ -1,0 +1,198 @@
+package io.hotpair.engine.operator.console;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.report.PageParts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+
+/**
+ * A read-only HTTP server that shows this host's processes to browsers and to Prometheus. It uses a
+ * small thread pool, which is idle between requests.
+ *
+ * <p>To prevent DNS rebinding, the {@code Host} header must be an IP address, {@code localhost} or
+ * a host name from the settings. Cross-origin reads are allowed only for pages served by another
+ * console of the same clusters.
+ */
+public final class ConsoleServer implements AutoCloseable {
+  private static final int THREADS = 4;
+  private static final int OK = 200;
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+  private static final int WRONG_METHOD = 405;
+  private static final String SCRIPT = "<script>";
+  private static final String TEXT = "text/plain; charset=utf-8";
+
+  private final HttpServer server;
+  private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+  private final List<String> hosts;
+
+  /** The expected URLs of the consoles on the clusters' hosts. */
+  private final List<String> consoles;
+
+  private ConsoleServer(HttpServer server, List<ShownPair> pairs) {
+    this.server = server;
+    hosts = pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList();
+    int port = server.getAddress().getPort();
+    consoles = hosts.stream().map(host -> "http://" + bracketed(host) + ":" + port).toList();
+  }
+
+  private static String bracketed(String host) {
+    return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+  }
+
+  /**
+   * Starts the server.
+   *
+   * @param address the address to listen on; port 0 selects a free port
+   * @param processes the settings of every process that may run on this host. Each key is the
+   *     prefix of the process's display name.
+   * @param pairs the clusters to which those processes belong
+   */
+  public static ConsoleServer start(
+      InetSocketAddress address, Map<String, Settings> processes, List<ShownPair> pairs) {
+    // A stalled client must not occupy a thread forever.
+    System.setProperty("sun.net.httpserver.maxReqTime", "10");
+    System.setProperty("sun.net.httpserver.maxRspTime", "10");
+    HttpServer server;
+    try {
+      server = HttpServer.create(address, 0);
+    } catch (IOException e) {
+      throw new CommandException(
+          "the console cannot listen on "
+              + address.getHostString()
+              + " port "
+              + address.getPort()
+              + ": "
+              + e.getMessage()
+              + ". Give an address of this host with --listen, and a free port with --port",
+          e);
+    }
+    ConsoleServer console = new ConsoleServer(server, pairs);
+    Console answers = new Console(processes, pairs, console.consoles);
+    byte[] page = PageParts.read(ConsoleServer.class, "console.html");
+    console.serve("/", "text/html; charset=utf-8", () -> page, console.policyOf(page));
+    console.serve("/plots.js", "text/javascript; charset=utf-8", PageParts::plots, "");
+    console.serve("/status", "application/json", answers::status, "");
+    console.serve("/metrics", "text/plain; version=0.0.4; charset=utf-8", answers::metrics, "");
+    server.setExecutor(console.threads);
+    server.start();
+    return console;
+  }
+
+  /**
+   * Returns a Content Security Policy that lets the page run its own script and query the clusters'
+   * consoles.
+   */
+  private String policyOf(byte[] bytes) {
+    String page = new String(bytes, StandardCharsets.UTF_8);
+    int begin = page.lastIndexOf(SCRIPT) + SCRIPT.length();
+    String script = page.substring(begin, page.indexOf("</script>", begin));
+    return "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+        + " img-src data:; style-src 'unsafe-inline'; script-src 'self' 'sha256-"
+        + sha256(script)
+        + "'; connect-src 'self' "
+        + String.join(" ", consoles);
+  }
+
+  private static String sha256(String script) {
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
+      return Base64.getEncoder().encodeToString(hash);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e); // Every JVM supports SHA-256.
+    }
+  }
+
+  private void serve(String path, String type, Supplier<byte[]> answer, String policy) {
+    server.createContext(
+        path,
+        exchange -> {
+          try {
+            answer(exchange, path, type, answer, policy);
+          } catch (RuntimeException e) {
+            sendText(exchange, 500, "this console has failed: " + e);
+          } finally {
+            exchange.close();
+          }
+        });
+  }
+
+  private void answer(
+      HttpExchange exchange, String path, String type, Supplier<byte[]> answer, String policy)
+      throws IOException {
+    Headers request = exchange.getRequestHeaders();
+    boolean isRead = List.of("GET", "HEAD").contains(exchange.getRequestMethod());
+    if (!isAllowedHost(request.getFirst("Host"))) {
+      sendText(exchange, FORBIDDEN, "use this host's IP address, or a host name from the settings");
+    } else if (!isRead) {
+      sendText(exchange, WRONG_METHOD, "this console is read-only");
+    } else if (!exchange.getRequestURI().getPath().equals(path)) {
+      sendText(exchange, NOT_FOUND, "the available paths are /, /status and /metrics");
+    } else {
+      Headers response = exchange.getResponseHeaders();
+      String origin = request.getFirst("Origin");
+      if (origin != null && consoles.contains(origin)) {
+        response.set("Access-Control-Allow-Origin", origin);
+      }
+      response.set("Vary", "Origin");
+      if (!policy.isEmpty()) {
+        response.set("Content-Security-Policy", policy);
+      }
+      send(exchange, OK, type, answer.get());
+    }
+  }
+
+  private boolean isAllowedHost(String called) {
+    if (called == null) {
+      return false;
+    }
+    String host = called.replaceFirst(":\\d+$", "");
+    return host.equals("localhost")
+        || host.startsWith("[")
+        || host.matches("[0-9.]+")
+        || hosts.contains(host);
+  }
+
+  private static void sendText(HttpExchange exchange, int status, String text) throws IOException {
+    send(exchange, status, TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static void send(HttpExchange exchange, int status, String type, byte[] body)
+      throws IOException {
+    Headers response = exchange.getResponseHeaders();
+    response.set("Content-Type", type);
+    response.set("X-Content-Type-Options", "nosniff");
+    response.set("Cache-Control", "no-store");
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      exchange.sendResponseHeaders(status, -1);
+    } else {
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  /** Returns the address on which the server listens. */
+  public InetSocketAddress address() {
+    return server.getAddress();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    threads.shutdown();
+  }
+}

@@ -1,0 +1,143 @@
+package io.hotpair.engine.operator.console;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.internal.status.NodeStatus;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.engine.operator.inspect.DiskUsage;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Converts the status of this host's processes to Prometheus metrics. Not thread-safe. */
+final class HostMetrics {
+  private static final double NS_PER_S = 1e9;
+  private static final List<String> ROLES =
+      List.of("primary", "hot", "catching up", "recovering", "observer", "silent", "unknown");
+
+  private final Metrics metrics = new Metrics();
+
+  /**
+   * Adds the metrics of a cluster. These metrics are exported even while no process runs, so that
+   * alerts can detect that the cluster is down.
+   */
+  void add(ShownPair pair) {
+    Labels of = Labels.of("cluster", pair.cluster());
+    metrics.add(Metric.CLUSTER_NODES, of, TopologySettings.nodesOf(pair.settings()).size());
+    metrics.add(Metric.CLUSTER_WATCHDOGS, of, pair.watchdogHosts().size());
+  }
+
+  void add(
+      ShownProcess shown,
+      Optional<StorageStatus> storage,
+      Optional<WaitTimes.Counted> waits,
+      FailoverSteps.Known failovers) {
+    ProcessState state = shown.state();
+    ProcessFile.Entry process = state.process();
+    Labels labels = Labels.of("cluster", shown.settings().get(Setting.CLUSTER));
+    Labels of = labels.add("process", process.name());
+    metrics.add(Metric.PROCESS_UP, of, process.isAlive() ? 1 : 0);
+    metrics.add(Metric.PROCESS_TROUBLES, of, state.troubles().size());
+    metrics.add(Metric.PROCESS_NOTICES, of, process.notices().size());
+    Collection<String> codes = state.noticeCodes().values();
+    for (String code : new TreeSet<>(codes)) {
+      metrics.add(Metric.NOTICE, of.add("code", code), Collections.frequency(codes, code));
+    }
+    if (!process.isAlive()) {
+      return;
+    }
+    seconds(Metric.PROCESS_SILENT, of, state.own(), "silent ns");
+    metrics.add(Metric.DISK_WAIT, of, state.diskWaitNs() / NS_PER_S);
+    if (state.isNode()) {
+      addNode(state, of);
+      storage.ifPresent(kept -> addStorage(kept, of));
+      waits.ifPresent(counted -> addWaits(counted, of));
+    } else {
+      addWatchdog(state, of, labels);
+      metrics.summary(
+          Metric.WATCHDOG_FAILOVER, of, failovers.count(), failovers.sumNs() / NS_PER_S);
+    }
+  }
+
+  private void addNode(ProcessState state, Labels of) {
+    NodeStatus own = state.own();
+    for (String role : ROLES) {
+      metrics.add(Metric.NODE_ROLE, of.add("role", role), own.role().equals(role) ? 1 : 0);
+    }
+    number(Metric.NODE_VIEW_VERSION, of, own, "version");
+    number(Metric.NODE_EPOCH, of, own, "epoch");
+    number(Metric.NODE_APPENDED, of, own, "held");
+    number(Metric.NODE_COMMITTED, of, own, "committed");
+    number(Metric.NODE_APPLIED, of, own, "applied");
+    number(Metric.NODE_LAG, of, own, "lag");
+    number(Metric.NODE_MEMBERS, of, own, "members of the view");
+    number(Metric.NODE_EXPECTED_MEMBERS, of, own, "nodes of the pair");
+    number(Metric.NODE_WARM, of, own, "warm");
+    number(Metric.NODE_SESSIONS, of, own, "sessions");
+    number(Metric.NODE_OUTPUTS, of, own, "outputs");
+    number(Metric.NODE_SUBSCRIBERS, of, own, "followers");
+    number(Metric.DISK_FREE, of, own, "disk free bytes");
+    number(Metric.SNAPSHOT_FAILURES, of, own, "snapshot failures");
+    number(Metric.SNAPSHOT_FAILING, of, own, "snapshot failing");
+    number(Metric.STORAGE_TASKS_FAILING, of, own, "failing storage tasks");
+    number(Metric.DISK_LOW, of, own, "disk low");
+    seconds(Metric.NODE_WATCHDOG_SILENT, of, own, "watchdog silent ns");
+  }
+
+  private void addStorage(StorageStatus kept, Labels of) {
+    if (kept.journalBytes() != DiskUsage.UNKNOWN) {
+      metrics.add(Metric.JOURNAL_BYTES, of, (double) kept.journalBytes());
+    }
+    kept.backup().ifPresent(age -> metrics.add(Metric.BACKUP_AGE, of, (double) age.seconds()));
+    metrics.add(Metric.SNAPSHOTS, of, kept.snapshots());
+    if (kept.snapshots() > 0) {
+      metrics.add(Metric.SNAPSHOT_AGE, of, (double) kept.snapshotAgeS());
+    }
+  }
+
+  private void addWaits(WaitTimes.Counted waits, Labels of) {
+    metrics.histogram(
+        Metric.OPERATION_LATENCY,
+        of,
+        IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds).toArray(),
+        waits.counts(),
+        waits.sumNs() / NS_PER_S);
+  }
+
+  private void addWatchdog(ProcessState state, Labels of, Labels pair) {
+    NodeStatus own = state.own();
+    number(Metric.WATCHDOG_STANDBY, of, own, "stands by");
+    number(Metric.WATCHDOG_VIEW_CHANGES, of, own, "view changes");
+    number(Metric.WATCHDOG_SUSPICIONS, of, own, "suspicions");
+    number(Metric.WATCHDOG_FALSE_SUSPICIONS, of, own, "false suspicions");
+    number(Metric.WATCHDOG_OWN_STALLS, of, own, "own stalls");
+    state
+        .nodes()
+        .forEach(
+            (id, node) -> {
+              Labels ofNode = pair.add("node", Integer.toString(id));
+              metrics.add(Metric.WATCHDOG_NODE_SERVING, ofNode, node.isServing() ? 1 : 0);
+              number(Metric.WATCHDOG_NODE_LAG, ofNode, node, "lag");
+              seconds(Metric.WATCHDOG_NODE_SILENT, ofNode, node, "silent ns");
+              seconds(Metric.WATCHDOG_NODE_TIMEOUT, ofNode, node, "patience ns");
+            });
+  }
+
+  private void number(Metric metric, Labels labels, NodeStatus node, String counter) {
+    node.known(counter).ifPresent(value -> metrics.add(metric, labels, (double) value));
+  }
+
+  private void seconds(Metric metric, Labels labels, NodeStatus node, String counter) {
+    node.known(counter).ifPresent(ns -> metrics.add(metric, labels, ns / NS_PER_S));
+  }
+
+  byte[] text() {
+    return metrics.text();
+  }
+}

@@ -1,0 +1,115 @@
+package io.hotpair.engine.operator.inspect;
+
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.scan.JournalScan;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Writes records to a file for other tools. */
+@Command(
+    name = "export",
+    description = {
+      "Writes a journal's records to a file. The format is CSV (RFC 4180), JSON lines, or"
+          + " length-prefixed operations for 'hotpair drill --operations'."
+    })
+final class ExportCommand extends RecordTool {
+  private static final String HEADER =
+      "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload";
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      required = true,
+      description = "${COMPLETION-CANDIDATES}")
+  private Format format;
+
+  @Option(names = "--out", paramLabel = "FILE", required = true, description = "The file to write.")
+  private Path file;
+
+  @Option(names = "--overwrite", description = "Replace the file if it exists.")
+  private boolean isOverwriting;
+
+  enum Format {
+    CSV,
+    JSONL,
+    OPERATIONS
+  }
+
+  @Override
+  boolean isOfOperations() {
+    return format == Format.OPERATIONS;
+  }
+
+  @Override
+  int run(Lines lines) throws IOException {
+    try (JournalScan scan = open()) {
+      long count = isOfOperations() ? exportOperations(scan) : exportRecords(scan);
+      lines.format("%,d %s in %s", count, isOfOperations() ? "operations" : "records", file);
+    }
+    return FINE;
+  }
+
+  private long exportRecords(JournalScan scan) throws IOException {
+    try (PrintWriter out = new PrintWriter(create(), false, StandardCharsets.UTF_8);
+        Lines lines = new Lines(out)) {
+      if (format == Format.CSV) {
+        lines.print(HEADER);
+      }
+      RecordText text = newText();
+      long count =
+          forEach(
+              scan,
+              record -> lines.print(format == Format.CSV ? csv(record, text) : text.json(record)));
+      lines.flush();
+      return count;
+    } catch (Lines.ClosedException e) {
+      throw new IOException("cannot write " + file + ": is the disk full?", e);
+    }
+  }
+
+  private long exportOperations(JournalScan scan) throws IOException {
+    try (FrameWriter out = new FrameWriter(create())) {
+      return forEach(scan, record -> writeOperation(record, out));
+    }
+  }
+
+  private static void writeOperation(RecordFlyweight record, FrameWriter out) throws IOException {
+    int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
+    out.write(record.buffer(), record.payloadOffset(), length);
+  }
+
+  private OutputStream create() throws IOException {
+    try {
+      return isOverwriting
+          ? Files.newOutputStream(file)
+          : Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+    } catch (FileAlreadyExistsException e) {
+      throw new IllegalArgumentException(
+          file + " exists: give another name, or --overwrite to replace it", e);
+    }
+  }
+
+  private static CharSequence csv(RecordFlyweight record, RecordText text) {
+    StringBuilder line = new StringBuilder();
+    line.append(record.sequence()).append(',').append(record.epoch()).append(',');
+    line.append(record.timestampNs()).append(',').append(Timestamps.text(record.timestampNs()));
+    line.append(',').append(record.kind()).append(',').append(record.sessionId()).append(',');
+    line.append(record.clientSequence()).append(',').append(record.payloadLength()).append(',');
+    if (record.payloadLength() > 0) {
+      StringBuilder payload = new StringBuilder();
+      text.appendPayload(record, payload);
+      line.append('"').append(payload.toString().replace("\"", "\"\"")).append('"');
+    }
+    return line;
+  }
+}

@@ -1,0 +1,195 @@
+package io.hotpair.engine.operator.inspect;
+
+import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.RulesRecord;
+import io.hotpair.engine.process.HexCodec;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.AdmitDecoder;
+import io.hotpair.journal.sbe.EpochStartDecoder;
+import io.hotpair.journal.sbe.OutputDecoder;
+import io.hotpair.journal.sbe.QueryDecoder;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.RulesDecoder;
+import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import java.nio.ByteOrder;
+import java.util.List;
+import org.agrona.DirectBuffer;
+
+/** Renders a record as a line of text or as a JSON object, or renders only its payload. */
+final class RecordText {
+  private final ServiceKind service;
+  private final ServiceCodec codec;
+  private List<String> streams;
+
+  RecordText(ServiceKind service) {
+    this.service = service;
+    codec = service.newCodec();
+  }
+
+  String line(RecordFlyweight record) {
+    StringBuilder out = new StringBuilder();
+    out.append(record.sequence()).append(" e").append(record.epoch()).append(' ');
+    out.append(Timestamps.text(record.timestampNs())).append(' ').append(record.kind());
+    if (record.sessionId() != 0 && record.kind() != RecordKind.OUTPUT) {
+      out.append(" session ").append(record.sessionId());
+    }
+    if (record.clientSequence() != 0) {
+      out.append(record.kind() == RecordKind.TIMER ? " timer " : " #");
+      out.append(record.clientSequence());
+    }
+    if (record.payloadLength() > 0) {
+      appendPayload(record, out.append(' '));
+    }
+    return out.toString();
+  }
+
+  Json json(RecordFlyweight record) {
+    Json json = new Json();
+    json.put("sequence", record.sequence())
+        .put("epoch", record.epoch())
+        .put("timestampNs", record.timestampNs())
+        .put("time", Timestamps.text(record.timestampNs()))
+        .put("kind", record.kind().name())
+        .put("session", record.sessionId())
+        .put("clientSequence", record.clientSequence())
+        .put("length", record.payloadLength());
+    if (record.payloadLength() > 0) {
+      appendPayload(record, json.member("payload"));
+    }
+    return json;
+  }
+
+  /** Appends the payload as a JSON object, or {@code {}} if there is no payload. */
+  void appendPayload(RecordFlyweight record, StringBuilder out) {
+    if (record.kind() == RecordKind.OPERATION) {
+      codec.describeOperation(
+          record.buffer(),
+          record.payloadOffset(),
+          LinkSession.operationLength(record.sessionId(), record.payloadLength()),
+          out);
+      return;
+    }
+    Json json = new Json();
+    if (hasForm(record)) {
+      ownPayload(record, json);
+    } else {
+      json.put("hex", hex(record, 0));
+    }
+    out.append(json);
+  }
+
+  /** Returns the payload in hex, starting at the given index. */
+  static String hex(RecordFlyweight record, int from) {
+    return HexCodec.hex(
+        record.buffer(), record.payloadOffset() + from, record.payloadLength() - from);
+  }
+
+  /** Returns whether the payload of an internal record has the length that its kind requires. */
+  private static boolean hasForm(RecordFlyweight record) {
+    int length = record.payloadLength();
+    return switch (record.kind()) {
+      case EPOCH_START -> length == EpochStartDecoder.BLOCK_LENGTH;
+      case ADMIT, CANCEL_ADMIT -> length == AdmitDecoder.BLOCK_LENGTH;
+      case RULES -> length == RulesDecoder.BLOCK_LENGTH;
+      case SESSION_OPEN -> {
+        int fixed = SessionOpenedDecoder.BLOCK_LENGTH;
+        int at = record.payloadOffset() + fixed;
+        yield length >= fixed + Integer.BYTES
+            && record.buffer().getInt(at, ByteOrder.LITTLE_ENDIAN)
+                == length - fixed - Integer.BYTES;
+      }
+      case SESSION_NAME -> nameRequest(record) != null;
+      case OUTPUT -> length >= OutputDecoder.BLOCK_LENGTH;
+      case QUERY -> length >= QueryDecoder.BLOCK_LENGTH;
+      case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> length == 0;
+    };
+  }
+
+  private static NameRequest nameRequest(RecordFlyweight record) {
+    return NameRequest.decode(record.buffer(), record.payloadOffset(), record.payloadLength());
+  }
+
+  private void ownPayload(RecordFlyweight record, Json json) {
+    DirectBuffer buffer = record.buffer();
+    int at = record.payloadOffset();
+    switch (record.kind()) {
+      case EPOCH_START -> {
+        EpochStartDecoder start = epochStart(record);
+        json.put("version", start.version())
+            .put("previousEpoch", start.previousEpoch())
+            .put("primaryIncarnation", start.primaryIncarnation())
+            .put("primaryId", start.primaryId());
+        if (start.isForced() == 1) {
+          json.put("forced", true);
+        }
+      }
+      case ADMIT, CANCEL_ADMIT -> {
+        AdmitDecoder admit = new AdmitDecoder();
+        admit.wrap(buffer, at, AdmitDecoder.BLOCK_LENGTH, AdmitDecoder.SCHEMA_VERSION);
+        json.put("version", admit.version())
+            .put("incarnation", admit.incarnation())
+            .put("nodeId", admit.nodeId());
+      }
+      case SESSION_OPEN -> {
+        SessionOpenedDecoder opened = new SessionOpenedDecoder();
+        opened.wrap(
+            buffer, at, SessionOpenedDecoder.BLOCK_LENGTH, SessionOpenedDecoder.SCHEMA_VERSION);
+        json.put("responseStreamId", opened.responseStreamId())
+            .put("responseChannel", opened.responseChannel());
+      }
+      case SESSION_NAME -> {
+        NameRequest request = nameRequest(record);
+        json.put("action", request.action().name())
+            .put("name", request.name())
+            .put("generation", request.generation())
+            .put("holderId", request.holderId());
+      }
+      case RULES -> {
+        RuleVersions next = RulesRecord.next(buffer, at);
+        json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
+      }
+      case OUTPUT -> {
+        if (record.sessionId() < 0) {
+          json.put("stream", streamName((int) -record.sessionId()));
+        } else {
+          json.put("owner", record.sessionId());
+        }
+        OutputDecoder output = output(record);
+        json.put("madeBy", output.madeBy()).put("previousEpoch", output.previousEpoch());
+        int fixed = OutputDecoder.BLOCK_LENGTH;
+        codec.describeOutput(
+            buffer, at + fixed, record.payloadLength() - fixed, json.member("output"));
+      }
+      case QUERY -> json.put("question", hex(record, QueryDecoder.BLOCK_LENGTH));
+      case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> {
+        // These kinds have no internal payload.
+      }
+    }
+  }
+
+  /** Returns a stream's name, or its number if the selected service has no such stream. */
+  private String streamName(int stream) {
+    if (streams == null) {
+      streams = StreamNames.of(service.newService());
+    }
+    return stream <= streams.size() ? streams.get(stream - 1) : Integer.toString(stream);
+  }
+
+  static EpochStartDecoder epochStart(RecordFlyweight record) {
+    int at = record.payloadOffset();
+    return new EpochStartDecoder()
+        .wrap(
+            record.buffer(), at, EpochStartDecoder.BLOCK_LENGTH, EpochStartDecoder.SCHEMA_VERSION);
+  }
+
+  static OutputDecoder output(RecordFlyweight record) {
+    int at = record.payloadOffset();
+    return new OutputDecoder()
+        .wrap(record.buffer(), at, OutputDecoder.BLOCK_LENGTH, OutputDecoder.SCHEMA_VERSION);
+  }
+}

@@ -1,0 +1,222 @@
+package io.hotpair.engine.lab.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.status.LastBackup;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.lab.harness.NodeProgress;
+import io.hotpair.engine.lab.harness.PairObserver;
+import io.hotpair.journal.disk.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the numbered steps of docs/backup.md with real processes. It also kills a running backup,
+ * and finally recreates the cluster while a subscriber has a stored position.
+ */
+@SuppressWarnings("try") // closing the processes can be interrupted
+class BackupManualIT {
+  private static final Path PAGE =
+      Path.of(System.getProperty("hotpair.home", "../..")).resolve("docs/backup.md");
+  private static final Pattern STEP = Pattern.compile("(?m)^ {3}((?:hotpair|rsync) .*)$");
+  private static final Pattern RESTORE_ID = Pattern.compile("restore id: (\\S+)");
+
+  @TempDir private Path directory;
+  private final List<ChildProcess> launched = new ArrayList<>();
+  private ProcessPair pair;
+  private PairObserver observer;
+  private Iterator<String> steps;
+  private String restoreId = "";
+
+  @Test
+  void shouldWorkAsThePageSays() throws Exception {
+    steps = STEP.matcher(Files.readString(PAGE)).results().map(step -> step.group(1)).iterator();
+    Settings settings =
+        Settings.defaults()
+            .with(Setting.DIGEST_INTERVAL, 1000) // Puts the snapshot at the page's sequence.
+            .with(Setting.PROGRESS_TIMEOUT_MS, 30_000);
+    try (ProcessPair started = new ProcessPair(directory.resolve("pair"), settings)) {
+      pair = started;
+      pair.startAll();
+      load();
+      run("snapshot", "--config", config("node-0"));
+      backUp();
+      subscribe(0, "--from", "1");
+      String digest = restore();
+      assertTrue(run(replayOfRestoredNode()).contains(digest), digest);
+      subscribe(0);
+      assertFalse(steps.hasNext(), "the page has a step that this test does not run");
+
+      deleteAll();
+      start(config("watchdog"), "watchdog", "--create");
+      start(config("node-0"), "node");
+      start(config("node-1"), "node");
+      awaitRedundancy();
+      load();
+      String refusal = subscribe(1).err();
+      assertTrue(refusal.contains("history differs from output 1 on"), refusal);
+    }
+  }
+
+  private void backUp() throws Exception {
+    assertTrue(step("backup").contains("backed up to sequence"));
+    ChildProcess following = launch(next("--follow"));
+    load();
+    long applied = new NodeProgress(pair.site().pair()).applied();
+    Path node = pair.directoryOf("node-0");
+    pair.await(
+        "the backup has followed",
+        () -> LastBackup.read(node).orElseThrow().sequence() >= applied,
+        following::requireAlive);
+    CommandRun second =
+        CommandRun.of(words("backup --config node-a.properties --to /backup/exchange-1"));
+    assertTrue(second.err().contains("Another backup is writing"), second.err());
+    following.kill();
+    following.awaitEnd(Long.MAX_VALUE);
+    killWhileWriting();
+    assertTrue(step("status").contains(" old, up to record "));
+    next("rsync"); // OffSiteCopyTest runs both passes with rsync itself
+    String[] copy = next("rsync");
+    Files.createDirectory(directory.resolve("vault"));
+    ProcessBuilder cp = new ProcessBuilder("cp", "-a", copy[3], copy[4].replace("vault:", ""));
+    assertEquals(0, cp.inheritIO().start().waitFor());
+    assertTrue(step("verify").contains("restorable sequences: 1 to "));
+  }
+
+  /**
+   * Kills a backup while it writes. The backup is copied afterwards, so the later steps prove that
+   * it is still intact.
+   */
+  private void killWhileWriting() throws Exception {
+    load();
+    ChildProcess slow =
+        launch(words("backup --config node-a.properties --to /backup/exchange-1 --rate 0.001"));
+    Path draft = directory.resolve("backup/exchange-1/journal/.draft");
+    pair.await("the backup is writing", () -> Files.exists(draft), slow::requireAlive);
+    slow.kill();
+    slow.awaitEnd(Long.MAX_VALUE);
+  }
+
+  /** Returns the digest that the backup shows for the restore point. */
+  private String restore() throws Exception {
+    deleteAll();
+    String listing = step("ls");
+    assertTrue(listing.contains("snapshots/s1000-"), listing);
+    assertEquals(21, step("dump").lines().count());
+    String digest = step("replay").lines().reduce((first, second) -> second).orElseThrow();
+    String report = step("restore");
+    assertTrue(report.contains("LEFT OUT: ") && report.contains("(sequences 1001 to "), report);
+    restoreId = RESTORE_ID.matcher(report).results().findFirst().orElseThrow().group(1);
+    step("node-b");
+    step("--watchdog");
+    for (String command : List.of("watchdog", "node", "node")) {
+      launch(next(command));
+    }
+    awaitRedundancy();
+    assertTrue(step("restored").contains("restorable sequences: 1000 to "));
+    return digest;
+  }
+
+  private String[] replayOfRestoredNode() {
+    return words(
+        "journal replay /backup/exchange-1-restored --to-sequence 1000 --digest --from-snapshot");
+  }
+
+  private void deleteAll() throws Exception {
+    List<ChildProcess> all = new ArrayList<>(launched);
+    all.addAll(pair.fleet().all());
+    for (ChildProcess process : all) {
+      process.kill();
+      process.awaitEnd(Long.MAX_VALUE);
+    }
+    launched.clear();
+    for (String name : pair.site().processes()) {
+      DurableFiles.deleteTree(pair.directoryOf(name));
+    }
+    observer = new PairObserver(pair.site().pair());
+  }
+
+  private void awaitRedundancy() throws IOException {
+    pair.await(
+        "the new cluster is fully redundant",
+        observer::isFullyRedundant,
+        () -> {
+          observer.poll();
+          launched.forEach(ChildProcess::requireAlive);
+        });
+  }
+
+  private void start(String config, String... command) {
+    launch(Stream.concat(Stream.of(command), Stream.of("--config", config)).toArray(String[]::new));
+  }
+
+  private ChildProcess launch(String[] arguments) {
+    List<String> command = JavaCommand.of(List.of(), JavaCommand.MAIN_CLASS, List.of(arguments));
+    launched.add(pair.fleet().startClient(arguments[0], command));
+    return launched.get(launched.size() - 1);
+  }
+
+  private void load() {
+    run("load", "--config", config("client"), "--count", "1200", "--rate", "4000");
+  }
+
+  /** Receives one output, using a position file. */
+  private CommandRun subscribe(int exitCode, String... options) {
+    List<String> arguments =
+        new ArrayList<>(List.of("follow", "trades", "--config", config("client"), "--count", "1"));
+    arguments.addAll(List.of("--position-file", directory.resolve("position").toString()));
+    arguments.addAll(List.of(options));
+    CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
+    assertEquals(exitCode, run.exitCode(), run.out() + run.err());
+    return run;
+  }
+
+  private String step(String expected) {
+    return run(next(expected));
+  }
+
+  private static String run(String... arguments) {
+    CommandRun run = CommandRun.of(arguments);
+    assertEquals(0, run.exitCode(), String.join(" ", arguments) + "\n" + run.out() + run.err());
+    return run.out();
+  }
+
+  /** Returns the arguments of the page's next command, which must contain the expected text. */
+  private String[] next(String expected) {
+    String step = steps.next();
+    assertTrue(step.contains(expected), step);
+    return words(step.replaceFirst("^hotpair ", ""));
+  }
+
+  private String[] words(String command) {
+    return Stream.of(command.split(" "))
+        .map(
+            word ->
+                switch (word) {
+                  case "node-a.properties" -> config("node-0");
+                  case "node-b.properties" -> config("node-1");
+                  case "watchdog.properties" -> config("watchdog");
+                  case "RESTORE_ID" -> restoreId;
+                  default -> word.replaceFirst("/(backup|vault)/", directory + "/$1/");
+                })
+        .toArray(String[]::new);
+  }
+
+  private String config(String process) {
+    return pair.site().directory().resolve(process + ".properties").toString();
+  }
+}

@@ -1,0 +1,105 @@
+package io.hotpair.engine.lab.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.example.helpdesk.HelpDesk;
+import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.cli.Hotpair;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.process.ServiceJar;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs {@link HelpDesk}, which is unlike the samples, through the commands that take a service. The
+ * options only save time and CPU. The matrix, which repeats drills, and the soak take minutes and
+ * are left out.
+ */
+class OrdinaryServiceIT {
+  private static final String IDLE = "--set=hotpair.idle=wait";
+
+  @TempDir private static Path jars;
+  private static String classPath;
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void buildJars() throws IOException {
+    classPath = ServiceJar.helpDesk(jars);
+  }
+
+  @Test
+  void shouldPassEveryKindOfSimulation() {
+    run("simulate", "--seeds=2", "--nodes=2");
+  }
+
+  @Test
+  void shouldPassTheDeterminismCheck() {
+    run("check", "--count=2000");
+  }
+
+  @Test
+  void shouldPassADrillAndTheJournalTools() throws Exception {
+    run("drill", "--count=6000", IDLE, "--dir=" + directory.resolve("drill"));
+    String node = directory.resolve("drill/node-0").toString();
+    run("journal", "diff", "--replays", node);
+    run("journal", "dump", node, "--stream=reports");
+    run("journal", "export", node, "--format=csv", "--out=" + directory.resolve("all.csv"));
+    run("shadow", "--from=" + node, "--against=" + classPath);
+    assertLoggingStaysOutOfJson(node);
+  }
+
+  @Test
+  void shouldPassARestoreDrill() {
+    run("drill", "--restore", IDLE, "--count=2000", "--dir=" + directory);
+  }
+
+  @Test
+  @SuppressWarnings("try") // closing waits for the processes
+  void shouldAnswerALoad() throws Exception {
+    Settings settings = Settings.defaults().with(Setting.SERVICE_JAR, classPath);
+    try (ProcessPair pair = new ProcessPair(directory, settings)) {
+      pair.startAll();
+      run("load", "--count=2000", "--config=" + directory.resolve("client.properties"));
+    }
+  }
+
+  private void assertLoggingStaysOutOfJson(String node) throws Exception {
+    Path errors = directory.resolve("errors");
+    Process replay =
+        new ProcessBuilder(
+                System.getProperty("hotpair.java", "java"),
+                "@" + System.getProperty("hotpair.home", "../..") + "/.mvn/java-options",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Hotpair.class.getName(),
+                "journal",
+                "replay",
+                node,
+                "--json",
+                "--jar=" + classPath)
+            .redirectError(errors.toFile())
+            .start();
+    String out = new String(replay.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, replay.waitFor(), Files.readString(errors));
+    assertTrue(out.matches("(\\{.*}\n)+"), out);
+    assertTrue(Files.readString(errors).contains("help desk: ticket 1000"));
+  }
+
+  private static void run(String... arguments) {
+    CommandRun run =
+        CommandRun.of(
+            Stream.concat(Stream.of(arguments), Stream.of("--jar=" + classPath))
+                .toArray(String[]::new));
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+  }
+}

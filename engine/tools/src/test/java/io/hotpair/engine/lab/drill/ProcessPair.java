@@ -1,0 +1,113 @@
+package io.hotpair.engine.lab.drill;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.PairObserver;
+import io.hotpair.engine.lab.harness.ProcessFleet;
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.Testbed;
+import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.TestTimeouts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** A test fixture that runs a watchdog and two nodes as real processes. Not thread-safe. */
+final class ProcessPair implements AutoCloseable {
+  /** The timeout for every wait. */
+  static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
+
+  private static final long PAUSE_NS = 5_000_000;
+  private static final long END_TIMEOUT_MS = 60_000;
+
+  private final Settings settings;
+  private final Site site;
+  private final ProcessFleet fleet;
+  private final PairObserver observer;
+
+  /** A condition to wait for. */
+  @FunctionalInterface
+  interface Check {
+    boolean holds() throws IOException;
+  }
+
+  /** Prepares the cluster without starting it. */
+  ProcessPair(Path directory, Settings changed) throws IOException {
+    this(directory, changed, Testbed.LOOPBACK);
+  }
+
+  ProcessPair(Path directory, Settings changed, Testbed testbed) throws IOException {
+    settings =
+        changed
+            .with(Setting.IDLE, "wait")
+            .with(Setting.PATIENCE_FLOOR_US, TestTimeouts.FAILURE_DETECTION_US)
+            .with(Setting.PORT_BASE, FreePorts.findBase());
+    site = Site.ofPair(Optional.of(directory), settings, testbed);
+    fleet = site.newFleet();
+    observer = new PairObserver(site.pair());
+  }
+
+  void startAll() throws IOException {
+    site.processes().forEach(fleet::start);
+    await("the pair is fully redundant", observer::isFullyRedundant, () -> {});
+  }
+
+  /** Returns the settings, including the chosen ports. */
+  Settings settings() {
+    return settings;
+  }
+
+  Site site() {
+    return site;
+  }
+
+  /** Returns the {@code hotpair.dir} of the watchdog or a node. */
+  Path directoryOf(String name) {
+    return site.pair().directoryOf(name);
+  }
+
+  ProcessFleet fleet() {
+    return fleet;
+  }
+
+  PairObserver observer() {
+    return observer;
+  }
+
+  /** Polls the event logs and runs {@code meanwhile} until the check passes. */
+  void await(String what, Check check, Runnable meanwhile) throws IOException {
+    long startNs = System.nanoTime();
+    while (!check.holds()) {
+      assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, () -> "timed out: " + what + state());
+      observer.poll();
+      meanwhile.run();
+      LockSupport.parkNanos(PAUSE_NS); // Leave the cores to the processes under test.
+    }
+  }
+
+  /** Describes the state of each process for a failure message. */
+  private String state() {
+    StringBuilder text = new StringBuilder();
+    for (ChildProcess process : fleet.all()) {
+      text.append('\n')
+          .append(process.name())
+          .append(process.isAlive() ? " is running: " : " exited with " + process.exitCode() + ": ")
+          .append(process.lastLine());
+    }
+    return text.toString();
+  }
+
+  /** Kills all remaining processes, and waits for them to exit. */
+  @Override
+  public void close() throws InterruptedException {
+    fleet.destroyAll();
+    for (ChildProcess process : fleet.all()) {
+      assertTrue(process.awaitEnd(END_TIMEOUT_MS), process.name() + " is dead");
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package io.hotpair.engine.operator.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.orderbook.OrderCommands;
+import io.hotpair.engine.orderbook.sbe.OrderType;
+import io.hotpair.engine.orderbook.sbe.Side;
+import io.hotpair.engine.process.FreePorts;
+import io.hotpair.engine.replica.Replica;
+import io.hotpair.engine.replica.ReplicaContext;
+import io.hotpair.engine.watchdog.Watchdog;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how {@code hotpair follow} prints a cluster's outputs. */
+class FollowCommandTest implements AnswerListener {
+  private static final long OWNER = 7;
+
+  @TempDir private Path directory;
+  private final UnsafeBuffer operation = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
+  private final OrderCommands commands = new OrderCommands();
+
+  private Settings settings() {
+    return Settings.defaults()
+        .with(Setting.IDLE, "wait")
+        .with(Setting.NODES, "0=127.0.0.1")
+        .with(Setting.PORT_BASE, FreePorts.findBase())
+        .with(Setting.REGISTER_CREATE, true)
+        .with(Setting.DIR, directory);
+  }
+
+  /** Places two sell orders for an owner, and a matching buy order for each. */
+  private void trade(Settings settings) {
+    ClientContext context = new ClientContext().settings(settings).listener(this);
+    try (HotpairClient client = HotpairClient.connect(context)) {
+      client.awaitOpen(30_000);
+      for (int i = 0; i < 2; i++) {
+        long price = 100 - i;
+        offer(
+            client,
+            commands.newOrder(
+                operation, 0, OWNER, 3, 10 + i, Side.SELL, OrderType.LIMIT, price, 5));
+        offer(
+            client,
+            commands.newOrder(operation, 0, 3, 20 + i, Side.BUY, OrderType.LIMIT, price, 2));
+      }
+    }
+  }
+
+  private void offer(HotpairClient client, int length) {
+    while (client.offer(operation, 0, length) < 0) {
+      client.poll();
+    }
+    while (client.unanswered() > 0) {
+      client.poll();
+    }
+  }
+
+  private static CommandRun follow(Settings settings, String... options) {
+    List<String> arguments = new ArrayList<>(List.of("follow"));
+    for (Setting setting : List.of(Setting.IDLE, Setting.NODES, Setting.PORT_BASE)) {
+      arguments.addAll(List.of("--set", setting.key() + "=" + settings.get(setting)));
+    }
+    arguments.addAll(List.of(options));
+    return CommandRun.of(arguments.toArray(String[]::new));
+  }
+
+  private static void assertRefused(CommandRun run, String part) {
+    assertEquals(1, run.exitCode(), run.out() + run.err());
+    assertEquals(1, run.err().lines().count(), run.err());
+    assertTrue(run.err().contains(part), run.err());
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldPrintTheOutputsOfStreamsAndOwners() {
+    Settings settings = settings();
+    String position = directory.resolve("position").toString();
+    try (Watchdog watchdog = Watchdog.launch(settings);
+        Replica replica =
+            Replica.launch(
+                new ReplicaContext().settings(settings).serviceFactory(OrderBookService::new))) {
+      assertTrue(watchdog.isRunning());
+      trade(settings);
+      assertTrue(replica.applied() > 0);
+
+      CommandRun first =
+          follow(settings, "trades", "--from", "1", "--count", "1", "--position-file", position);
+      assertEquals(0, first.exitCode(), first.err());
+      assertEquals(1, first.out().lines().count(), first.out());
+      assertTrue(
+          first
+              .out()
+              .matches(
+                  "1 e1 20\\S+Z \\{\"output\":\"trade\",\"symbol\":3,\"price\":100,\"quantity\":2,"
+                      + "\"maker\":10,\"taker\":20,\"takerSide\":\"BUY\"}\n"),
+          first.out());
+      CommandRun next =
+          follow(settings, "trades", "--json", "--count", "1", "--position-file", position);
+      Map<String, Object> trade = JsonReader.object(next.out().strip());
+      assertEquals(2L, trade.get("number"), next.out());
+      assertEquals(99L, ((Map<?, ?>) trade.get("output")).get("price"), next.out());
+
+      CommandRun told =
+          follow(settings, "--owner", Long.toString(OWNER), "--from", "2", "--count", "1");
+      assertTrue(told.out().startsWith("2 e1 "), told.out() + told.err());
+      assertTrue(told.out().contains("\"event\":\"FILLED\",\"symbol\":3,\"id\":11"), told.out());
+
+      CommandRun other =
+          follow(settings, "trades", "--from=1", "--count=2", "--set", "hotpair.service=risk");
+      assertEquals(2, other.out().lines().filter(line -> line.contains("{\"hex\":")).count());
+      assertEquals(1, other.err().lines().count(), other.err());
+      assertTrue(other.err().contains("not an output of the service 'risk'"), other.err());
+
+      assertRefused(follow(settings, "prices"), "The streams are [trades, book, executions]");
+      assertRefused(
+          follow(settings, "book", "--position-file", position), "holds a position for trades");
+    }
+  }
+
+  @Test
+  void shouldRefuseNonsense() {
+    assertEquals(2, CommandRun.of("follow").exitCode());
+    assertEquals(2, CommandRun.of("follow", "trades", "--owner", "7").exitCode());
+    assertEquals(2, CommandRun.of("follow", "trades", "--from", "0").exitCode());
+    assertEquals(2, CommandRun.of("follow", "--owner", "-1").exitCode());
+  }
+
+  @Override
+  public void onAnswer(
+      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    assertTrue(length > 0);
+  }
+
+  @Override
+  public void onSessionLost(String reason) {
+    throw new AssertionError(reason);
+  }
+}

@@ -1,0 +1,190 @@
+package io.hotpair.engine.operator.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.operator.console.ScrapedCluster.Fault;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Evaluates the shipped alert rules on the console's metrics, using promtool and simulated time.
+ * Each case is a separate cluster in the same Prometheus, so no cluster may mask another cluster's
+ * alert.
+ */
+class AlertRulesIT {
+  private static final Path RULES =
+      Path.of(System.getProperty("hotpair.home", "../.."))
+          .resolve("engine/dist/src/main/monitoring/alerts.yml")
+          .toAbsolutePath();
+  private static final List<String> ONE_WATCHDOG = List.of("n0", "n1", "w0");
+  private static final List<String> TWO_WATCHDOGS = List.of("n0", "n1", "w0", "w1");
+  private static final Pattern FIRING =
+      Pattern.compile("\\{alertname=\"Hotpair(\\w+)\"(?:, cluster=\"([^\"]+)\")?");
+
+  @TempDir private Path directory;
+  private final List<ScrapedCluster> clusters = new ArrayList<>();
+  private final Set<String> expected = new TreeSet<>();
+
+  @BeforeEach
+  void requirePromtool() {
+    ShownSystem.assumeInstalled("promtool");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldAlertForEveryCombinationOfFailedHosts(Fault fault) throws Exception {
+    for (List<String> hosts : List.of(ONE_WATCHDOG, TWO_WATCHDOGS)) {
+      for (int mask = 0; mask < 1 << hosts.size(); mask++) {
+        Set<String> hit = subset(hosts, mask);
+        String name = hosts.size() + "-hosts-without-" + String.join("", hit);
+        ScrapedCluster cluster = new ScrapedCluster(name, hosts, fault, hit);
+        expect(cluster, alertsFor(cluster, hosts));
+      }
+    }
+    assertEquals(expected, firingAfter(4));
+  }
+
+  private static Set<String> subset(List<String> hosts, int mask) {
+    return IntStream.range(0, hosts.size())
+        .filter(i -> (mask >> i & 1) != 0)
+        .mapToObj(hosts::get)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static List<String> alertsFor(ScrapedCluster cluster, List<String> hosts) {
+    if (hosts.stream().noneMatch(cluster::hasConsole)) {
+      return List.of("NoConsole");
+    }
+    List<String> alerts = new ArrayList<>();
+    long nodes = hosts.stream().filter(host -> host.startsWith("n") && cluster.runs(host)).count();
+    long watchdogs =
+        hosts.stream()
+            .filter(host -> host.startsWith("w") && cluster.runs(host) && cluster.hasConsole(host))
+            .count();
+    if (nodes == 1 && cluster.hasActiveWatchdog()) {
+      alerts.add("NoSpare");
+    } else if (nodes < 2) {
+      alerts.add("NobodyServes"); // A lone survivor waits for a watchdog to remove the other node.
+    }
+    if (!cluster.hasActiveWatchdog() && (nodes > 0 || watchdogs == 0)) {
+      alerts.add("NoWatchdog");
+    }
+    if (watchdogs == 1 && hosts.equals(TWO_WATCHDOGS)) {
+      alerts.add("WatchdogMissing");
+    }
+    return alerts;
+  }
+
+  @Test
+  void shouldPageWhenNoClusterIsKnownAtAll() throws Exception {
+    assertEquals(Set.of("null NoConsole"), firingAfter(4));
+  }
+
+  @Test
+  void shouldAlertForTroublesOfRunningProcesses() throws Exception {
+    expect(running("healthy"), List.of());
+    expect(running("hangs").with("w0", "disk waits since ns", 1), List.of("DiskHangs"));
+    expect(running("low").with("n1", "disk low", 1), List.of("DiskLow"));
+    expect(running("fills").with("n0", "disk free bytes", 1_500_000_000), List.of("DiskFills"));
+    expect(running("unmeasured").with("n0", "disk free bytes", 0), List.of());
+    expect(running("snapshot").with("n1", "snapshot failing", 1), List.of("SnapshotFails"));
+    expect(running("recovered").with("n1", "snapshot failures", 3), List.of());
+    expect(running("archive").with("n0", "failing storage tasks", 1), List.of("StorageTaskFails"));
+    expect(running("stale").withBackup("n0", Duration.ofDays(2)), List.of("BackupStale"));
+    expect(
+        running("moved").withBackup("n0", Duration.ofDays(2)).withBackup("n1", Duration.ZERO),
+        List.of());
+    expect(running("slow").withSlowOperations(), List.of("Slow"));
+    expect(running("nervous").with("w0", "false suspicions", 9), List.of("FalseSuspicions"));
+    expect(
+        running("unheard").with("n1", "watchdog silent ns", 9_000_000_000L), List.of("NoWatchdog"));
+    expect(
+        new ScrapedCluster("never-heard", ONE_WATCHDOG, Fault.STOPPED, Set.of("n1", "w0"))
+            .with("n0", "role", 1)
+            .with("n0", "watchdog silent ns", Long.MAX_VALUE),
+        List.of("NoWatchdog", "NobodyServes"));
+    expect(
+        running("catching-up")
+            .with("n0", "members of the view", 1)
+            .with("n1", "role", 2)
+            .with("w0", "node 1 role", 2),
+        List.of("NoSpare"));
+    assertEquals(expected, firingAfter(20));
+  }
+
+  private static ScrapedCluster running(String name) {
+    return new ScrapedCluster(name, TWO_WATCHDOGS, Fault.KILLED, Set.of());
+  }
+
+  private void expect(ScrapedCluster cluster, List<String> alerts) {
+    clusters.add(cluster);
+    alerts.forEach(alert -> expected.add(cluster.name() + " " + alert));
+    cluster
+        .scrape()
+        .forEach(
+            (series, value) -> {
+              if (series.startsWith("up{") && value == 0) {
+                expected.add("null ConsoleGone");
+              }
+            });
+  }
+
+  /** Returns "cluster alert" for each firing alert. Each cluster is healthy at the first scrape. */
+  private Set<String> firingAfter(int minutes) throws IOException, InterruptedException {
+    StringBuilder test = new StringBuilder("rule_files: ['" + RULES + "']\n");
+    test.append("evaluation_interval: 1m\ntests:\n- interval: 1m\n  input_series:\n");
+    for (ScrapedCluster cluster : clusters) {
+      Map<String, Double> before = cluster.healthy().scrape();
+      Map<String, Double> after = cluster.scrape();
+      Set<String> all = new TreeSet<>(before.keySet());
+      all.addAll(after.keySet());
+      for (String series : all) {
+        String values = values(series, before.get(series), after.get(series), minutes);
+        test.append("  - {series: '" + series + "', values: '" + values + "'}\n");
+      }
+    }
+    // Expect no samples, so that promtool prints every firing alert.
+    test.append("  promql_expr_test:\n")
+        .append("  - expr: 'group by (alertname, cluster) (ALERTS{alertstate=\"firing\"})'\n")
+        .append("    eval_time: " + minutes + "m\n");
+    Path file = Files.writeString(directory.resolve("test.yml"), test);
+    Process promtool =
+        new ProcessBuilder("promtool", "test", "rules", file.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(output.contains("got:") ? 1 : 0, promtool.waitFor(), output);
+    Set<String> firing = new TreeSet<>();
+    for (Matcher alert = FIRING.matcher(output); alert.find(); ) {
+      firing.add(alert.group(2) + " " + alert.group(1));
+    }
+    return firing;
+  }
+
+  /** Formats a series in promtool's notation. A counter grows by the same amount each minute. */
+  private static String values(String series, Double before, Double after, int minutes) {
+    String first = before == null ? "_ " : before + " ";
+    if (after == null) {
+      return first + "stale";
+    }
+    boolean isCounter = series.contains("_total{") || series.contains("_bucket{");
+    return first + after + "+" + (isCounter ? after : 0.0) + "x" + minutes;
+  }
+}

@@ -1,0 +1,122 @@
+package io.hotpair.engine.operator.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.process.CommandException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the console's access control. Requests are written as raw HTTP, so that they can carry the
+ * headers that a browser would send.
+ */
+class ConsoleServerTest {
+  @TempDir private Path directory;
+  private ConsoleServer server;
+  private int port;
+
+  @BeforeEach
+  void start() {
+    Settings settings =
+        Settings.defaults()
+            .with(Setting.DIR, directory)
+            .with(Setting.NODES, "0=10.0.0.1,1=node-b.example")
+            .with(Setting.WATCHDOG_HOST, "10.0.0.3");
+    server =
+        ConsoleServer.start(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            Map.of("", settings),
+            List.of(new ShownPair("", settings, List.of(), " --config x")));
+    port = server.address().getPort();
+  }
+
+  @AfterEach
+  void end() {
+    server.close();
+  }
+
+  private String ask(String line, String host, String... headers) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      String request = line + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n";
+      request += String.join("\r\n", headers) + (headers.length > 0 ? "\r\n\r\n" : "\r\n");
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  void shouldShowThePageAndWhatItAsksFor() throws IOException {
+    String page = ask("GET /", "127.0.0.1:" + port);
+    assertTrue(page.startsWith("HTTP/1.1 200"), page);
+    assertTrue(
+        page.contains("connect-src 'self' http://10.0.0.1:" + port + " http://node-b"), page);
+    assertFalse(page.contains("src=\"http"), "it loads something from elsewhere");
+    assertTrue(ask("GET /plots.js", "localhost").contains("echarts"));
+    String status = ask("GET /status", "node-b.example:" + port);
+    assertTrue(status.contains("\"start\":\"systemctl start hotpair-node\""), status);
+    String metrics = ask("GET /metrics", "10.0.0.1");
+    assertTrue(metrics.contains("hotpair_cluster_nodes{cluster=\"hotpair\"} 2.0"), metrics);
+  }
+
+  @Test
+  void shouldLetPagesOfItsOwnPairReadAndNoOthers() throws IOException {
+    String origin = "http://10.0.0.3:" + port;
+    String own = ask("GET /status", "10.0.0.1", "Origin: " + origin);
+    assertTrue(
+        own.toLowerCase(Locale.ROOT).contains("access-control-allow-origin: " + origin), own);
+    String foreign = ask("GET /status", "10.0.0.1", "Origin: http://evil.example");
+    assertFalse(foreign.toLowerCase(Locale.ROOT).contains("access-control-allow-origin"), foreign);
+  }
+
+  @Test
+  void shouldRejectAnUnknownHostHeader() throws IOException {
+    String answer = ask("GET /status", "evil.example:" + port);
+    assertTrue(answer.startsWith("HTTP/1.1 403"), answer);
+    assertTrue(answer.contains("use this host's IP address"), answer);
+  }
+
+  @Test
+  void shouldRejectWritesAndUnknownPaths() throws IOException {
+    assertTrue(ask("POST /status", "localhost").startsWith("HTTP/1.1 405"));
+    assertTrue(ask("GET /../etc/passwd", "localhost").startsWith("HTTP/1.1 404"));
+  }
+
+  @Test
+  void shouldReportThatItHasFailed() throws IOException {
+    Settings noDirectory = Settings.defaults().with(Setting.DIR, "no\0name");
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (ConsoleServer failing = ConsoleServer.start(any, Map.of("", noDirectory), List.of())) {
+      port = failing.address().getPort();
+      String answer = ask("GET /status", "localhost");
+      assertTrue(answer.startsWith("HTTP/1.1 500"), answer);
+      assertTrue(answer.contains("this console has failed: "), answer);
+    }
+  }
+
+  @Test
+  void shouldReportWhichPortIsTaken() {
+    CommandException refused =
+        assertThrows(
+            CommandException.class,
+            () -> ConsoleServer.start(server.address(), Map.of(), List.of()));
+    assertEquals(
+        "the console cannot listen on " + server.address().getHostString() + " port " + port,
+        refused.getMessage().substring(0, refused.getMessage().indexOf(": ")));
+  }
+}

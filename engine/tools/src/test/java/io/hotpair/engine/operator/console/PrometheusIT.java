@@ -1,0 +1,127 @@
+package io.hotpair.engine.operator.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.testing.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a real Prometheus that scrapes the consoles and evaluates the shipped alert rules. */
+class PrometheusIT {
+  private static final Path MONITORING =
+      Path.of(System.getProperty("hotpair.home", "../.."))
+          .resolve("engine/dist/src/main/monitoring");
+  private static final Path RULES = MONITORING.resolve("alerts.yml");
+
+  @TempDir private Path directory;
+  private ShownSystem system;
+  private Process prometheus;
+
+  @BeforeEach
+  void start() throws IOException {
+    ShownSystem.assumePrograms("prometheus", "promtool", "curl");
+    system = new ShownSystem(directory);
+    system.startAll();
+    // Shorten the alerts' pending periods from minutes to a second.
+    String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 1s");
+    Files.writeString(directory.resolve("alerts.yml"), rules);
+    Files.writeString(
+        directory.resolve("prometheus.yml"),
+        """
+        global: {scrape_interval: 1s, evaluation_interval: 1s}
+        rule_files: [alerts.yml]
+        scrape_configs:
+          - job_name: hotpair
+            static_configs: [{targets: ["%s", "%s", "%s"]}]
+        """
+            .formatted(
+                system.address(ShownSystem.WATCHDOG), system.address("a"), system.address("b")));
+    prometheus =
+        system.view(
+            "prometheus",
+            "--config.file=" + directory.resolve("prometheus.yml"),
+            "--storage.tsdb.path=" + directory.resolve("tsdb"),
+            "--web.listen-address=127.0.0.1:9090");
+  }
+
+  @AfterEach
+  void end() throws InterruptedException {
+    if (prometheus != null) {
+      prometheus.destroyForcibly().waitFor();
+    }
+    if (system != null) {
+      system.close();
+    }
+  }
+
+  private String ask(String query) throws IOException {
+    return system.see("curl", "-sG", "127.0.0.1:9090/api/v1/query", "--data-urlencode", query);
+  }
+
+  private void awaitAnswer(String query, String part, boolean isThere)
+      throws IOException, InterruptedException {
+    Await.until(() -> ask(query), answer -> answer.contains(part) == isThere);
+  }
+
+  @Test
+  void shouldPageForAMissingStandbyAndForADeadCluster() throws Exception {
+    String serving = "query=hotpair:serving_nodes";
+    awaitAnswer(serving, ",\"2\"]", true);
+    String metrics = system.see("curl", "-s", "http://" + system.address("a") + "/metrics");
+    check(metrics, "metrics");
+    check("", "rules", RULES.toString());
+    String alert = "query=ALERTS{alertname=\"HotpairNoSpare\",alertstate=\"firing\"}";
+    assertTrue(!ask(alert).contains("HotpairNoSpare"), ask(alert));
+
+    system.kill("a");
+    awaitAnswer(alert, "HotpairNoSpare", true);
+    awaitAnswer(
+        "query=hotpair_node_role{role=\"primary\",process=\"node-1\"} == 1", "node-1", true);
+    awaitAnswer("query=hotpair_watchdog_failover_seconds_count", ",\"1\"]", true);
+    for (String shown : dashboard()) {
+      awaitAnswer("query=" + shown, "\"result\":[{", true);
+    }
+
+    system.start("a", "node");
+    awaitAnswer(serving, ",\"2\"]", true);
+    awaitAnswer(alert, "HotpairNoSpare", false);
+
+    for (String host : List.of(ShownSystem.WATCHDOG, "a", "b")) {
+      system.kill(host);
+    }
+    awaitAnswer("query=ALERTS{alertstate=\"firing\"}", "HotpairNobodyServes", true);
+  }
+
+  /** Returns the dashboard's queries, rewritten to match any cluster. */
+  private static List<String> dashboard() throws IOException {
+    String json = Files.readString(MONITORING.resolve("grafana.json"));
+    List<String> queries =
+        Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)+)\"")
+            .matcher(json)
+            .results()
+            .map(found -> found.group(1).replace("\\\"", "\"").replace("=\"$cluster\"", "=~\".+\""))
+            .toList();
+    assertTrue(queries.size() > 10, () -> "too few: " + queries);
+    return queries;
+  }
+
+  private static void check(String input, String... what) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("promtool", "check"));
+    command.addAll(List.of(what));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
+    process.getOutputStream().close();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), said);
+  }
+}

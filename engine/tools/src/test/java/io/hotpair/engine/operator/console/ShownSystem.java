@@ -1,0 +1,135 @@
+package io.hotpair.engine.operator.console;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.lab.harness.network.NetworkLab;
+import io.hotpair.testing.TestTimeouts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/**
+ * A cluster of real processes with a console on each host. Each host has its own network namespace,
+ * and an extra viewer host queries the consoles.
+ */
+final class ShownSystem implements AutoCloseable {
+  static final String WATCHDOG = "watchdog";
+  private static final String VIEWER = "viewer";
+  private static final int PORT = 8420;
+
+  private final Path directory;
+  private final NetworkLab lab;
+  private final Path file;
+  private final Map<String, Process> processes = new HashMap<>();
+
+  ShownSystem(Path directory) throws IOException {
+    this.directory = directory;
+    lab = NetworkLab.bridged(List.of(WATCHDOG, "a", "b", VIEWER));
+    file = directory.resolve("system.properties");
+    Files.write(
+        file,
+        List.of(
+            "system.name = shown",
+            "system.hosts = a=" + lab.address("a") + ", b=" + lab.address("b"),
+            "system.components = matching",
+            "component.matching.service = orderbook",
+            "hotpair.watchdog.host = " + lab.address(WATCHDOG),
+            "hotpair.idle = wait",
+            "hotpair.patience.floor.us = " + TestTimeouts.FAILURE_DETECTION_US,
+            "hotpair.dir = " + directory.resolve("data")));
+  }
+
+  /** Skips the test if a required program is not installed or a network lab cannot be created. */
+  static void assumePrograms(String... programs) {
+    assumeInstalled(programs);
+    NetworkLab.whyUnavailable().ifPresent(why -> assumeTrue(false, why));
+  }
+
+  static void assumeInstalled(String... programs) {
+    for (String program : programs) {
+      boolean isThere =
+          Stream.of(System.getenv("PATH").split(File.pathSeparator))
+              .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
+      assumeTrue(isThere, program + " is not installed");
+    }
+  }
+
+  void startAll() throws IOException {
+    start(WATCHDOG, WATCHDOG, "--create");
+    start("a", "node");
+    start("b", "node");
+    for (String host : List.of(WATCHDOG, "a", "b")) {
+      startConsole(host);
+    }
+  }
+
+  /** Starts a watchdog or a node on its own host. */
+  void start(String host, String command, String... options) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(command, "--system", file.toString()));
+    arguments.add("--set=hotpair.interface=" + lab.address(host));
+    if (!host.equals(WATCHDOG)) {
+      arguments.addAll(List.of("--host", host));
+    }
+    arguments.addAll(List.of(options));
+    startJava(host, host, arguments);
+  }
+
+  void startConsole(String host) throws IOException {
+    List<String> options =
+        List.of("--host", host, "--listen", lab.address(host), "--port", "" + PORT);
+    List<String> arguments = new ArrayList<>(List.of("console", "--system", file.toString()));
+    arguments.addAll(options);
+    startJava("console on " + host, host, arguments);
+  }
+
+  private void startJava(String name, String host, List<String> arguments) throws IOException {
+    Path javaHome = Path.of(System.getProperty("java.home"));
+    List<String> command = new ArrayList<>(lab.prefix(host));
+    command.addAll(JavaCommand.of(javaHome, List.of(), arguments.toArray(String[]::new)));
+    processes.put(
+        name,
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(directory.resolve(name + ".out").toFile()))
+            .start());
+  }
+
+  void kill(String name) throws InterruptedException {
+    processes.get(name).destroyForcibly().waitFor();
+  }
+
+  String address(String host) {
+    return lab.address(host) + ":" + PORT;
+  }
+
+  /** Starts a program on the viewer host. */
+  Process view(String... command) throws IOException {
+    List<String> words = new ArrayList<>(lab.prefix(VIEWER));
+    words.addAll(List.of(command));
+    return new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+  }
+
+  /** Runs a program on the viewer host, and returns its output. */
+  String see(String... command) throws IOException {
+    Process process = view(command);
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void close() throws InterruptedException {
+    for (Process process : processes.values()) {
+      process.destroyForcibly().waitFor();
+    }
+    CloseHelper.close(lab);
+  }
+}

@@ -1,0 +1,242 @@
+package io.hotpair.engine.operator.shadow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.internal.snapshot.JournalSource;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.snapshot.Snapshotter;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.process.ServiceJar;
+import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.replay.JournalMaker;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code hotpair shadow} on a recorded journal. */
+class ShadowCommandTest {
+  private static final Path SOURCE =
+      Path.of(System.getProperty("hotpair.home", "../.."))
+          .resolve("docs/tally/src/main/java/tally/TallyService.java");
+  private static final int COUNT = 3_000;
+
+  @TempDir private Path directory;
+
+  private Path recordTally() {
+    Path journal = directory.resolve("journal");
+    UnsafeBuffer number = new UnsafeBuffer(new byte[Long.BYTES]);
+    try (JournalMaker maker = JournalMaker.open(journal, 0)) {
+      maker.epoch().rules(ReplicatedState.RULES, 1).session(7);
+      for (int i = 1; i <= COUNT; i++) {
+        number.putLong(0, i);
+        maker.operation(7, i, number, Long.BYTES);
+      }
+    }
+    return journal;
+  }
+
+  /** Takes a snapshot of the tally at a record. */
+  private void snapshot(String jar, long sequence) {
+    Path journal = directory.resolve("journal");
+    SnapshotStore store = new SnapshotStore(journal);
+    store.prepare();
+    try (JournalMaker maker = JournalMaker.open(journal, 0)) {
+      new Snapshotter(
+              store,
+              new Recorded(maker.journal()),
+              ServiceKind.of(ServiceJar.TALLY, jar)::newService,
+              "test",
+              64,
+              Pacer.none(),
+              SystemNanoClock.INSTANCE)
+          .take(sequence);
+    }
+  }
+
+  /** A source that treats the whole journal as committed. */
+  private record Recorded(ChronicleJournal journal) implements JournalSource {
+    @Override
+    public long committed() {
+      return journal.lastSequence();
+    }
+
+    @Override
+    public long digest(long sequence) {
+      return NO_DIGEST;
+    }
+
+    @Override
+    public void forceUpTo(long sequence) {
+      journal.forceUpTo(sequence);
+    }
+  }
+
+  /** Builds the sample project's service with one text replacement, and returns the jar's path. */
+  private String changed(String from, String to) throws IOException {
+    String source = Files.readString(SOURCE);
+    assertTrue(source.contains(from), "the sample has changed: " + from);
+    Path place = Files.createTempDirectory(directory, "changed");
+    Path file = Files.writeString(place.resolve("TallyService.java"), source.replace(from, to));
+    return ServiceJar.of(place, file).toString();
+  }
+
+  private CommandRun shadow(String... options) throws IOException {
+    String[] all = new String[options.length + 2];
+    all[0] = "shadow";
+    all[1] = "--from=" + directory.resolve("journal");
+    System.arraycopy(options, 0, all, 2, options.length);
+    return CommandRun.of(all);
+  }
+
+  private void recordOrders(int rules) {
+    try (JournalMaker maker = JournalMaker.open(directory.resolve("journal"), 0);
+        OperationSource orders = FlowSources.generatedOrders(1, COUNT)) {
+      maker.epoch().rules(ReplicatedState.RULES, rules).session(1);
+      maker.operations(1, 1, orders);
+    }
+  }
+
+  @Test
+  void shouldListWhatNewerRulesWillChange() throws IOException {
+    recordOrders(1);
+    CommandRun run = shadow("--service=orderbook", "--rules=2");
+    assertEquals(1, run.exitCode(), run.toString());
+    assertTrue(run.out().contains("    < none"), "rules 1 have no outputs: " + run.out());
+    assertTrue(run.out().contains("    > stream "), run.out());
+  }
+
+  @Test
+  void shouldFindNothingBetweenABuildAndItself() throws IOException {
+    recordOrders(new OrderBookService().rulesVersion());
+    CommandRun run = shadow("--service=orderbook");
+    assertEquals(0, run.exitCode(), run.toString());
+    assertTrue(run.out().contains("up to record 3,003: nothing differs"), run.out());
+  }
+
+  @Test
+  void shouldNameTheFirstOperationWhoseResultDiffers() throws IOException {
+    recordTally();
+    String present = "--against=" + ServiceJar.tally(directory);
+    String jar = "--jar=" + changed("tally += ", "tally += tally == 3 ? 1 : ");
+    CommandRun run = shadow("--service=" + ServiceJar.TALLY, present, jar);
+    assertEquals(1, run.exitCode(), run.toString());
+    assertTrue(run.out().contains("first difference: record 6, operation "), run.out());
+    assertTrue(run.out().contains("2,998 differences"), run.out());
+  }
+
+  @Test
+  void shouldPassASkippedOperationToNeitherBuild() throws IOException {
+    try (JournalMaker maker = JournalMaker.open(recordTally(), 0)) {
+      maker.journal().storeSkips(new SkipTable(List.of(new Skip(1, 6))));
+    }
+    String present = "--against=" + ServiceJar.tally(directory);
+    String jar = "--jar=" + changed("tally += ", "tally += operation.sequence() == 6 ? 1 : ");
+
+    CommandRun run = shadow("--service=" + ServiceJar.TALLY, present, jar);
+
+    assertEquals(0, run.exitCode(), run.toString());
+  }
+
+  /** Orders at the same price must match oldest first. The new build matches the newest first. */
+  @Test
+  @Tag("slow")
+  void shouldDetectAChangeOfTimePriority() throws IOException {
+    recordOrders(new OrderBookService().rulesVersion());
+    String append =
+        """
+              orders.next(tail, order);
+              orders.previous(order, tail);
+              ends(level, head(level), order);
+        """;
+    String prepend =
+        """
+              orders.next(order, head(level));
+              orders.previous(head(level), order);
+              ends(level, order, tail);
+        """;
+    String present = "--against=" + ServiceJar.orderBook(directory, "Levels.java", "", "");
+    String jar = "--jar=" + ServiceJar.orderBook(directory, "Levels.java", append, prepend);
+    CommandRun run = shadow("--service=" + ServiceJar.ORDER_BOOK, present, jar);
+    assertEquals(1, run.exitCode(), run.toString());
+    assertTrue(run.out().contains("first difference: record 100, operation "), run.out());
+    // Orders 41 and 62 rest at the price at which that operation trades.
+    assertTrue(run.out().matches("(?s).*    < answer \\S*2900000000000000.*"), run.out());
+    assertTrue(run.out().matches("(?s).*    > answer \\S*3e00000000000000.*"), run.out());
+  }
+
+  @Test
+  void shouldFindWhatTheNewBuildDoesNotTakeFromASnapshot() throws IOException {
+    recordTally();
+    String jar = ServiceJar.tally(directory).toString();
+    snapshot(jar, 1_000);
+    String forgetful = changed("(buffer, offset, length) -> tally = ", "(buffer, offset, n) -> ");
+    CommandRun run =
+        shadow("--service=" + ServiceJar.TALLY, "--against=" + jar, "--jar=" + forgetful);
+    assertEquals(1, run.exitCode(), run.toString());
+    assertTrue(run.out().contains("both builds begin with the snapshot of record 1000"), run.out());
+    assertTrue(run.out().contains("first difference: record 1001, operation "), run.out());
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldReportWhereTheNewBuildWouldStopTheReplicas() throws IOException {
+    recordTally();
+    String present = "--against=" + ServiceJar.tally(directory);
+    String jar = "--jar=" + changed("tally += ", "tally += 1 / (tally - 6) * 0 + ");
+    CommandRun run = shadow("--service=" + ServiceJar.TALLY, present, jar);
+    assertEquals(1, run.exitCode(), run.toString());
+    assertTrue(run.err().contains("the new build throws at record 7, operation "), run.err());
+  }
+
+  @Test
+  void shouldContinueAfterTheNodeTruncatesUncommittedRecords() throws IOException {
+    Path journal = directory.resolve("journal");
+    ServiceKind tally = ServiceKind.of(ServiceJar.TALLY, ServiceJar.tally(directory).toString());
+    UnsafeBuffer number = new UnsafeBuffer(new byte[Long.BYTES]);
+    AtomicLong committed = new AtomicLong(50);
+    try (JournalMaker maker = JournalMaker.open(journal, 0)) {
+      maker.epoch().rules(ReplicatedState.RULES, 1).session(7);
+      for (int i = 1; i <= 100; i++) {
+        maker.operation(7, i, number, Long.BYTES);
+      }
+      Shadow.Plan plan =
+          new Shadow.Plan(journal, tally, tally, 64, -1, committed::get, Pacer.none());
+      try (Shadow shadow = new Shadow(plan, new PrintWriter(Writer.nullWriter()))) {
+        assertEquals(50, shadow.run(1_000));
+        maker.journal().cut(60);
+        maker.epoch();
+        for (int i = 58; i <= 100; i++) {
+          maker.operation(7, i, number, Long.BYTES);
+        }
+        committed.set(maker.journal().lastSequence());
+        assertEquals(committed.get() - 50, shadow.run(1_000));
+        assertEquals(0, shadow.differences());
+      }
+    }
+  }
+
+  @Test
+  void shouldReportThatNoNodeRuns() {
+    CommandRun run = CommandRun.of("shadow", "--set=hotpair.dir=" + directory);
+    assertEquals(1, run.exitCode(), run.toString());
+    assertTrue(run.err().contains("no node is running with the directory " + directory), run.err());
+  }
+}

@@ -1,0 +1,138 @@
+package io.hotpair.journal.directory;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.KeyValueFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The MEMBERSHIP file, which records a directory's cluster, register and last installed view. It
+ * distinguishes the directory that a member used from any other directory, and from an older copy
+ * of itself. Thread-safe.
+ */
+public final class Membership {
+  static final String FILE_NAME = "MEMBERSHIP";
+  private static final long FORMAT = 1;
+  private static final String VOLUME = "volume";
+  private static final String CLUSTER = "cluster";
+  private static final String REGISTER = "register";
+  private static final String VERSION = "version";
+
+  private final Path file;
+  private final long volumeId;
+  private volatile Kept kept;
+
+  private record Kept(long clusterId, long registerId, long version) {}
+
+  private Membership(Path file, long volumeId, Kept kept) {
+    this.file = file;
+    this.volumeId = volumeId;
+    this.kept = kept;
+  }
+
+  /**
+   * Reads a directory's membership. If the file is missing, it is created with a new volume id.
+   *
+   * @param directory the node's directory, which this process must have locked.
+   * @throws JournalException if the file cannot be read or written.
+   */
+  public static Membership open(Path directory) {
+    Path file = directory.resolve(FILE_NAME);
+    if (Files.exists(file)) {
+      KeyValueFile values = KeyValueFile.read(file);
+      values.requireFormat(FORMAT);
+      return new Membership(
+          file,
+          values.number(VOLUME),
+          new Kept(values.number(CLUSTER), values.number(REGISTER), values.number(VERSION)));
+    }
+    Membership made = new Membership(file, new SecureRandom().nextLong(), new Kept(0, 0, 0));
+    made.write(made.kept);
+    return made;
+  }
+
+  static boolean hasAdoptedView(Path directory) {
+    Path file = directory.resolve(FILE_NAME);
+    return Files.exists(file) && KeyValueFile.read(file).number(VERSION) > 0;
+  }
+
+  /**
+   * Clears the membership if the node was registered but never installed a view. The directory can
+   * then join any cluster.
+   */
+  public static void leaveIfUnused(Path directory) {
+    if (Files.exists(directory.resolve(FILE_NAME)) && !hasAdoptedView(directory)) {
+      open(directory).keep(0, 0, 0);
+    }
+  }
+
+  /**
+   * Stores the membership, and fsyncs it before returning.
+   *
+   * @param registerId the register that the node follows.
+   * @param version the version of the last view that the node installed.
+   * @throws JournalException if the disk fails.
+   */
+  public synchronized void keep(long clusterId, long registerId, long version) {
+    Kept next = new Kept(clusterId, registerId, version);
+    if (!next.equals(kept)) {
+      write(next);
+      kept = next;
+    }
+  }
+
+  private void write(Kept next) {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("format", Long.toString(FORMAT));
+    values.put(VOLUME, Long.toString(volumeId));
+    values.put(CLUSTER, Long.toString(next.clusterId));
+    values.put(REGISTER, Long.toString(next.registerId));
+    values.put(VERSION, Long.toString(next.version));
+    try {
+      DurableFiles.replace(file, KeyValueFile.format(values));
+    } catch (IOException e) {
+      throw new JournalException(file + " cannot be written: " + e, e);
+    }
+  }
+
+  /** Returns the node's directory. */
+  public Path directory() {
+    return file.getParent();
+  }
+
+  /**
+   * Returns the random id that the directory got when it was created. Copies of the directory have
+   * the same id.
+   */
+  public long volumeId() {
+    return volumeId;
+  }
+
+  /**
+   * Returns the id of the directory's cluster, or 0 if the directory has never joined a cluster.
+   */
+  public long clusterId() {
+    return kept.clusterId;
+  }
+
+  /**
+   * Returns the id of the register that the node follows, or 0 if the node has never joined a
+   * cluster.
+   */
+  public long registerId() {
+    return kept.registerId;
+  }
+
+  /**
+   * Returns the version of the last view that the node is known to have installed, or 0 if there is
+   * none.
+   */
+  public long version() {
+    return kept.version;
+  }
+}

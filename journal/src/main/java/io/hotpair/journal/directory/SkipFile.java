@@ -1,0 +1,63 @@
+package io.hotpair.journal.directory;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.manifest.BackupManifestCodec;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.record.SkipTable.Skip;
+import io.hotpair.journal.segment.SegmentStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * Stores a journal's {@link SkipTable}. The file is among the segments, so that it is set aside and
+ * restored atomically with them.
+ */
+public final class SkipFile {
+  private SkipFile() {}
+
+  private static Path path(Path journal) {
+    return journal.resolve(SegmentStore.DIRECTORY_NAME).resolve("SKIPS");
+  }
+
+  public static SkipTable read(Path journal) {
+    Path file = path(journal);
+    try {
+      return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (NoSuchFileException e) {
+      return SkipTable.NONE;
+    } catch (IOException | IllegalArgumentException e) {
+      throw JournalException.ofCorruption(file + " cannot be read: " + e, e);
+    }
+  }
+
+  public static void write(Path journal, SkipTable skips) throws IOException {
+    DurableFiles.replace(path(journal), format(skips));
+  }
+
+  private static SkipTable parse(String text) {
+    SkipTable skips =
+        new SkipTable(
+            text.lines()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> words.length == 3)
+                .map(words -> new Skip(Long.parseLong(words[1]), Long.parseLong(words[2])))
+                .toList());
+    if (!format(skips).equals(text)) {
+      throw new IllegalArgumentException("wrong checksum");
+    }
+    return skips;
+  }
+
+  private static String format(SkipTable skips) {
+    StringBuilder text = new StringBuilder();
+    for (Skip skip : skips.rows()) {
+      text.append("skip ").append(skip.epoch()).append(' ').append(skip.sequence()).append('\n');
+    }
+    byte[] body = text.toString().getBytes(StandardCharsets.ISO_8859_1);
+    return text + BackupManifestCodec.trailer(body, body.length);
+  }
+}

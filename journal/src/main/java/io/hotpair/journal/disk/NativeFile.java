@@ -1,0 +1,127 @@
+package io.hotpair.journal.disk;
+
+import com.sun.jna.LastErrorException;
+import com.sun.jna.Native;
+import com.sun.jna.Platform;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Set;
+
+/**
+ * A native file descriptor that supports fdatasync(2), sync_file_range(2) and posix_fadvise(2).
+ * Java does not expose the last two calls, and closes a channel if the fsyncing thread is
+ * interrupted.
+ *
+ * <p>Writing a range is much cheaper than an fsync, but does not guarantee durability. It neither
+ * commits the file system's journal nor flushes the disk's cache. This class requires 64-bit Linux
+ * and is not thread-safe.
+ */
+public final class NativeFile implements AutoCloseable {
+  private static final boolean IS_SUPPORTED = Platform.isLinux() && Platform.is64Bit();
+  private static final int READ_WRITE = 2;
+  private static final int CLOSE_ON_EXEC = 0x80000;
+
+  /** SYNC_FILE_RANGE_WAIT_BEFORE, SYNC_FILE_RANGE_WRITE and SYNC_FILE_RANGE_WAIT_AFTER. */
+  private static final int WRITE_AND_WAIT = 1 | 2 | 4;
+
+  private static final int DONT_NEED = 4;
+
+  /**
+   * EPERM, EINVAL, ESPIPE and ENOSYS. Sandboxes and some file systems return these errors, and none
+   * of them indicates a disk failure.
+   */
+  private static final Set<Integer> UNSUPPORTED_ERRORS = Set.of(1, 22, 29, 38);
+
+  static {
+    if (IS_SUPPORTED) {
+      Native.register("c");
+    }
+  }
+
+  private final int descriptor;
+
+  private NativeFile(int descriptor) {
+    this.descriptor = descriptor;
+  }
+
+  private static native int open(byte[] path, int flags) throws LastErrorException;
+
+  private static native int fdatasync(int file) throws LastErrorException;
+
+  private static native int sync_file_range(int file, long offset, long bytes, int flags)
+      throws LastErrorException;
+
+  private static native int posix_fadvise(int file, long offset, long bytes, int advice);
+
+  private static native int close(int file);
+
+  /** Returns whether this platform supports the native calls. */
+  public static boolean isSupported() {
+    return IS_SUPPORTED;
+  }
+
+  /** Opens an existing file. */
+  public static NativeFile open(Path path) throws IOException {
+    try {
+      return new NativeFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
+    } catch (LastErrorException e) {
+      throw new IOException("cannot open " + path + " for background writeback", e);
+    }
+  }
+
+  /** Returns a path as a C string. The path's URI preserves its exact bytes in any locale. */
+  private static byte[] nameOf(Path path) {
+    String escaped = path.toUri().getRawPath().replace("+", "%2B");
+    String name = URLDecoder.decode(escaped, StandardCharsets.ISO_8859_1);
+    return (name + '\0').getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /**
+   * Fsyncs the file's data.
+   *
+   * @throws IOException if any write to the file has failed since it was opened. Each failure is
+   *     reported only once.
+   */
+  public void force() throws IOException {
+    try {
+      fdatasync(descriptor);
+    } catch (LastErrorException e) {
+      throw new IOException("the disk reported a write error: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Writes back a range of the file and waits for completion. The range may extend past the end of
+   * the file.
+   *
+   * @return false if the system does not support this call.
+   * @throws IOException if a write has failed, as in {@link #force}.
+   */
+  public boolean write(long offset, long bytes) throws IOException {
+    try {
+      sync_file_range(descriptor, offset, bytes, WRITE_AND_WAIT);
+      return true;
+    } catch (LastErrorException e) {
+      if (UNSUPPORTED_ERRORS.contains(e.getErrorCode())) {
+        return false;
+      }
+      throw new IOException(
+          "cannot write " + bytes + " bytes from " + offset + " on: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Evicts a range from the page cache. Mapped pages, dirty pages and partial pages at either end
+   * are not evicted.
+   */
+  public void forget(long offset, long bytes) {
+    posix_fadvise(descriptor, offset, bytes, DONT_NEED);
+  }
+
+  @Override
+  public void close() {
+    close(descriptor);
+  }
+}

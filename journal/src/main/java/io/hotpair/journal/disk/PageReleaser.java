@@ -1,0 +1,43 @@
+package io.hotpair.journal.disk;
+
+import net.openhft.chronicle.bytes.BytesStore;
+
+/**
+ * Drops journal pages from this process's resident memory once they have been written or read. The
+ * process does not access those pages again, and the kernel keeps them in the page cache while it
+ * has room. Not thread-safe.
+ */
+public final class PageReleaser {
+  /**
+   * Pages are dropped in steps of this size, and this much stays resident before the current
+   * position. The step is small because the file is fsynced every second. Each page that is still
+   * resident slows that fsync and disturbs other cores.
+   */
+  public static final long STEP_BYTES = 128 << 10;
+
+  /** The start of the file stays resident, because Chronicle keeps accessing it. */
+  private static final long FIRST_BYTES = 1 << 20;
+
+  private volatile long releasedTo = FIRST_BYTES;
+
+  /**
+   * Returns the position up to which pages have been dropped, or Long.MAX_VALUE if none have been
+   * dropped. Thread-safe.
+   */
+  public long releasedTo() {
+    return releasedTo == FIRST_BYTES ? Long.MAX_VALUE : releasedTo;
+  }
+
+  /** Drops the pages before a position. The block must stay mapped during the call. */
+  public void leave(BytesStore<?, ?> block, long position) {
+    if (position - releasedTo < 2 * STEP_BYTES) {
+      return;
+    }
+    long from = Math.max(releasedTo, block.start());
+    long to = (position - STEP_BYTES) / MemoryAdvice.PAGE_BYTES * MemoryAdvice.PAGE_BYTES;
+    if (from < to && block.inside(from) && block.inside(to - 1)) {
+      MemoryAdvice.leave(block.addressForRead(from), to - from);
+      releasedTo = to;
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** File operations that know nothing of journals: fsync, locks and the page cache. */
+package io.hotpair.journal.disk;

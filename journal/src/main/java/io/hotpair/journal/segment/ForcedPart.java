@@ -1,0 +1,74 @@
+package io.hotpair.journal.segment;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordLayout;
+import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Reads the records of a segment that are known to be fsynced. These records are complete, so
+ * recovery does not scan them all. Epochs only increase, so recovery finds the epoch boundaries by
+ * binary search and then scans the rest of the segment. Not thread-safe.
+ */
+final class ForcedPart implements AutoCloseable {
+  private final Path segment;
+  private final SegmentTailer tailer;
+  private final long first;
+  private final UnsafeBuffer frame = new UnsafeBuffer(new byte[RecordLayout.PAYLOAD_OFFSET]);
+  private final RecordFlyweight record = new RecordFlyweight();
+
+  ForcedPart(Path segment, long firstSequence) {
+    this.segment = segment;
+    tailer = new SegmentTailer(segment, firstSequence);
+    first = firstSequence;
+  }
+
+  /** Adds the epochs of all records up to the given record to a table. */
+  void addTo(EpochTable epochs, long lastSequence) {
+    long lastEpoch = epochOf(lastSequence);
+    while (epochs.lastEpoch() < lastEpoch) {
+      long low = first;
+      long high = lastSequence;
+      while (low < high) {
+        long middle = (low + high) >>> 1;
+        if (epochOf(middle) > epochs.lastEpoch()) {
+          high = middle;
+        } else {
+          low = middle + 1;
+        }
+      }
+      epochs.restore(epochOf(low), low);
+    }
+    epochs.restoreEnd(lastSequence);
+  }
+
+  private long epochOf(long sequence) {
+    return at(sequence).epoch();
+  }
+
+  private RecordFlyweight at(long sequence) {
+    int length = tailer.seek(sequence) ? tailer.read(frame) : -1;
+    boolean isThere =
+        length >= 0
+            && record.wrap(frame, 0, length).verify() == RecordCheck.OK
+            && record.sequence() == sequence;
+    if (!isThere) {
+      throw JournalException.ofDamage(sequence, segment, "the segment ends before it", null);
+    }
+    return record;
+  }
+
+  /** Returns the position in the data file of the entry that holds a record. */
+  long positionOf(long sequence) {
+    at(sequence);
+    return tailer.position();
+  }
+
+  @Override
+  public void close() {
+    tailer.close();
+  }
+}

@@ -1,0 +1,95 @@
+package io.hotpair.journal.segment;
+
+import io.hotpair.journal.disk.NativeFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.agrona.CloseHelper;
+
+/**
+ * Fsyncs a segment's data file and maintains its {@link ForcedMark}. Thread-safe.
+ *
+ * <p>One descriptor stays open from before the first append until after the last fsync. The kernel
+ * reports a failed write once to each open descriptor, and then treats the page as clean. A
+ * descriptor that is opened later would never see the error.
+ */
+public final class SegmentFile implements AutoCloseable {
+  private final WriteErrors errors;
+  private final ForcedMark forced;
+
+  /** Used on Linux. Unlike a FileChannel, this file is not closed by an interrupt. */
+  private final NativeFile file;
+
+  /** Used on other platforms. */
+  private final FileChannel channel;
+
+  private boolean isClosed;
+
+  private SegmentFile(WriteErrors errors, ForcedMark forced, NativeFile file, FileChannel channel) {
+    this.errors = errors;
+    this.forced = forced;
+    this.file = file;
+    this.channel = channel;
+  }
+
+  /** Opens a segment's data file and mark. No files are left open if this fails. */
+  static SegmentFile open(Path segment, WriteErrors errors) throws IOException {
+    Path data = SegmentQueues.dataFile(segment);
+    ForcedMark forced = ForcedMark.open(segment);
+    try {
+      return NativeFile.isSupported()
+          ? new SegmentFile(errors, forced, NativeFile.open(data), null)
+          : new SegmentFile(errors, forced, null, FileChannel.open(data, StandardOpenOption.WRITE));
+    } catch (IOException e) {
+      forced.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Fsyncs the file and raises the mark.
+   *
+   * @param sequence the last record that is known to be in the file.
+   * @return false if the file is already closed. Its records have then been either fsynced or
+   *     superseded.
+   * @throws IOException if the fsync fails, or if an earlier write to this journal failed.
+   */
+  public synchronized boolean force(long sequence) throws IOException {
+    if (isClosed) {
+      return false;
+    }
+    errors.requireNone();
+    try {
+      if (file != null) {
+        file.force();
+      } else {
+        channel.force(false);
+      }
+    } catch (IOException e) {
+      throw errors.onError(e);
+    }
+    forced.raise(sequence);
+    return true;
+  }
+
+  /**
+   * Writes back a range of the file (see {@link NativeFile#write}). Returns immediately if the file
+   * is closed.
+   */
+  public synchronized boolean write(long offset, long bytes) throws IOException {
+    try {
+      return isClosed || file.write(offset, bytes);
+    } catch (IOException e) {
+      throw errors.onError(e);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (!isClosed) {
+      isClosed = true;
+      CloseHelper.closeAll(forced, file, channel);
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotpair.journal.segment;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Maps sequence numbers to segments. A segment holds the records from its first sequence number
+ * until the next segment begins. Where segments overlap, the higher ordinal wins. A base segment
+ * supersedes all earlier segments. Immutable.
+ */
+public final class SegmentMap {
+  private final List<SegmentId> effective = new ArrayList<>();
+  private final List<SegmentId> superseded = new ArrayList<>();
+  private final long lastOrdinal;
+
+  public SegmentMap(List<SegmentId> segments) {
+    List<SegmentId> descending =
+        segments.stream().sorted(Comparator.comparingLong(SegmentId::ordinal).reversed()).toList();
+    long bound = Long.MAX_VALUE;
+    boolean isBaseFound = false;
+    for (SegmentId segment : descending) {
+      if (!isBaseFound && segment.firstSequence() < bound) {
+        bound = segment.firstSequence();
+        effective.add(0, segment);
+      } else {
+        superseded.add(0, segment);
+      }
+      isBaseFound |= segment.isBase();
+    }
+    lastOrdinal = descending.isEmpty() ? 0 : descending.get(0).ordinal();
+  }
+
+  /** Returns a copy with one more segment, and without the segments that are then superseded. */
+  public SegmentMap with(SegmentId segment) {
+    List<SegmentId> segments = new ArrayList<>(effective);
+    segments.add(segment);
+    return new SegmentMap(new SegmentMap(segments).effective);
+  }
+
+  /** Returns a copy without the given segments. */
+  public SegmentMap without(List<SegmentId> segments) {
+    List<SegmentId> left = new ArrayList<>(effective);
+    left.removeAll(segments);
+    return new SegmentMap(left);
+  }
+
+  /** Returns the oldest segments that contain no record after the given sequence number. */
+  public List<SegmentId> segmentsUpTo(long sequence) {
+    return effective.stream().filter(segment -> end(segment) <= sequence).toList();
+  }
+
+  public boolean isEmpty() {
+    return effective.isEmpty();
+  }
+
+  /** Returns the segments that are not superseded, in order. */
+  public List<SegmentId> effective() {
+    return List.copyOf(effective);
+  }
+
+  /**
+   * Returns the superseded segments, oldest first. A segment is superseded if a later segment
+   * begins at or before its first record. Remove them in this order, because removing a base
+   * segment first would revive older segments.
+   */
+  public List<SegmentId> superseded() {
+    return List.copyOf(superseded);
+  }
+
+  public SegmentId last() {
+    return effective.get(effective.size() - 1);
+  }
+
+  public long lastOrdinal() {
+    return lastOrdinal;
+  }
+
+  public long firstSequence() {
+    return effective.isEmpty() ? 1 : effective.get(0).firstSequence();
+  }
+
+  /** Returns the segment that holds a record, or null if the record precedes the first segment. */
+  public SegmentId holding(long sequence) {
+    for (int i = effective.size() - 1; i >= 0; i--) {
+      if (effective.get(i).firstSequence() <= sequence) {
+        return effective.get(i);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the last sequence number that a segment may hold, or Long.MAX_VALUE for the last
+   * segment.
+   */
+  public long end(SegmentId segment) {
+    int index = effective.indexOf(segment);
+    return index == effective.size() - 1
+        ? Long.MAX_VALUE
+        : effective.get(index + 1).firstSequence() - 1;
+  }
+
+  /**
+   * Returns the lowest first sequence number among the segments after an ordinal, or Long.MAX_VALUE
+   * if there are none.
+   */
+  public long leastFirstSequenceAfter(long ordinal) {
+    long least = Long.MAX_VALUE;
+    for (SegmentId segment : effective) {
+      if (segment.ordinal() > ordinal) {
+        least = Math.min(least, segment.firstSequence());
+      }
+    }
+    return least;
+  }
+}

@@ -1,0 +1,119 @@
+package io.hotpair.journal.segment;
+
+import io.hotpair.journal.JournalException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import net.openhft.chronicle.core.time.TimeProvider;
+import net.openhft.chronicle.queue.ChronicleQueue;
+import net.openhft.chronicle.queue.RollCycle;
+import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
+import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
+import net.openhft.chronicle.queue.rollcycles.SparseRollCycles;
+
+/**
+ * Configures Chronicle Queue for the journal. Each segment is one queue. The queue's clock never
+ * advances, so the queue never rolls and has only one file. Entry i of that file is the segment's
+ * first record plus i, unless the segment has packs ({@link PackedEntries}).
+ */
+public final class SegmentQueues {
+  /**
+   * Allows 2^34 entries and indexes every 1024th. Writes are cheap, and a seek scans at most 1023
+   * entries.
+   */
+  private static final RollCycle ROLL_CYCLE = SparseRollCycles.LARGE_HOURLY_SPARSE;
+
+  /** The maximum number of records in a segment. */
+  public static final long MAX_RECORDS = ROLL_CYCLE.maxMessagesPerCycle();
+
+  /** The number of entries between two entries that a tailer reaches without a scan. */
+  static final int INDEX_SPACING = ROLL_CYCLE.defaultIndexSpacing();
+
+  private static final TimeProvider NO_TIME = () -> 0L;
+
+  static {
+    // Chronicle reads these properties once. Without them, it starts one thread that polls the
+    // disk, and another that unmaps files some time after they are closed.
+    setDefault("chronicle.disk.monitor.disable", "true");
+    setDefault("background.releaser", "false");
+    setDefault("chronicle.analytics.disable", "true");
+    setDefault("chronicle.announcer.disable", "true");
+  }
+
+  private SegmentQueues() {}
+
+  private static void setDefault(String key, String value) {
+    if (System.getProperty(key) == null) {
+      System.setProperty(key, value);
+    }
+  }
+
+  static ChronicleQueue writable(Path segment, int blockBytes) {
+    QueueMetadata.check(segment, true);
+    return builder(segment.toFile(), blockBytes).build();
+  }
+
+  static ChronicleQueue readOnly(Path segment, int blockBytes) {
+    QueueMetadata.check(segment, false);
+    return builder(new ExistingDirectory(segment), blockBytes).readOnly(true).build();
+  }
+
+  static long index(long entry) {
+    return ROLL_CYCLE.toIndex(0, entry);
+  }
+
+  /** Returns how many bytes Chronicle maps beyond the end of a block. */
+  static int overlapBytes(int blockBytes) {
+    return blockBytes / 4;
+  }
+
+  /**
+   * Returns the maximum record length. A record must fit in the overlap, because it may begin at
+   * the very end of a block.
+   */
+  public static int maxRecordLength(int blockBytes) {
+    return overlapBytes(blockBytes) - 64;
+  }
+
+  /** Returns the file that holds a segment's records. */
+  public static Path dataFile(Path segment) throws IOException {
+    try (Stream<Path> files = Files.list(segment)) {
+      List<Path> data =
+          files.filter(f -> f.toString().endsWith(SingleChronicleQueue.SUFFIX)).toList();
+      if (data.size() != 1) {
+        throw JournalException.ofCorruption(
+            segment + " has " + data.size() + " data files instead of one: restore it from a copy",
+            null);
+      }
+      return data.get(0);
+    }
+  }
+
+  private static SingleChronicleQueueBuilder builder(File segment, int blockBytes) {
+    return SingleChronicleQueueBuilder.single(segment)
+        .rollCycle(ROLL_CYCLE)
+        .timeProvider(NO_TIME)
+        .blockSize(blockBytes)
+        .checkInterrupts(false);
+  }
+
+  /**
+   * A directory that refuses to be created. Chronicle creates a missing directory even for a
+   * read-only queue, so a reader could otherwise recreate a segment that the node has just removed.
+   */
+  private static final class ExistingDirectory extends File {
+    private static final long serialVersionUID = 1L;
+
+    ExistingDirectory(Path segment) {
+      super(segment.toString());
+    }
+
+    @Override
+    public boolean mkdirs() {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.hotpair.journal.segment;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.PageReleaser;
+import io.hotpair.journal.record.OutputPackLayout;
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.RecordCheck;
+import java.io.IOException;
+import java.nio.file.Path;
+import net.openhft.chronicle.bytes.Bytes;
+import net.openhft.chronicle.queue.ChronicleQueue;
+import net.openhft.chronicle.queue.ExcerptTailer;
+import net.openhft.chronicle.wire.DocumentContext;
+import org.agrona.BitUtil;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Reads one segment and copies out each record. The tailer has its own mappings, so no other thread
+ * can unmap the memory that it reads. Not thread-safe.
+ */
+public final class SegmentTailer implements AutoCloseable {
+  private final Path segment;
+  private final int maxRecordLength;
+  private final ChronicleQueue queue;
+  private final ExcerptTailer tailer;
+  private final PageReleaser pageReleaser = new PageReleaser();
+  private final UnsafeBuffer source = new UnsafeBuffer(0, 0);
+  private final long firstSequence;
+  private final PackedEntries entries;
+
+  /** The pack that is being read. Null until the first pack, since only output logs have packs. */
+  private OutputPackReader pack;
+
+  /** The record of the last seek. A pack may have earlier records, which are then skipped. */
+  private long wanted;
+
+  private long position;
+
+  SegmentTailer(Path segment, long firstSequence) {
+    this.segment = segment;
+    this.firstSequence = firstSequence;
+    int blockBytes = SegmentHeader.read(segment).blockBytes();
+    maxRecordLength = SegmentQueues.maxRecordLength(blockBytes);
+    queue = SegmentQueues.readOnly(segment, blockBytes);
+    try {
+      tailer = queue.createTailer();
+    } catch (Throwable e) {
+      CloseHelper.quietClose(queue);
+      throw e;
+    }
+    tailer.singleThreadedCheckDisabled(true);
+    entries = new PackedEntries(tailer, firstSequence, maxRecordLength);
+  }
+
+  /**
+   * Positions the tailer before a record, and opens the data file if necessary. Returns false if
+   * the record does not exist.
+   */
+  boolean seek(long sequence) {
+    wanted = sequence;
+    if (pack != null) {
+      pack.clear();
+    }
+    boolean isThere = false;
+    try {
+      isThere = pack != null ? entries.seek(sequence) : seekUnlessPacked(sequence);
+      return isThere;
+    } finally {
+      if (!isThere) {
+        removeGhost();
+      }
+    }
+  }
+
+  /** Assumes one entry for each record, and searches only if that fails in an output log. */
+  private boolean seekUnlessPacked(long sequence) {
+    if (entries.moveTo(sequence - firstSequence)) {
+      long first = entries.peek();
+      return first == sequence || first == PackedEntries.UNKNOWN || entries.seek(sequence);
+    }
+    return entries.moveTo(0) && entries.peek() != PackedEntries.UNKNOWN && entries.seek(sequence);
+  }
+
+  /**
+   * Removes the empty file that Chronicle creates if the node deleted the segment just before it
+   * was opened.
+   */
+  private void removeGhost() {
+    try {
+      GhostSegment.remove(segment);
+    } catch (IOException e) {
+      throw new JournalException(segment + " cannot be read: " + e, e);
+    }
+  }
+
+  /**
+   * Copies the next record to the start of a buffer. Returns the record's length, or -1 if there is
+   * no record.
+   */
+  int read(UnsafeBuffer frame) {
+    if (pack == null || !pack.hasNext()) {
+      int length = readEntry(frame);
+      if (!OutputPackLayout.isPack(frame, 0, length)) {
+        return length;
+      }
+      pack = pack == null ? new OutputPackReader() : pack;
+      RecordCheck check = pack.load(frame, 0, length);
+      if (check != RecordCheck.OK) {
+        throw new IllegalStateException(check + " in the pack at byte " + position);
+      }
+      pack.skipTo(wanted);
+    }
+    if (!pack.next()) {
+      throw new IllegalStateException("the pack at byte " + position + " is malformed");
+    }
+    ensureCapacity(frame, pack.recordLength());
+    frame.putBytes(0, pack.record(), 0, pack.recordLength());
+    return pack.recordLength();
+  }
+
+  private static void ensureCapacity(UnsafeBuffer frame, int length) {
+    if (length > frame.capacity()) {
+      frame.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
+    }
+  }
+
+  private int readEntry(UnsafeBuffer frame) {
+    try (DocumentContext entry = tailer.readingDocument()) {
+      if (!entry.isPresent()) {
+        return -1;
+      }
+      Bytes<?> bytes = entry.wire().bytes();
+      position = bytes.readPosition() - Integer.BYTES;
+      int length = (int) bytes.readRemaining();
+      // No checksum covers the length, and the copy below reads raw memory.
+      if (length > maxRecordLength) {
+        throw new IllegalStateException(
+            "the entry at byte " + position + " states a length of " + length + " bytes");
+      }
+      ensureCapacity(frame, length);
+      source.wrap(bytes.addressForRead(bytes.readPosition()), length);
+      source.getBytes(0, frame.byteArray(), 0, length);
+      pageReleaser.leave(bytes.bytesStore(), bytes.readPosition());
+      return length;
+    }
+  }
+
+  /** Returns the file position of the last entry that was read, starting at its length word. */
+  long position() {
+    return position;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(tailer::close, queue::close);
+  }
+}

@@ -1,0 +1,435 @@
+package io.hotpair.journal.writer;
+
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.segment.ForcedMark;
+import io.hotpair.journal.segment.SegmentAppender;
+import io.hotpair.journal.segment.SegmentFile;
+import io.hotpair.journal.segment.SegmentHeader;
+import io.hotpair.journal.segment.SegmentId;
+import io.hotpair.journal.segment.SegmentMap;
+import io.hotpair.journal.segment.SegmentStore;
+import io.hotpair.journal.segment.SegmentTailer;
+import io.hotpair.journal.segment.SegmentView;
+import io.hotpair.journal.segment.WriteErrors;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+/**
+ * Manages the segments of an open journal: the segment map and the active segment. Use it only on
+ * the owner thread, unless a method states otherwise.
+ */
+public final class WritableSegments implements AutoCloseable {
+  private final SegmentStore store;
+  private final int blockBytes;
+  private final FreeSpace space;
+  private final String bootId = SegmentHeader.currentBootId();
+  private final AtomicReference<SegmentMap> map;
+  private final SegmentPruner pruner;
+  private final SpareSlot spare;
+  private final WriteErrors errors;
+  private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
+  private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
+  private final ReentrantLock removal = new ReentrantLock();
+  private volatile boolean isRemovalDue;
+  private volatile boolean isMaintained;
+  private volatile boolean isClosed;
+  private volatile SegmentAppender appender;
+  private volatile Exception preallocationFailure;
+
+  /** A former active segment. Its file stays open until it has been fsynced. */
+  private record Unforced(SegmentId segment, SegmentFile file) {}
+
+  public WritableSegments(
+      SegmentStore store,
+      SegmentMap found,
+      int blockBytes,
+      long minFreeBytes,
+      Path archive,
+      WriteErrors errors)
+      throws IOException {
+    this.store = store;
+    map = new AtomicReference<>(found);
+    pruner = new SegmentPruner(store, archive);
+    this.blockBytes = blockBytes;
+    space = FreeSpace.of(store.journalDirectory(), minFreeBytes);
+    this.errors = errors;
+    spare = new SpareSlot(store, space, errors);
+  }
+
+  /** Fsyncs the existing segments that are not known to be fsynced, when the journal is opened. */
+  void forceFound(long lastSequence) throws IOException {
+    for (SegmentId segment : map.get().effective()) {
+      long end = Math.min(map.get().end(segment), lastSequence);
+      Path path = store.path(segment);
+      if (segment.firstSequence() <= end && ForcedMark.read(path) < end) {
+        DurableFiles.forceTree(path);
+        raiseMark(path, end);
+      }
+    }
+    store.forceNames();
+  }
+
+  /**
+   * Creates a new active segment. Its first sequence number truncates any later records in older
+   * segments.
+   *
+   * @param epochs the epochs of the records to keep.
+   * @param lastSequence the last record to keep.
+   */
+  void begin(EpochTable epochs, long lastSequence) throws IOException {
+    SegmentAppender former = appender;
+    if (former != null) {
+      force(lastSequence);
+    }
+    SegmentId next = create(epochs, lastSequence, false);
+    map.updateAndGet(now -> now.with(next));
+    CloseHelper.close(former);
+    isRemovalDue = true;
+    removeSuperseded();
+  }
+
+  /**
+   * Rolls to the spare segment if it fits, and leaves fsyncing and closing the old segment to
+   * {@link #maintain}. Otherwise falls back to {@link #begin}.
+   */
+  void roll(EpochTable epochs, long lastSequence) throws IOException {
+    if (isNextReady(epochs, lastSequence)) {
+      switchTo(nextId(epochs, lastSequence, false), epochs);
+    } else {
+      begin(epochs, lastSequence);
+    }
+  }
+
+  /** Returns whether a roll after this record could complete without waiting for the disk. */
+  boolean isNextReady(EpochTable epochs, long lastSequence) {
+    return spare.fits(nextId(epochs, lastSequence, false), epochs) && unforced.get().isEmpty();
+  }
+
+  /**
+   * Truncates the journal by starting a new segment after the given record. The truncation itself
+   * is one rename, and any later fsync makes that rename durable first.
+   *
+   * <p>Fsyncing the old segment and removing superseded segments are deferred. Either can take
+   * seconds, and the owner thread must not stall for that long.
+   */
+  void cut(EpochTable epochs, long lastSequence) throws IOException {
+    if (!isMaintained) {
+      // There is no maintenance thread, so finish the work that the previous truncation deferred.
+      closeLeft();
+      forceBefore();
+    }
+    removeSuperseded();
+    switchTo(nextId(epochs, lastSequence, false), epochs);
+    isRemovalDue = true;
+  }
+
+  private SegmentId nextId(EpochTable epochs, long lastSequence, boolean isBase) {
+    long ordinal = map.get().lastOrdinal() + 1;
+    return new SegmentId(ordinal, epochs.lastEpoch(), lastSequence + 1, isBase);
+  }
+
+  private void switchTo(SegmentId next, EpochTable epochs) throws IOException {
+    SegmentId before = map.get().last();
+    SegmentHeader header = new SegmentHeader(blockBytes, bootId, epochs);
+    SegmentAppender made = spare.activate(next, header);
+    if (made == null) {
+      store.create(next, header);
+      made = SegmentAppender.open(store.path(next), blockBytes, space, errors);
+    }
+    // Queue the old segment before updating the map. A thread that fsyncs the new segment then sees
+    // what it must fsync first.
+    SegmentAppender former = appender;
+    unforced.updateAndGet(list -> append(list, new Unforced(before, former.file())));
+    left.add(former::leave);
+    appender = made;
+    map.updateAndGet(now -> now.with(next));
+  }
+
+  private static List<Unforced> append(List<Unforced> list, Unforced segment) {
+    List<Unforced> longer = new ArrayList<>(list);
+    longer.add(segment);
+    return List.copyOf(longer);
+  }
+
+  /**
+   * Closes and fsyncs old segments, removes superseded segments, and creates the spare segment. Any
+   * thread may call this, but only one at a time.
+   *
+   * @param epochs the epochs of the records so far. Each epoch change produces a new object.
+   * @param nextFirst the first record of the next segment.
+   * @param isNear true if the next segment is needed soon. Otherwise any spare is kept, for use by
+   *     a truncation.
+   */
+  void maintain(EpochTable epochs, long nextFirst, boolean isNear) throws IOException {
+    isMaintained = true;
+    closeLeft();
+    forceBefore();
+    removeSuperseded();
+    space.require();
+    if (epochs.size() == 0 || epochs.lastSequence() >= nextFirst) {
+      return; // there is no record yet, or the journal has already rolled
+    }
+    EpochTable table = epochs.copy();
+    table.restoreEnd(nextFirst - 1);
+    SegmentId next = nextId(table, nextFirst - 1, false);
+    try {
+      spare.make(next, new SegmentHeader(blockBytes, bootId, table), isNear);
+      preallocationFailure = null;
+    } catch (IOException | RuntimeException e) {
+      preallocationFailure = e; // no record is affected, and the next call tries again
+    }
+  }
+
+  /** Returns why the spare segment could not be created, or null. Thread-safe. */
+  Exception preallocationFailure() {
+    return preallocationFailure;
+  }
+
+  /** Returns the segments and their sizes, oldest first. Thread-safe. */
+  List<SegmentUsage> usage(long lastSequence) {
+    SegmentMap now = map.get();
+    List<SegmentUsage> usage = new ArrayList<>();
+    for (SegmentId segment : now.effective()) {
+      // If a truncation has just removed the segment, the listing is null or the lengths are 0.
+      File[] files = store.path(segment).toFile().listFiles();
+      long bytes = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+      long last = segment.equals(now.last()) ? lastSequence : now.end(segment);
+      usage.add(new SegmentUsage(segment.firstSequence(), last, bytes));
+    }
+    return usage;
+  }
+
+  /** Closes old appenders, and the tailers that cursors have released. */
+  private void closeLeft() {
+    AutoCloseable next = left.poll();
+    while (next != null) {
+      CloseHelper.close(next);
+      next = left.poll();
+    }
+  }
+
+  /** Removes the segments that a truncation or a reset has superseded. */
+  void removeSuperseded() throws IOException {
+    if (!isRemovalDue || !removal.tryLock()) {
+      return; // nothing is due, or another thread is removing segments
+    }
+    try {
+      removeSupersededLocked();
+    } finally {
+      removal.unlock();
+    }
+  }
+
+  private void removeSupersededLocked() throws IOException {
+    if (isRemovalDue) {
+      isRemovalDue = false;
+      List<SegmentId> superseded = new ArrayList<>(store.list().superseded());
+      // Leave the segments of a concurrent truncation for the next call. The map must change before
+      // a cursor can find a segment missing.
+      superseded.removeAll(map.get().effective());
+      // The superseding segment must be durable before the old segments are removed.
+      store.forceNames();
+      store.remove(superseded);
+    }
+  }
+
+  /** Fsyncs the old segments whose fsync was deferred by a roll or a truncation. */
+  private void forceBefore() throws IOException {
+    List<Unforced> before = unforced.get();
+    if (before.isEmpty()) {
+      return;
+    }
+    SegmentMap now = map.get();
+    List<Unforced> done = new ArrayList<>();
+    for (Unforced one : before) {
+      // If the map does not show the segment's successor yet, leave the segment for the next call.
+      if (!one.segment().equals(now.last())) {
+        if (now.effective().contains(one.segment())) {
+          one.file().force(now.end(one.segment()));
+        }
+        done.add(one);
+      }
+    }
+    store.forceNames();
+    unforced.updateAndGet(list -> list.stream().filter(one -> !done.contains(one)).toList());
+    done.forEach(one -> one.file().close());
+  }
+
+  private static void raiseMark(Path segment, long sequence) throws IOException {
+    try (ForcedMark mark = ForcedMark.open(segment)) {
+      mark.raise(sequence);
+    }
+  }
+
+  /**
+   * Starts a base segment, which supersedes all earlier segments because a snapshot covers their
+   * records.
+   *
+   * @param history the epochs of the records that the snapshot covers.
+   */
+  void beginBase(EpochTable history) throws IOException {
+    unforced.getAndSet(List.of()).forEach(one -> one.file().close());
+    SegmentAppender former = appender;
+    SegmentId next = create(history, history.lastSequence(), true);
+    map.set(new SegmentMap(List.of(next)));
+    former.close();
+    isRemovalDue = true;
+    removeSuperseded();
+  }
+
+  private SegmentId create(EpochTable epochs, long lastSequence, boolean isBase)
+      throws IOException {
+    SegmentId next = nextId(epochs, lastSequence, isBase);
+    store.create(next, new SegmentHeader(blockBytes, bootId, epochs));
+    appender = SegmentAppender.open(store.path(next), blockBytes, space, errors);
+    return next;
+  }
+
+  /** Fsyncs up to a record. Any thread may call this while the owner thread appends. */
+  void forceUpTo(long sequence) throws IOException {
+    while (!tryForce(map.get(), sequence)) {
+      Thread.onSpinWait();
+    }
+  }
+
+  /** Fsyncs all records appended so far, and returns the last sequence number. Thread-safe. */
+  long forceAppended(LongSupplier lastSequence) throws IOException {
+    while (true) {
+      SegmentMap now = map.get();
+      long sequence = lastSequence.getAsLong();
+      // An unchanged map proves that the record is in the last segment and was not replaced by a
+      // truncation. A mark beyond the segment's records would make a later loss look like
+      // corruption.
+      if (map.get() == now && tryForce(now, sequence)) {
+        return sequence;
+      }
+      Thread.onSpinWait();
+    }
+  }
+
+  /**
+   * Fsyncs up to a record. Returns false if the segments changed meanwhile, in which case the
+   * caller must retry.
+   */
+  private boolean tryForce(SegmentMap now, long sequence) throws IOException {
+    SegmentId last = now.last();
+    forceBefore();
+    if (last.firstSequence() > sequence) {
+      return true;
+    }
+    SegmentAppender current = appender;
+    // The owner thread may be in the middle of a roll.
+    boolean isSame = current.dataPath().startsWith(store.path(last));
+    if (isSame && current.file().force(sequence)) {
+      return true;
+    }
+    if (isClosed) {
+      throw new IOException("it is closed");
+    }
+    return false;
+  }
+
+  /**
+   * Removes the segments that contain no record after the given record. Do not call this on the
+   * owner thread.
+   */
+  void prune(long upToSequence) throws IOException {
+    removal.lock();
+    try {
+      pruner.resume();
+      List<SegmentId> gone = map.get().segmentsUpTo(upToSequence);
+      if (!gone.isEmpty()) {
+        forceBefore(); // an archived segment must be complete on disk
+        // Remove superseded segments first. Pruning the segment that supersedes them would revive
+        // them.
+        removeSupersededLocked();
+        // Update the map first, so that a cursor that finds a segment missing also sees a changed
+        // map.
+        map.updateAndGet(now -> now.without(gone));
+        pruner.dispose(gone);
+      }
+    } finally {
+      removal.unlock();
+    }
+  }
+
+  void append(DirectBuffer buffer, int offset, int length) {
+    appender.append(buffer, offset, length);
+  }
+
+  void force(long lastSequence) throws IOException {
+    forceBefore();
+    appender.file().force(lastSequence);
+  }
+
+  /** Returns the current segment map. Thread-safe. */
+  SegmentMap map() {
+    return map.get();
+  }
+
+  /** Returns the free-space guard of the journal's disk. Thread-safe. */
+  FreeSpace space() {
+    return space;
+  }
+
+  /** Returns the appender of the active segment. Thread-safe. */
+  SegmentAppender appender() {
+    return appender;
+  }
+
+  /** Returns a view for cursors that ends at the supplied sequence number. */
+  SegmentView view(LongSupplier lastSequence) {
+    return new SegmentView() {
+      @Override
+      public long lastSequence() {
+        return lastSequence.getAsLong();
+      }
+
+      @Override
+      public SegmentMap segments() {
+        return map.get();
+      }
+
+      @Override
+      public Path path(SegmentId segment) {
+        return store.path(segment);
+      }
+
+      @Override
+      public boolean isGone(SegmentId segment) {
+        return false; // only this journal removes segments, after updating the map
+      }
+
+      @Override
+      public void release(SegmentTailer tailer) {
+        if (isMaintained) {
+          left.add(tailer);
+        } else {
+          tailer.close();
+        }
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    isMaintained = false;
+    isClosed = true;
+    closeLeft();
+    unforced.getAndSet(List.of()).forEach(one -> one.file().close());
+    CloseHelper.closeAll(spare, appender);
+  }
+}

@@ -1,0 +1,83 @@
+package io.hotpair.journal.directory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.journal.JournalFixture;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SetAsideTest {
+  @TempDir private Path directory;
+
+  private final JournalFixture records = new JournalFixture();
+
+  private ChronicleJournal open() {
+    return JournalFixture.open(directory);
+  }
+
+  private Path giveUp() throws IOException {
+    Files.createDirectories(directory.resolve("snapshots"));
+    Files.writeString(directory.resolve("snapshots").resolve("s1-e1"), "state");
+    return SetAside.order(directory, List.of("snapshots", "missing"));
+  }
+
+  @Test
+  void shouldKeepTheJournalAndWhatGoesWithItElsewhere() throws IOException {
+    long incarnation;
+    Path kept;
+    try (ChronicleJournal journal = open()) {
+      records.append(journal, 1, 8, 10);
+      incarnation = journal.incarnation();
+      kept = giveUp();
+      assertFalse(Files.exists(kept), "not while it is open");
+    }
+    try (ChronicleJournal journal = open()) {
+      assertEquals(0, journal.lastSequence());
+      assertTrue(journal.incarnation() > incarnation);
+      records.append(journal, 2, 8, 3);
+    }
+    assertEquals(10, JournalReader.open(kept).lastSequence());
+    assertEquals("state", Files.readString(kept.resolve("snapshots").resolve("s1-e1")));
+    assertFalse(Files.exists(directory.resolve("snapshots")));
+    try (ChronicleJournal journal = open()) {
+      assertEquals(3, journal.lastSequence());
+    }
+  }
+
+  @Test
+  void shouldResumeAfterACrash() throws IOException {
+    try (ChronicleJournal journal = open()) {
+      records.append(journal, 1, 8, 10);
+    }
+    Path kept = giveUp();
+    Files.createDirectories(kept);
+    Files.move(directory.resolve("snapshots"), kept.resolve("snapshots"));
+    try (ChronicleJournal journal = open()) {
+      assertEquals(0, journal.lastSequence());
+    }
+    assertEquals(10, JournalReader.open(kept).lastSequence());
+    assertTrue(Files.exists(kept.resolve("snapshots").resolve("s1-e1")));
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldKeepTheLastOnesOnly() throws IOException {
+    for (int i = 0; i < 5; i++) {
+      open().close();
+      giveUp();
+    }
+    open().close();
+    try (var kept = Files.list(directory.resolve(SetAside.DIRECTORY_NAME))) {
+      assertEquals(
+          List.of("3", "4", "5"), kept.map(p -> p.getFileName().toString()).sorted().toList());
+    }
+  }
+}

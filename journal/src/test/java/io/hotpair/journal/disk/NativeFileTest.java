@@ -1,0 +1,58 @@
+package io.hotpair.journal.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NativeFileTest {
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void requireSystem() {
+    assumeTrue(NativeFile.isSupported(), "skipped: only Linux writes parts of files");
+  }
+
+  @Test
+  void shouldNameAFileThatIsNotThere() {
+    Path missing = directory.resolve("missing");
+    IOException e = assertThrows(IOException.class, () -> NativeFile.open(missing));
+    assertTrue(e.getMessage().contains(missing.toString()), e.getMessage());
+    assertTrue(Files.notExists(missing), "and does not make it");
+  }
+
+  @Test
+  void shouldLeaveAFileAsLongAsItIs() throws IOException {
+    Path path = Files.write(directory.resolve("cut"), new byte[1000]);
+    try (NativeFile file = NativeFile.open(path)) {
+      file.write(0, 4096);
+      file.write(8192, 4096);
+    }
+    assertEquals(1000, Files.size(path));
+  }
+
+  @Test
+  void shouldNotMistakeAnUnsupportedCallForADiskError() throws IOException {
+    Path path = Files.write(directory.resolve("refused"), new byte[1000]);
+    try (NativeFile file = NativeFile.open(path)) {
+      assertFalse(file.write(-4096, 4096), "there is no such part");
+    }
+  }
+
+  @Test
+  void shouldOpenAFileWhateverItsName() throws IOException {
+    Path path = Files.write(directory.resolve("a file, 100 %"), new byte[1000]);
+    try (NativeFile file = NativeFile.open(path)) {
+      file.force();
+      assertTrue(file.write(0, 1000));
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.hotpair.journal.record;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.directory.SkipFile;
+import io.hotpair.journal.record.SkipTable.Skip;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SkipTableTest {
+  private static final SkipTable TABLE =
+      new SkipTable(List.of(new Skip(2, 9), new Skip(1, 3), new Skip(3, 5), new Skip(1, 5)));
+
+  @Test
+  void shouldMatchBothEpochAndSequence() {
+    for (long epoch = 0; epoch < 5; epoch++) {
+      for (long sequence = 0; sequence < 11; sequence++) {
+        assertEquals(
+            TABLE.rows().contains(new Skip(epoch, sequence)), TABLE.contains(epoch, sequence));
+      }
+    }
+  }
+
+  @Test
+  void shouldLeaveOutRecordsOfOtherHistories() {
+    EpochTable history = new EpochTable();
+    history.restore(1, 1);
+    history.restore(2, 5);
+    history.restoreEnd(8);
+
+    assertEquals(List.of(new Skip(1, 3)), TABLE.within(history).rows());
+  }
+
+  @Test
+  void shouldReportAChangedFileAsCorrupt(@TempDir Path journal) throws IOException {
+    Path file = Files.createDirectory(journal.resolve("segments")).resolve("SKIPS");
+    SkipFile.write(journal, TABLE);
+    assertEquals(TABLE, SkipFile.read(journal));
+
+    Files.writeString(file, Files.readString(file).replace("2 9", "2 8"));
+
+    assertTrue(assertThrows(JournalException.class, () -> SkipFile.read(journal)).isCorruption());
+  }
+}

@@ -1,0 +1,103 @@
+package io.hotpair.journal.segment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalFixture;
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Damage to the parts of a segment that no checksum covers. */
+class QueueHeaderDamageTest {
+  @TempDir Path directory;
+
+  /** The headers are: empty, incomplete, too short, too long, and followed by a wrong field. */
+  @ParameterizedTest
+  @ValueSource(strings = {"00000000", "980000c0", "00000040", "98001040", "98000040b90678"})
+  void shouldNameACorruptFileAndARemedyThatWorks(String start) throws IOException {
+    List<Path> files = writeTwoSegments("metadata.cq4t");
+    Files.write(files.get(0), HexFormat.of().parseHex(start), StandardOpenOption.WRITE);
+
+    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+    assertTrue(message.startsWith(files.get(0) + " is corrupt"), message);
+
+    Files.copy(files.get(1), files.get(0), StandardCopyOption.REPLACE_EXISTING);
+    assertEquals(List.of(1L, 1L, 1L), readEpochs());
+  }
+
+  /** Chronicle throws a checked exception here without declaring it. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldReportACorruptHeaderOfTheDataFileAsDamage(int segment) throws IOException {
+    Path file = writeTwoSegments(".cq4").get(segment);
+    byte[] content = Files.readAllBytes(file);
+    content[8] = 'x'; // within the field name "header"
+    Files.write(file, content);
+
+    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+
+    assertTrue(message.contains(file.getParent() + " is damaged"), message);
+  }
+
+  @Test
+  void shouldNotReadAnEntryThatIsLongerThanAnyRecord() throws IOException {
+    Path file = writeTwoSegments(".cq4").get(0);
+    long position;
+    try (ForcedPart part = new ForcedPart(file.getParent(), 1)) {
+      position = part.positionOf(2);
+    }
+    byte[] content = Files.readAllBytes(file);
+    content[(int) position + 3] ^= 0x10; // one bit of the length word, worth 256 MiB
+    Files.write(file, content);
+
+    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+
+    assertTrue(message.contains("record 2 in") && message.contains("states a length"), message);
+  }
+
+  @Test
+  void shouldReportAnEpochTableThatEndsAtTheWrongRecordAsDamage() throws IOException {
+    Path file = writeTwoSegments("SEGMENT").get(1);
+    Files.writeString(file, Files.readString(file).replace("last=2", "last=1"));
+
+    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+
+    assertTrue(message.contains("record 3 in") && message.contains("epoch table"), message);
+  }
+
+  /** Returns the file with the given suffix of each segment. */
+  private List<Path> writeTwoSegments(String suffix) throws IOException {
+    try (Journal journal =
+        ChronicleJournal.open(JournalFixture.context(directory).segmentMaxRecords(2))) {
+      new JournalFixture().append(journal, 1, 8, 3);
+      journal.force();
+    }
+    try (Stream<Path> all = Files.walk(directory)) {
+      return all.filter(file -> file.toString().matches(".*-s\\d+/[^/]*" + suffix))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private List<Long> readEpochs() {
+    try (JournalCursor cursor = JournalReader.open(directory).cursor(1)) {
+      return JournalFixture.readEpochs(cursor);
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package io.hotpair.journal.writer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotpair.journal.JournalFixture;
+import io.hotpair.journal.disk.MemoryAdvice;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.segment.SegmentAppender;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Inspects this process's Linux page tables for the pages of a real segment. */
+class PageToucherTest {
+  private static final int BLOCK_BYTES = 64 << 20;
+  private static final int PAGE_BYTES = MemoryAdvice.PAGE_BYTES;
+
+  /** The minimum number of pre-faulted pages. */
+  private static final int PAGES = (64 << 10) / PAGE_BYTES;
+
+  private static final Path PAGES_OF_SELF = Path.of("/proc/self/pagemap");
+  private static final Path MAPPINGS = Path.of("/proc/self/smaps");
+
+  @TempDir private Path directory;
+  private final UnsafeBuffer record = new UnsafeBuffer(new byte[100]);
+  private WritableSegments segments;
+  private PageToucher toucher;
+
+  @BeforeEach
+  void open() throws IOException {
+    assumeTrue(Files.isReadable(PAGES_OF_SELF), "skipped: only Linux tells about pages");
+    segments = JournalFixture.segments(directory, BLOCK_BYTES);
+    segments.begin(new EpochTable(), 0);
+    toucher = new PageToucher(segments::appender, segments.space());
+  }
+
+  @AfterEach
+  void close() {
+    if (segments != null) {
+      segments.close();
+    }
+  }
+
+  @Test
+  void shouldDoNothingBeforeTheFirstAppend() {
+    assertEquals(0, toucher.makeReady());
+  }
+
+  @Test
+  void shouldMakeThePagesAheadOfTheAppendsReady() throws IOException {
+    for (int i = 0; i < 5_000; i++) {
+      segments.append(record, 0, record.capacity());
+    }
+    long address = segments.appender().address();
+    assertFalse(areReady(address), "they are not by themselves");
+    requireLinuxThatMakesPagesReady();
+    assertTrue(toucher.makeReady() > 0);
+    assertTrue(areReady(address));
+    assertEquals(0, toucher.makeReady(), "and nothing more, as nothing came");
+  }
+
+  @Test
+  void shouldIdleAfterPrefaulting() throws IOException {
+    requireLinuxThatMakesPagesReady();
+    segments.append(record, 0, record.capacity());
+    assertEquals(0, toucher.doWork());
+    assertTrue(areReady(segments.appender().address()));
+  }
+
+  @Test
+  void shouldReleaseFullPagesWithoutLosingData() throws IOException {
+    segments.append(record, 0, record.capacity());
+    long begin = segments.appender().address();
+    int records = 1;
+    while (segments.appender().position() < 5 << 20) {
+      record.putInt(0, records++);
+      segments.append(record, 0, record.capacity());
+    }
+    long middle = begin + (2 << 20);
+    long late = segments.appender().address() - (384 << 10);
+    assertTrue(areReady(middle) && areReady(late));
+    toucher.doWork();
+    assertFalse(areReady(middle));
+    assertFalse(areReady(late), "few are left for a force of the file to look at");
+    UnsafeBuffer mapped = new UnsafeBuffer(middle, 2 * record.capacity());
+    assertTrue(IntStream.range(0, mapped.capacity()).anyMatch(i -> mapped.getByte(i) != 0));
+    segments.append(record, 0, record.capacity());
+  }
+
+  /** See MADV_POPULATE_WRITE in madvise(2). */
+  private static void requireLinuxThatMakesPagesReady() {
+    int[] version =
+        Pattern.compile("[^0-9]+")
+            .splitAsStream(System.getProperty("os.version"))
+            .limit(2)
+            .mapToInt(Integer::parseInt)
+            .toArray();
+    assumeTrue(
+        version[0] > 5 || (version[0] == 5 && version[1] >= 14),
+        "skipped: Linux is older than 5.14");
+  }
+
+  @Test
+  void shouldDisableReadAhead() throws IOException {
+    segments.append(record, 0, record.capacity());
+    assertFalse(flags(segments.appender().address()).contains("rr"));
+    toucher.doWork();
+    assertTrue(flags(segments.appender().address()).contains("rr"), "random reads are expected");
+  }
+
+  @Test
+  void shouldHavePagesReadAheadOnlyWhileRecordsComeFast() throws IOException {
+    requireLinuxThatMakesPagesReady();
+    segments.append(record, 0, record.capacity());
+    toucher.doWork();
+    for (int i = 0; i < 10_000; i++) {
+      segments.append(record, 0, record.capacity());
+    }
+    toucher.doWork();
+    assertFalse(flags(segments.appender().address()).contains("rr"));
+    assertTrue(areReady(segments.appender().address() + (3 << 20)));
+
+    for (int i = 0; i < 10; i++) {
+      segments.append(record, 0, record.capacity());
+      toucher.doWork();
+    }
+    assertTrue(flags(segments.appender().address()).contains("rr"));
+  }
+
+  @Test
+  void shouldKnowHowFarTheFileIsMapped() throws IOException {
+    for (int i = 0; i < 1_000; i++) {
+      segments.append(record, 0, record.capacity());
+    }
+    SegmentAppender appender = segments.appender();
+    long end = appender.address() + appender.mappedAfter(appender.position());
+    String range = mapping(appender.address()).get(0).split(" ", 2)[0];
+    assertEquals(end, Long.parseLong(range.split("-", 2)[1], 16), range);
+  }
+
+  /** Returns whether the pages starting at an address are present in the page tables. */
+  private static boolean areReady(long address) throws IOException {
+    try (RandomAccessFile pages = new RandomAccessFile(PAGES_OF_SELF.toFile(), "r")) {
+      byte[] entry = new byte[Long.BYTES];
+      for (int i = 0; i < PAGES; i++) {
+        pages.seek((address / PAGE_BYTES + i) * Long.BYTES);
+        pages.readFully(entry);
+        if (entry[Long.BYTES - 1] >= 0) {
+          return false; // the highest bit is set for a present page
+        }
+      }
+      return true;
+    }
+  }
+
+  private static List<String> flags(long address) throws IOException {
+    String line =
+        mapping(address).stream().filter(l -> l.startsWith("VmFlags:")).findFirst().orElse("");
+    return List.of(line.split(" ", -1));
+  }
+
+  /** Returns the smaps lines of the mapping that contains an address. */
+  private static List<String> mapping(long address) throws IOException {
+    List<String> lines = Files.readAllLines(MAPPINGS);
+    int first =
+        IntStream.range(0, lines.size())
+            .filter(i -> isMappingWith(lines.get(i), address))
+            .findFirst()
+            .orElseThrow();
+    int next =
+        IntStream.range(first + 1, lines.size())
+            .filter(i -> isHead(lines.get(i)))
+            .findFirst()
+            .orElse(lines.size());
+    return lines.subList(first, next);
+  }
+
+  private static boolean isHead(String line) {
+    return line.matches("[0-9a-f]+-[0-9a-f]+ .*");
+  }
+
+  private static boolean isMappingWith(String line, long address) {
+    if (!isHead(line)) {
+      return false;
+    }
+    String[] range = line.split(" ", 2)[0].split("-", 2);
+    return Long.parseUnsignedLong(range[0], 16) <= address
+        && Long.parseUnsignedLong(range[1], 16) > address;
+  }
+}

@@ -1,0 +1,172 @@
+package io.hotpair.transport.channel;
+
+import io.aeron.CommonContext;
+import io.aeron.driver.NameResolverAgent;
+import io.aeron.exceptions.AeronEvent;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.agrona.ErrorHandler;
+
+/**
+ * Resolves host names for an embedded driver. While a destination is silent, the driver's threads
+ * resolve its name repeatedly. They get the last known address immediately. A background thread
+ * performs the real lookup, so that a later call returns the new address.
+ */
+public final class HostNames implements NameResolverAgent {
+  /** The local address of a socket that sends to both IPv6 and IPv4 hosts. */
+  static final String ANY_V6 = "::";
+
+  /** Limits the load on the name server while a host is down. */
+  public static final long LOOKUP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final String CACHE_WARNING =
+      "Hotpair cannot bypass this JVM's DNS cache, so a host that returns with a new address may be"
+          + " unreachable for 30 s. Start the JVM with --add-opens=java.base/java.net=ALL-UNNAMED,"
+          + " or set the security properties networkaddress.cache.ttl and"
+          + " networkaddress.cache.negative.ttl to 1.";
+
+  private final HostLookup lookup;
+  private final long lookupIntervalNs;
+  private final ErrorHandler events;
+  private final Map<String, Host> hosts = new ConcurrentHashMap<>();
+  private final ThreadPoolExecutor executor =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          HostNames::newThread,
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  /** Whether the sockets that send to hosts can send to IPv6 addresses. */
+  private volatile boolean isV6;
+
+  private static final class Host {
+    private final String name;
+    private volatile InetAddress address;
+    private volatile boolean isLookupPending;
+    private volatile long lookupNs = System.nanoTime();
+    private boolean isUnresolvedReported;
+
+    private Host(String name) {
+      this.name = name;
+    }
+  }
+
+  /**
+   * Creates a resolver.
+   *
+   * @param lookupIntervalNs the minimum time between two lookups of a name.
+   * @param events receives one event when a host cannot be resolved, and one for each new address.
+   */
+  public HostNames(HostLookup lookup, long lookupIntervalNs, ErrorHandler events) {
+    this.lookupIntervalNs = lookupIntervalNs;
+    this.lookup = lookup;
+    this.events = events;
+  }
+
+  private static Thread newThread(Runnable work) {
+    Thread thread = new Thread(work, "hotpair-host-names");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  @Override
+  public InetAddress resolve(String name, String uriParamName, boolean isReResolution) {
+    if (HostEndpoints.isLiteral(name)) {
+      InetAddress address = literal(name);
+      isV6 |= uriParamName.equals(CommonContext.MDC_CONTROL_PARAM_NAME) && name.equals(ANY_V6);
+      return address;
+    }
+    Host host = hosts.get(name);
+    if (host == null) {
+      if (hosts.isEmpty() && !UncachedHostLookup.isAvailable()) {
+        events.onError(new AeronEvent(CACHE_WARNING));
+      }
+      host = new Host(name);
+      hosts.put(name, host);
+      executor.prestartCoreThread();
+      lookUp(host);
+    } else if (!host.isLookupPending && System.nanoTime() - host.lookupNs >= lookupIntervalNs) {
+      host.isLookupPending = true;
+      host.lookupNs = System.nanoTime();
+      Host again = host;
+      executor.execute(() -> refresh(again));
+    }
+    return host.address;
+  }
+
+  private static InetAddress literal(String name) {
+    try {
+      return InetAddress.getByName(name);
+    } catch (UnknownHostException e) {
+      return null;
+    }
+  }
+
+  private void refresh(Host host) {
+    try {
+      lookUp(host);
+    } finally {
+      host.isLookupPending = false;
+    }
+  }
+
+  private void lookUp(Host host) {
+    InetAddress former = host.address;
+    try {
+      InetAddress now = choose(List.of(lookup.addressesOf(host.name)), former);
+      if (now != null && !now.equals(former)) {
+        if (former != null || host.isUnresolvedReported) {
+          events.onError(
+              new HostNameEvent(host.name, true, "has the address " + now.getHostAddress()));
+        }
+        host.isUnresolvedReported = false;
+        host.address = now;
+      }
+    } catch (UnknownHostException e) {
+      // Keep the last address. Some networks remove the name of a host while the host is down.
+    }
+    if (host.address == null && !host.isUnresolvedReported) {
+      host.isUnresolvedReported = true;
+      events.onError(
+          new HostNameEvent(
+              host.name,
+              false,
+              "cannot be resolved, so nothing is sent to it. Start that host, or correct its"
+                  + " name"));
+    }
+  }
+
+  /** Chooses an address, and prefers the previous address while the host still has it. */
+  private InetAddress choose(List<InetAddress> all, InetAddress former) {
+    if (former != null && all.contains(former)) {
+      return former;
+    }
+    return all.stream()
+        .filter(address -> isV6 || address instanceof Inet4Address)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Returns whether an error is Aeron's own report of an unresolved host, which Aeron repeats every
+   * 5 s.
+   */
+  public static boolean isRepetition(Throwable error) {
+    return String.valueOf(error.getMessage()).contains("could not re-resolve");
+  }
+
+  @Override
+  public void onClose() {
+    executor.shutdownNow();
+  }
+}

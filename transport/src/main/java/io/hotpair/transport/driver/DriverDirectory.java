@@ -1,0 +1,141 @@
+package io.hotpair.transport.driver;
+
+import io.aeron.CncFileDescriptor;
+import io.hotpair.transport.TransportException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.MappedByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.agrona.BufferUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+
+/**
+ * The directory of an embedded driver. Each launch gets a new directory, so two drivers never share
+ * one. A killed process leaves its directory behind, still occupying memory, and the next launch
+ * with the same name removes it.
+ *
+ * <p>A file lock shows that a directory is in use. The pid cannot show this, because containers
+ * with separate pid namespaces may share the same memory.
+ */
+final class DriverDirectory implements AutoCloseable {
+  private static final Pattern NAME =
+      Pattern.compile("((hotpair-.+-)(\\d+)-[0-9a-f]{8})(\\.lock)?");
+
+  /**
+   * How long to wait for a driver's heartbeat when its directory has no lock. This exceeds the
+   * heartbeat interval even on a very busy host.
+   */
+  private static final long BEAT_TIMEOUT_MS = 2_000;
+
+  private static final long BEAT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final Path path;
+  private final ProcessLock lock;
+
+  private DriverDirectory(Path path, ProcessLock lock) {
+    this.path = path;
+    this.lock = lock;
+  }
+
+  /**
+   * Reserves a directory name. The driver itself creates and deletes the directory.
+   *
+   * @param base the parent directory, which is created if it is missing.
+   * @param name the name of the process.
+   * @throws TransportException if the parent directory is not writable.
+   */
+  static DriverDirectory claim(Path base, String name) {
+    String prefix = "hotpair-" + System.getProperty("user.name", "unknown") + "-" + name + "-";
+    try {
+      if (!Files.isDirectory(base)) {
+        Files.createDirectories(base);
+      }
+      Path real = base.toRealPath();
+      removeStaleDirectories(real, prefix);
+      String unique = UUID.randomUUID().toString().substring(0, 8);
+      Path path = real.resolve(prefix + ProcessHandle.current().pid() + "-" + unique);
+      return new DriverDirectory(path, ProcessLock.hold(lockOf(path)));
+    } catch (IOException e) {
+      throw new TransportException(
+          "cannot create a media driver directory in "
+              + base
+              + ": "
+              + e
+              + ". Make it writable, or set hotpair.aeron.dir",
+          e);
+    }
+  }
+
+  private static Path lockOf(Path directory) {
+    return directory.resolveSibling(directory.getFileName() + ".lock");
+  }
+
+  private static void removeStaleDirectories(Path base, String prefix) {
+    File[] entries = base.toFile().listFiles();
+    if (entries == null) {
+      return;
+    }
+    for (File entry : entries) {
+      Matcher matcher = NAME.matcher(entry.getName());
+      if (matcher.matches() && matcher.group(2).equals(prefix)) {
+        File directory = new File(entry.getParentFile(), matcher.group(1));
+        Path lock = lockOf(directory.toPath());
+        if (Files.exists(lock)) {
+          ProcessLock.removeIfFree(lock, () -> IoUtil.delete(directory, true));
+        } else if (!hasHeartbeat(directory, Long.parseLong(matcher.group(3)))) {
+          IoUtil.delete(directory, true);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether a driver without a lock file is alive. The lock file is missing if an older
+   * build created the directory, or if the file system does not support locks.
+   */
+  private static boolean hasHeartbeat(File directory, long pid) {
+    if (ProcessHandle.of(pid).isPresent()) {
+      return true;
+    }
+    MappedByteBuffer mapped = null;
+    try {
+      mapped = IoUtil.mapExistingFile(new File(directory, CncFileDescriptor.CNC_FILE), "counters");
+      DirectBuffer meta = CncFileDescriptor.createMetaDataBuffer(mapped);
+      RingBuffer driver =
+          new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(mapped, meta));
+      long beatMs = driver.consumerHeartbeatTime();
+      long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BEAT_TIMEOUT_MS);
+      // The age of the heartbeat proves nothing, because drivers do not follow changes to the
+      // system clock. Wait for the heartbeat to change instead.
+      while (driver.consumerHeartbeatTime() == beatMs && System.nanoTime() - deadlineNs < 0) {
+        LockSupport.parkNanos(BEAT_POLL_NS);
+      }
+      return driver.consumerHeartbeatTime() != beatMs;
+    } catch (RuntimeException e) {
+      return false; // the driver died before its first heartbeat
+    } finally {
+      BufferUtil.free(mapped);
+    }
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /**
+   * Releases the lock. Call this after the driver has deleted the directory or has been abandoned.
+   */
+  @Override
+  public void close() {
+    lock.close();
+  }
+}

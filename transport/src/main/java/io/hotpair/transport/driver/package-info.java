@@ -1,0 +1,2 @@
+/** Starts and runs a process's media driver and Aeron client. */
+package io.hotpair.transport.driver;

@@ -1,0 +1,36 @@
+package io.hotpair.transport.frame;
+
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The sending end of one stream, to which a publisher writes encoded frames. Production code uses
+ * an Aeron publication, and the simulator supplies its own implementation. Not thread-safe.
+ */
+@NullMarked
+public interface FrameSink extends AutoCloseable {
+  /** Sends a frame. */
+  SendResult offer(DirectBuffer frame, int offset, int length);
+
+  /**
+   * Sends a frame that consists of a prefix followed by a payload. The prefix starts at index 0 of
+   * its buffer.
+   */
+  SendResult offer(
+      DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length);
+
+  /** Returns the length in bytes of the longest frame that fits in one datagram. */
+  int maxPayloadLength();
+
+  /**
+   * Returns the stream's term length in bytes, which bounds the frame length and the retransmission
+   * window.
+   */
+  int termLength();
+
+  /** Returns the stream's position, which is the number of bytes sent. */
+  long position();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,2 @@
+/** Keys, and the signatures of datagrams. */
+package io.hotpair.transport.keys;

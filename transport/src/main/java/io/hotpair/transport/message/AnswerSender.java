@@ -1,0 +1,31 @@
+package io.hotpair.transport.message;
+
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.sbe.AnswerStatus;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/** Sends answers to one client without blocking. Not thread-safe. */
+@NullMarked
+public interface AnswerSender extends AutoCloseable {
+  /**
+   * Sends one answer.
+   *
+   * @param clientSequence the client sequence of the answered operation, or 0 if the answer is
+   *     about the session itself.
+   * @param sequence the sequence number of the record that contains the operation.
+   * @param length the length of the response in bytes, from 0 to {@link
+   *     io.hotpair.transport.channel.Topology#MAX_PAYLOAD_LENGTH}.
+   */
+  SendResult publish(
+      AnswerStatus status,
+      long sessionId,
+      long clientSequence,
+      long sequence,
+      DirectBuffer payload,
+      int offset,
+      int length);
+
+  @Override
+  void close();
+}

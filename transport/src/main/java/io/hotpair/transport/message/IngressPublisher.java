@@ -1,0 +1,228 @@
+package io.hotpair.transport.message;
+
+import io.aeron.ExclusivePublication;
+import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameCheck;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.PublicationSink;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.sbe.AnsweredEncoder;
+import io.hotpair.transport.sbe.FollowEncoder;
+import io.hotpair.transport.sbe.KeepAliveEncoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.OfferEncoder;
+import io.hotpair.transport.sbe.QueryEncoder;
+import io.hotpair.transport.sbe.SessionCheckEncoder;
+import io.hotpair.transport.sbe.SessionCloseEncoder;
+import io.hotpair.transport.sbe.SessionNameEncoder;
+import io.hotpair.transport.sbe.SessionOpenEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Sends a client's messages to all nodes. Not thread-safe. Sending an operation does not allocate.
+ */
+public final class IngressPublisher implements AutoCloseable {
+  private static final int OFFER_PREFIX_LENGTH =
+      MessageHeaderEncoder.ENCODED_LENGTH
+          + OfferEncoder.BLOCK_LENGTH
+          + OfferEncoder.operationHeaderLength();
+
+  private static final int QUERY_PREFIX_LENGTH =
+      MessageHeaderEncoder.ENCODED_LENGTH
+          + QueryEncoder.BLOCK_LENGTH
+          + QueryEncoder.queryHeaderLength();
+
+  private final FrameSink sink;
+  private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[OFFER_PREFIX_LENGTH]);
+  private final UnsafeBuffer queryPrefix = new UnsafeBuffer(new byte[QUERY_PREFIX_LENGTH]);
+  private final QueryEncoder queryEncoder = new QueryEncoder();
+  private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
+  private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+  private final OfferEncoder offer = new OfferEncoder();
+  private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
+  private final AnsweredEncoder answered = new AnsweredEncoder();
+  private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
+  private final SessionCheckEncoder sessionCheck = new SessionCheckEncoder();
+  private final FollowEncoder follow = new FollowEncoder();
+  private final SessionNameEncoder sessionName = new SessionNameEncoder();
+  private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
+
+  /**
+   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
+   * closed.
+   */
+  public IngressPublisher(ExclusivePublication publication, ClusterId cluster) {
+    this(new PublicationSink(publication, cluster));
+  }
+
+  /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
+  public IngressPublisher(FrameSink sink) {
+    this.sink = sink;
+  }
+
+  /**
+   * Asks all nodes to open a session.
+   *
+   * @param sessionId an id that the client has chosen.
+   * @param responseChannel the channel on which the client receives answers.
+   */
+  public SendResult sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    return sessionOpen(sessionId, responseStreamId, responseChannel, "");
+  }
+
+  /**
+   * Asks the nodes of a named cluster to open a session.
+   *
+   * @param sessionId an id that the client has chosen.
+   * @param responseChannel the channel on which the client receives answers.
+   * @param clusterName the cluster's name, or an empty string for any cluster.
+   */
+  public SendResult sessionOpen(
+      long sessionId, int responseStreamId, String responseChannel, String clusterName) {
+    sessionOpen
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .responseStreamId(responseStreamId)
+        .responseChannel(responseChannel)
+        .clusterName(clusterName);
+    return send(sessionOpen.encodedLength());
+  }
+
+  /**
+   * Sends a request about the durable name of an open session to all nodes.
+   *
+   * @param request a buffer that contains exactly the encoded request.
+   */
+  public SendResult sessionName(long sessionId, DirectBuffer request) {
+    sessionName
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .putRequest(request, 0, request.capacity());
+    return send(sessionName.encodedLength());
+  }
+
+  /**
+   * Sends an operation to all nodes.
+   *
+   * @param clientSequence the operation's number within the session, starting at 1.
+   * @param length the length in bytes, up to {@link
+   *     io.hotpair.transport.channel.Topology#MAX_PAYLOAD_LENGTH}.
+   * @throws IllegalArgumentException if the operation is too long.
+   */
+  public SendResult offer(
+      long sessionId, long clientSequence, DirectBuffer operation, int offset, int length) {
+    FrameCheck.requirePayload(length);
+    offer.wrapAndApplyHeader(prefix, 0, header).sessionId(sessionId).clientSequence(clientSequence);
+    FrameCheck.putDataLength(prefix, OFFER_PREFIX_LENGTH, length);
+    return sink.offer(prefix, OFFER_PREFIX_LENGTH, operation, offset, length);
+  }
+
+  /**
+   * Sends a read-only query to all nodes.
+   *
+   * @param number the query's number within the session, starting at 1.
+   * @param atLeast the sequence number that the state must have reached, or {@link
+   *     IngressHandler#SEQUENCED}.
+   * @param isAgain true if this is a retry after a timeout.
+   * @param query the buffer that contains the query, starting at index 0.
+   * @param length the length in bytes, up to {@link
+   *     io.hotpair.transport.channel.Topology#MAX_PAYLOAD_LENGTH}.
+   * @throws IllegalArgumentException if the query is too long.
+   */
+  public SendResult query(
+      long sessionId, long number, long atLeast, boolean isAgain, DirectBuffer query, int length) {
+    FrameCheck.requirePayload(length);
+    queryEncoder
+        .wrapAndApplyHeader(queryPrefix, 0, header)
+        .sessionId(sessionId)
+        .number(number)
+        .atLeast(atLeast)
+        .again((short) (isAgain ? 1 : 0));
+    FrameCheck.putDataLength(queryPrefix, QUERY_PREFIX_LENGTH, length);
+    return sink.offer(queryPrefix, QUERY_PREFIX_LENGTH, query, 0, length);
+  }
+
+  /** Returns the stream's position, which is the number of bytes sent including headers. */
+  public long position() {
+    return sink.position();
+  }
+
+  /**
+   * Returns how many bytes the stream may run ahead of a slow node without that node losing data.
+   *
+   * <p>Flow control follows the fastest node. Data can be retransmitted to a slower node only while
+   * it is within half a term of the sender's position. A node that falls further behind receives
+   * nothing for a second. The result is half a term minus room for one message, which fills at most
+   * an eighth of a term.
+   */
+  public long reach() {
+    return sink.termLength() * 3L / 8;
+  }
+
+  /** Returns the maximum length of an operation in bytes. */
+  public int maxLength() {
+    return DriverSettings.maxMessageLength(sink.termLength()) - OFFER_PREFIX_LENGTH;
+  }
+
+  /** Sends a session's keep-alive message to all nodes. */
+  public SendResult keepAlive(long sessionId) {
+    keepAlive.wrapAndApplyHeader(scratch, 0, header).sessionId(sessionId);
+    return send(keepAlive.encodedLength());
+  }
+
+  /**
+   * Acknowledges answers to all nodes.
+   *
+   * @param clientSequence the client has received all answers up to this number.
+   * @param nodeId the node that was first to deliver the most recent answer.
+   */
+  public SendResult answered(long sessionId, long clientSequence, int nodeId) {
+    answered
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .clientSequence(clientSequence)
+        .nodeId(nodeId);
+    return send(answered.encodedLength());
+  }
+
+  /** Asks all nodes to report if a session has ended. See {@link IngressHandler#onSessionCheck}. */
+  public SendResult sessionCheck(long sessionId, int responseStreamId, String responseChannel) {
+    sessionCheck
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .responseStreamId(responseStreamId)
+        .responseChannel(responseChannel);
+    return send(sessionCheck.encodedLength());
+  }
+
+  /** Asks all nodes to close a session. */
+  public SendResult sessionClose(long sessionId) {
+    sessionClose.wrapAndApplyHeader(scratch, 0, header).sessionId(sessionId);
+    return send(sessionClose.encodedLength());
+  }
+
+  /**
+   * Begins a Follow message, which carries a subscriber's position. Fill in the returned encoder
+   * and then call {@link #follow}.
+   */
+  public FollowEncoder beginFollow() {
+    return follow.wrapAndApplyHeader(scratch, 0, header);
+  }
+
+  /** Sends the message from {@link #beginFollow} to all nodes. */
+  public SendResult follow() {
+    return send(follow.encodedLength());
+  }
+
+  @Override
+  public void close() {
+    sink.close();
+  }
+
+  private SendResult send(int bodyLength) {
+    return sink.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength);
+  }
+}

@@ -1,0 +1,245 @@
+package io.hotpair.transport.socket;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.agrona.collections.IntHashSet;
+
+/**
+ * Tracks which of a process's sockets have data to read. One system call covers all sockets,
+ * whereas a media driver would poll each socket, mostly without result.
+ *
+ * <p>An idle thread can block in the kernel until an urgent socket has data. Datagrams on the other
+ * sockets wait for at most a millisecond, and are then read in a batch. Only {@link #wake} is
+ * thread-safe.
+ */
+public final class ReadySockets implements AutoCloseable {
+  private static final Consumer<SelectionKey> MARK =
+      key -> {
+        if (key.attachment() instanceof ReadySocket socket) {
+          socket.onReady();
+        }
+      };
+
+  /** The shortest timeout that a selector supports. Timed work can be late by this much. */
+  private static final long USUAL_WAIT_MS = 1;
+
+  /**
+   * The timeout of an idle process. It is longer because each wakeup costs about 50 microseconds.
+   */
+  private static final long REST_MS = 3;
+
+  /**
+   * A process counts as idle after this long without work. A client at 100 operations a second
+   * leaves shorter gaps.
+   */
+  private static final long REST_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /**
+   * The selectors are not polled again for this long after a wait. By then, the work that woke the
+   * thread has been done and its results sent. If more data has arrived, the next wait returns
+   * immediately.
+   */
+  static final long POLL_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
+
+  /**
+   * The state of the waiting thread. Waking costs a system call only if the thread is blocked, and
+   * only once for each wait.
+   */
+  private enum Waiter {
+    AWAKE,
+    WAITING,
+    WOKEN
+  }
+
+  private final AtomicReference<Waiter> waiter = new AtomicReference<>(Waiter.AWAKE);
+  private final Selector urgent;
+  private final Selector quiet;
+  private final List<ReadySocket> opened = new ArrayList<>();
+  private final IntHashSet quietPorts = new IntHashSet();
+  private final IntHashSet cutPorts = new IntHashSet();
+  private boolean isWaitedFor;
+  private long nextPollNs = System.nanoTime();
+  private boolean mayRest;
+  private long busyNs;
+  private long nextQuietPollNs;
+
+  public ReadySockets() {
+    urgent = openSelector();
+    quiet = openSelector();
+  }
+
+  private static Selector openSelector() {
+    try {
+      return Selector.open();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Wakes the waiting thread whenever a channel becomes readable. The caller reads the channel. */
+  public void watch(SelectableChannel channel) {
+    register(channel, urgent, SelectionKey.OP_READ, null);
+  }
+
+  SelectionKey watchUrgent(SelectableChannel channel, ReadySocket socket) {
+    return register(channel, urgent, 0, socket);
+  }
+
+  SelectionKey watchQuiet(SelectableChannel channel, ReadySocket socket) {
+    return register(channel, quiet, 0, socket);
+  }
+
+  private static SelectionKey register(
+      SelectableChannel channel, Selector selector, int operations, ReadySocket socket) {
+    try {
+      return channel.register(selector, operations, socket);
+    } catch (ClosedChannelException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void onOpen(ReadySocket socket) {
+    opened.add(socket);
+    socket.setCut(cutPorts.contains(socket.port()));
+    setUrgency(socket);
+  }
+
+  void onClose(ReadySocket socket) {
+    opened.remove(socket);
+  }
+
+  /** Flushes cancelled keys, so that the kernel deregisters their sockets. */
+  void forget() {
+    select(urgent, 0);
+    select(quiet, 0);
+  }
+
+  private void setUrgency(ReadySocket socket) {
+    boolean isQuiet = socket.isQuiet() || quietPorts.contains(socket.port());
+    socket.setUrgent(!isWaitedFor || !isQuiet);
+  }
+
+  /**
+   * Declares that a thread will block on these sockets. Until then, all sockets are treated as
+   * urgent.
+   */
+  public void onWaiting() {
+    isWaitedFor = true;
+    opened.forEach(this::setUrgency);
+  }
+
+  /**
+   * Sets whether a port is quiet. Datagrams on a quiet port do not wake the thread, and are read up
+   * to a millisecond later.
+   */
+  public void setQuiet(int port, boolean isQuiet) {
+    if (isQuiet ? quietPorts.add(port) : quietPorts.remove(port)) {
+      for (ReadySocket socket : opened) {
+        if (socket.port() == port) {
+          setUrgency(socket);
+        }
+      }
+    }
+  }
+
+  /** Sets whether all datagrams on a port are dropped, to simulate a partition. */
+  public void setCut(int port, boolean isCut) {
+    if (isCut) {
+      cutPorts.add(port);
+    } else {
+      cutPorts.remove(port);
+    }
+    for (ReadySocket socket : opened) {
+      socket.setCut(cutPorts.contains(socket.port()));
+    }
+  }
+
+  /** Polls the selectors without blocking or allocating. */
+  public void look() {
+    select(urgent, 0);
+    pollQuiet(System.nanoTime());
+  }
+
+  /** Polls the selectors, unless a wait has just done so. */
+  public void pollIfStale(long nowNs) {
+    if (nowNs - nextPollNs >= 0) {
+      look();
+    }
+  }
+
+  /**
+   * Signals work that needs millisecond timing. The longer idle timeout applies once these calls
+   * stop. It never applies if this method is never called.
+   */
+  public void onBusy(long nowNs) {
+    mayRest = true;
+    busyNs = nowNs;
+  }
+
+  /**
+   * Blocks until an urgent socket has data, another thread calls {@link #wake}, or a short timeout
+   * expires.
+   */
+  void await() {
+    boolean isResting = mayRest && System.nanoTime() - busyNs > REST_AFTER_NS;
+    await(isResting ? REST_MS : USUAL_WAIT_MS);
+  }
+
+  /**
+   * Blocks until an urgent socket has data, another thread calls {@link #wake}, or the given
+   * timeout expires.
+   */
+  void await(long timeoutMs) {
+    select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? timeoutMs : 0);
+    waiter.getAndSet(Waiter.AWAKE); // the read makes the waking thread's writes visible
+    long nowNs = System.nanoTime();
+    pollQuiet(nowNs);
+    nextPollNs = nowNs + POLL_PAUSE_NS;
+  }
+
+  private void pollQuiet(long nowNs) {
+    if (isWaitedFor && nowNs - nextQuietPollNs >= 0) {
+      nextQuietPollNs = nowNs + QUIET_POLL_NS;
+      select(quiet, 0);
+    }
+  }
+
+  private static void select(Selector selector, long timeoutMs) {
+    try {
+      if (timeoutMs == 0) {
+        selector.selectNow(MARK);
+      } else {
+        selector.select(MARK, timeoutMs);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Ends the current wait, or the next wait if the thread is not waiting. Thread-safe. */
+  public void wake() {
+    if (waiter.getAndSet(Waiter.WOKEN) == Waiter.WAITING) {
+      urgent.wakeup();
+    }
+  }
+
+  @Override
+  public void close() {
+    try (urgent) {
+      quiet.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

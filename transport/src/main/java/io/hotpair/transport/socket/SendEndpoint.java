@@ -1,0 +1,247 @@
+package io.hotpair.transport.socket;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.driver.DriverConductorProxy;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
+import io.hotpair.transport.frame.FrameRejections.Reason;
+import io.hotpair.transport.keys.KnownClient;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A media driver's socket for outbound streams. With keys, it signs outgoing datagrams and responds
+ * to the liveness challenges of receivers.
+ */
+public class SendEndpoint extends SendChannelEndpoint {
+  private static final int MAX_BATCH = 64;
+
+  /**
+   * The read limit grows with the number of streams. More streams cause more status messages, and
+   * leave fewer duty cycles in which to read them.
+   */
+  private static final int REPORTS_OF_STREAM = 2;
+
+  private final Gate gate;
+
+  /** The client that this socket sends to, if that client has its own key. Otherwise null. */
+  private final String clientName;
+
+  private final Long2ObjectHashMap<OutboundStream> streams = new Long2ObjectHashMap<>();
+  private final NanoClock clock;
+  private final LifeFrame answer = new LifeFrame();
+  private final IdleSignals signals;
+  private final NamedDestinations destinations;
+  private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
+  private final NakFlyweight nextNak = new NakFlyweight();
+
+  /** The driver's receive buffer, as passed to the last read of this socket. */
+  private ByteBuffer report;
+
+  /**
+   * Set by the first status message. No data is sent before that message, so no valid NAK can
+   * precede it.
+   */
+  private DriverConductorProxy conductor;
+
+  /**
+   * True while reading a batch. Each read then skips fewer unwanted datagrams, so that a flood
+   * cannot stall the duty cycle.
+   */
+  private boolean isReadingBatch;
+
+  public SendEndpoint(
+      UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
+    super(channel, status, context);
+    this.gate = gate;
+    clock = context.senderCachedNanoClock();
+    signals = new IdleSignals(clock);
+    clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
+    destinations = new NamedDestinations(context.nameResolver(), this::resolutionChange);
+  }
+
+  @Override
+  public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
+    super.addDestination(uri, address, registrationId);
+    destinations.add(uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, clock.nanoTime());
+  }
+
+  @Override
+  public void checkForReResolution(long nowNs, DriverConductorProxy conductorProxy) {
+    super.checkForReResolution(nowNs, conductorProxy);
+    destinations.resolveSilent(nowNs);
+  }
+
+  @Override
+  public void registerForSend(NetworkPublication publication) {
+    super.registerForSend(publication);
+    streams.put(
+        Hashing.compoundKey(publication.sessionId(), publication.streamId()), new OutboundStream());
+  }
+
+  @Override
+  public void unregisterForSend(NetworkPublication publication) {
+    super.unregisterForSend(publication);
+    streams.remove(Hashing.compoundKey(publication.sessionId(), publication.streamId()));
+  }
+
+  @Override
+  public int send(ByteBuffer frame) {
+    KnownClient client = clientName == null ? null : gate.client(clientName);
+    boolean isForNobody = clientName != null && client == null; // its key was revoked
+    if (isForNobody || signals.isSuppressed(frame)) {
+      return frame.remaining();
+    }
+    if (!gate.hasKeys()) {
+      return super.send(frame);
+    }
+    int bytes = gate.sent(super.send(gate.seal(frame, client)));
+    if (bytes == frame.remaining()) {
+      onSent(frame);
+    }
+    return bytes;
+  }
+
+  private void onSent(ByteBuffer frame) {
+    int index = frame.position();
+    int type = DatagramKind.at(frame, index);
+    if (DatagramKind.isData(type) || type == HeaderFlyweight.HDR_TYPE_SETUP) {
+      int sessionId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+      int streamId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
+      OutboundStream stream = streams.get(Hashing.compoundKey(sessionId, streamId));
+      if (stream != null) {
+        stream.onSent(frame, clock.nanoTime());
+      }
+    }
+  }
+
+  @Override
+  public int send(ByteBuffer frame, InetSocketAddress receiver) {
+    return gate.sent(super.send(gate.seal(frame), receiver));
+  }
+
+  /**
+   * Reads the next datagram for this socket's streams. In a multicast group, every sender also
+   * receives the status messages for other senders, and skips them here.
+   */
+  @Override
+  public InetSocketAddress receive(ByteBuffer buffer) {
+    report = buffer;
+    InetSocketAddress source = super.receive(buffer);
+    for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
+      if (i >= (isReadingBatch ? MAX_BATCH : maxBatch())) {
+        buffer.position(0); // the driver drops an empty datagram
+        return source;
+      }
+      source = super.receive(buffer);
+    }
+    return source;
+  }
+
+  /**
+   * Handles a status message, and then reads a batch of queued datagrams. Many streams may share
+   * this socket, and the driver itself reads only one datagram in each duty cycle.
+   */
+  @Override
+  public void onStatusMessage(
+      StatusMessageFlyweight message,
+      UnsafeBuffer buffer,
+      int length,
+      InetSocketAddress source,
+      DriverConductorProxy conductor) {
+    this.conductor = conductor;
+    onReport(message, buffer, length, source);
+    readBatch(buffer);
+  }
+
+  /**
+   * Handles a NAK, and then reads a batch of queued datagrams. After a pause, thousands of repeated
+   * NAKs may be queued ahead of the status messages.
+   */
+  @Override
+  public void onNakMessage(
+      NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
+    super.onNakMessage(message, buffer, length, source);
+    if (conductor != null) {
+      readBatch(buffer);
+    }
+  }
+
+  private void readBatch(UnsafeBuffer buffer) {
+    for (int i = 1; i < maxBatch(); i++) {
+      isReadingBatch = true;
+      InetSocketAddress next = receive(report);
+      isReadingBatch = false;
+      if (next == null) {
+        break;
+      }
+      int length = report.position();
+      if (isValidFrame(buffer, length)) {
+        int type = FrameDescriptor.frameType(buffer, 0);
+        if (type == HeaderFlyweight.HDR_TYPE_SM) {
+          nextReport.wrap(buffer);
+          onReport(nextReport, buffer, length, next);
+        } else if (type == HeaderFlyweight.HDR_TYPE_NAK) {
+          nextNak.wrap(buffer);
+          super.onNakMessage(nextNak, buffer, length, next);
+        }
+      }
+    }
+  }
+
+  private int maxBatch() {
+    return MAX_BATCH + REPORTS_OF_STREAM * streams.size();
+  }
+
+  private void onReport(
+      StatusMessageFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
+    if (streams.containsKey(Hashing.compoundKey(message.sessionId(), message.streamId()))) {
+      signals.onHeard(message.sessionId(), message.streamId(), message.flags());
+    }
+    destinations.onStatusMessage(source, clock.nanoTime());
+    super.onStatusMessage(message, buffer, length, source, conductor);
+  }
+
+  private boolean isForDriver(ByteBuffer datagram, InetSocketAddress source) {
+    int type = DatagramKind.of(datagram);
+    if (!DatagramKind.isForSenders(type) || datagram.position() < LifeFrame.LENGTH) {
+      return !DatagramKind.isForReceivers(type) && gate.reject(Reason.DATAGRAM, source);
+    }
+    OutboundStream stream = streams.get(LifeFrame.stream(datagram));
+    // Drop datagrams for other senders before verifying signatures, because there are many of them.
+    if (gate.hasKeys() && stream == null) {
+      return false;
+    }
+    if (!gate.opens(datagram, source) || !gate.isWellFormed(datagram, source)) {
+      return false;
+    }
+    if (!isReceiver(gate.signer())) {
+      return gate.reject(Reason.SPEAKER, source);
+    }
+    if (type != LifeFrame.QUESTION) {
+      return true;
+    }
+    if (stream != null && stream.hasSent()) {
+      long join = stream.joinPosition(clock.nanoTime());
+      send(answer.answer(datagram, OutboundStream.termId(join), OutboundStream.termOffset(join)));
+    }
+    return false;
+  }
+
+  private boolean isReceiver(KnownClient signer) {
+    return signer == null || signer.isNamed(clientName);
+  }
+}

@@ -1,0 +1,2 @@
+/** The media driver's sockets, which check every datagram before Aeron sees it. */
+package io.hotpair.transport.socket;

@@ -1,0 +1,85 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.Aeron;
+import io.aeron.ErrorCode;
+import io.aeron.Subscription;
+import io.aeron.UnavailableImageHandler;
+import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.RegistrationException;
+import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.frame.Reassembly;
+
+/**
+ * A node's ingress subscription, which can be closed and reopened without waiting for the driver.
+ * After reopening, the node joins each client's stream at its current position. The node skips the
+ * data that it missed, so clients need not retransmit that data. Not thread-safe.
+ */
+final class IngressSubscription implements AutoCloseable {
+  private final Aeron aeron;
+  private final ChannelSpec spec;
+  private final UnavailableImageHandler gone;
+  private Subscription subscription;
+  private long openingId = Aeron.NULL_VALUE;
+
+  /**
+   * Wraps a subscription that is already open.
+   *
+   * @param first a subscription that was opened with the same channel, stream id and image handler.
+   */
+  IngressSubscription(Aeron aeron, ChannelSpec spec, Reassembly reassembly, Subscription first) {
+    this.aeron = aeron;
+    this.spec = spec;
+    gone = image -> reassembly.onSenderGone(image.sessionId());
+    subscription = first;
+  }
+
+  void open() {
+    if (subscription == null && openingId == Aeron.NULL_VALUE) {
+      openingId = aeron.asyncAddSubscription(spec.channel(), spec.streamId(), image -> {}, gone);
+    }
+  }
+
+  @Override
+  public void close() {
+    if (openingId != Aeron.NULL_VALUE) {
+      aeron.asyncRemoveSubscription(openingId);
+      openingId = Aeron.NULL_VALUE;
+    }
+    if (subscription != null) {
+      subscription.close();
+      subscription = null;
+    }
+  }
+
+  int controlledPoll(ControlledFragmentHandler handler, int limit) {
+    if (subscription == null && !isOpened()) {
+      return 0;
+    }
+    return subscription.controlledPoll(handler, limit);
+  }
+
+  private boolean isOpened() {
+    if (openingId == Aeron.NULL_VALUE) {
+      return false;
+    }
+    try {
+      subscription = aeron.getSubscription(openingId);
+    } catch (RegistrationException e) {
+      openingId = Aeron.NULL_VALUE;
+      if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
+        throw Opener.refused("subscription", spec, e);
+      }
+      // A driver with its own threads may still be closing the previous socket. Try again.
+      open();
+      return false;
+    } catch (AeronException e) {
+      throw Opener.refused("subscription", spec, e);
+    }
+    if (subscription == null) {
+      return false;
+    }
+    openingId = Aeron.NULL_VALUE;
+    return true;
+  }
+}

@@ -1,0 +1,306 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.Aeron;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.StreamKind;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.memory.StreamBudget;
+import io.hotpair.transport.message.CatchUpAdapter;
+import io.hotpair.transport.message.CatchUpPublisher;
+import io.hotpair.transport.message.ControlAdapter;
+import io.hotpair.transport.message.ControlPublisher;
+import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.message.RecordAdapter;
+import io.hotpair.transport.message.RecordPublisher;
+import io.hotpair.transport.socket.Speakers;
+
+/**
+ * Owns the publications and subscriptions of a node. The streams for both the primary and the
+ * standby role are opened at startup, so a promotion opens nothing. Only the ingress subscription
+ * may be closed temporarily.
+ *
+ * <p>Each publisher and each poll method must be used by a single thread. They need not all use the
+ * same thread.
+ */
+public final class NodeTransport implements NodeStreams, AutoCloseable {
+  private final Aeron aeron;
+  private final int nodeId;
+  private final int ingressPort;
+  private final int[] peerPorts;
+  private final int[] observerPorts;
+  private final ClusterId cluster;
+  private final Channels channels;
+  private final Opener opener;
+  private final ControlPublisher control;
+  private final ControlPublisher acks;
+  private final RecordPublisher records;
+  private final CatchUpPublisher catchUps;
+  private final ControlAdapter controlAdapter;
+  private final RecordAdapter recordAdapter;
+  private final CatchUpAdapter catchUpAdapter;
+  private final IngressAdapter ingressAdapter;
+  private final SubscriptionGroup controlFeeds;
+  private final SubscriptionGroup recordFeeds;
+  private final SubscriptionGroup catchUpFeeds;
+  private final IngressSubscription ingress;
+
+  /** Null unless {@link #limitAnswers} has found one. */
+  private volatile StreamBudget budget;
+
+  private NodeTransport(
+      Aeron aeron,
+      Topology topology,
+      int nodeId,
+      NodeHandlers handlers,
+      FrameRejections rejections,
+      ClusterId cluster,
+      Speakers speakers,
+      Opener opener) {
+    this.aeron = aeron;
+    this.cluster = cluster;
+    this.nodeId = nodeId;
+    ingressPort = topology.ingressPort(nodeId);
+    peerPorts = topology.peerPorts(nodeId);
+    observerPorts = topology.observerPorts(nodeId);
+    this.opener = opener;
+    channels = new Channels(topology);
+    controlAdapter = new ControlAdapter(handlers.control(), rejections, cluster);
+    recordAdapter = new RecordAdapter(handlers.records(), rejections, cluster);
+    catchUpAdapter = new CatchUpAdapter(handlers.catchUp(), rejections, cluster);
+    ingressAdapter = new IngressAdapter(handlers.ingress(), rejections, cluster, speakers);
+    controlFeeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, nodeId));
+    recordFeeds =
+        opener.subscriptions(
+            channels.subscriptions(StreamKind.RECORDS, nodeId), recordAdapter.reassembly());
+    catchUpFeeds =
+        opener.subscriptions(
+            channels.subscriptions(StreamKind.CATCH_UP, nodeId), catchUpAdapter.reassembly());
+    ChannelSpec clients = channels.ingressSubscription(nodeId);
+    ingress =
+        new IngressSubscription(
+            aeron,
+            clients,
+            ingressAdapter.reassembly(),
+            opener.subscription(clients, ingressAdapter.reassembly()));
+    control =
+        new ControlPublisher(
+            opener.publication(channels.publication(StreamKind.CONTROL, nodeId)), cluster);
+    acks =
+        new ControlPublisher(
+            opener.publication(channels.publication(StreamKind.CONTROL, nodeId)), cluster);
+    records =
+        new RecordPublisher(
+            opener.publication(channels.publication(StreamKind.RECORDS, nodeId)), cluster);
+    catchUps =
+        new CatchUpPublisher(
+            opener.publication(channels.publication(StreamKind.CATCH_UP, nodeId)), cluster);
+  }
+
+  /**
+   * Opens a node's streams, in a cluster whose processes are all launched without a cluster id.
+   * Peers connect whenever they start.
+   *
+   * @param nodeId this node's id, which must be in the topology.
+   * @param rejections counts the invalid frames.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
+   */
+  public static NodeTransport launch(
+      Aeron aeron,
+      Topology topology,
+      int nodeId,
+      NodeHandlers handlers,
+      FrameRejections rejections) {
+    return launch(aeron, topology, nodeId, handlers, rejections, ClusterId.common());
+  }
+
+  /**
+   * Opens a node's streams. Peers connect whenever they start.
+   *
+   * @param nodeId this node's id, which must be in the topology.
+   * @param rejections counts the invalid frames.
+   * @param cluster the node's cluster id. Until the id is known, the node receives only the
+   *     messages needed to learn it, such as Welcome.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
+   */
+  public static NodeTransport launch(
+      Aeron aeron,
+      Topology topology,
+      int nodeId,
+      NodeHandlers handlers,
+      FrameRejections rejections,
+      ClusterId cluster) {
+    return launch(aeron, topology, nodeId, handlers, rejections, cluster, null);
+  }
+
+  /**
+   * Opens a node's streams, in a cluster whose clients may have their own keys. Peers connect
+   * whenever they start.
+   *
+   * @param nodeId this node's id, which must be in the topology.
+   * @param rejections counts the invalid frames.
+   * @param cluster the node's cluster id. Until the id is known, the node receives only the
+   *     messages needed to learn it, such as Welcome.
+   * @param speakers the result of {@link MediaDriverLauncher#speakers} for the node's driver.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
+   */
+  public static NodeTransport launch(
+      Aeron aeron,
+      Topology topology,
+      int nodeId,
+      NodeHandlers handlers,
+      FrameRejections rejections,
+      ClusterId cluster,
+      Speakers speakers) {
+    topology.requireNode(nodeId);
+    Opener opener = new Opener(aeron);
+    try {
+      return new NodeTransport(
+          aeron, topology, nodeId, handlers, rejections, cluster, speakers, opener);
+    } catch (RuntimeException e) {
+      opener.closeAll();
+      throw e;
+    }
+  }
+
+  /** Returns the publisher for control messages. */
+  @Override
+  public ControlPublisher control() {
+    return control;
+  }
+
+  /**
+   * Returns a second control publisher, so that acks and heartbeats can be sent from different
+   * threads.
+   */
+  @Override
+  public ControlPublisher acks() {
+    return acks;
+  }
+
+  /** Returns the publisher for live records. */
+  @Override
+  public RecordPublisher records() {
+    return records;
+  }
+
+  /** Returns the publisher for records from the journal. */
+  @Override
+  public CatchUpPublisher catchUps() {
+    return catchUps;
+  }
+
+  /** Makes later answer streams wait until the node's driver has shared memory for them. */
+  public void limitAnswers(MediaDriverLauncher driver) {
+    budget = driver.budget();
+  }
+
+  /**
+   * Starts opening a client's answer stream, without blocking. Any thread that may use the Aeron
+   * client can call this.
+   *
+   * @return a publisher that is still connecting, or a failed publisher if the channel is invalid.
+   */
+  @Override
+  public AnswerPublisher openAnswers(String responseChannel, int responseStreamId) {
+    try {
+      return new AnswerPublisher(
+          aeron,
+          nodeId,
+          channels.answerPublication(responseChannel, responseStreamId),
+          cluster,
+          budget);
+    } catch (TransportException e) {
+      return AnswerPublisher.failed(nodeId, e.getMessage());
+    }
+  }
+
+  /**
+   * Passes control messages to the handler, and returns the number of frames read.
+   *
+   * @param limitEach the maximum number of frames to read from each other process.
+   */
+  public int pollControl(int limitEach) {
+    return controlFeeds.poll(controlAdapter, limitEach);
+  }
+
+  /**
+   * Passes live records to the handler, and returns the number of fragments read.
+   *
+   * @param limitEach the maximum number of fragments to read from each other node.
+   */
+  @Override
+  public int pollRecords(int limitEach) {
+    recordAdapter.reassembly().tidy();
+    return recordFeeds.controlledPoll(recordAdapter, limitEach);
+  }
+
+  /**
+   * Passes catch-up messages to the handler, and returns the number of fragments read.
+   *
+   * @param limitEach the maximum number of fragments to read from each other node.
+   */
+  public int pollCatchUp(int limitEach) {
+    catchUpAdapter.reassembly().tidy();
+    return catchUpFeeds.controlledPoll(catchUpAdapter, limitEach);
+  }
+
+  /** Returns the port on which this node receives client messages. */
+  public int ingressPort() {
+    return ingressPort;
+  }
+
+  /**
+   * Returns the ports that carry only the other nodes' control messages. The array is empty if
+   * other traffic shares those ports.
+   */
+  public int[] peerPorts() {
+    return peerPorts.clone();
+  }
+
+  /** Returns the ports that carry only messages from observers. */
+  public int[] observerPorts() {
+    return observerPorts.clone();
+  }
+
+  /**
+   * Opens or closes the ingress subscription, without blocking. The subscription is open at
+   * startup. After reopening, the node joins each client's stream at its current position. Call
+   * this on the thread that calls {@link #pollIngress}.
+   *
+   * @param isHeard true to receive client messages.
+   */
+  public void hearClients(boolean isHeard) {
+    if (isHeard) {
+      ingress.open();
+    } else {
+      ingress.close();
+    }
+  }
+
+  /**
+   * Passes up to {@code limit} fragments of client messages to the handler.
+   *
+   * @return the number of fragments read, which is 0 while the ingress subscription is closed.
+   * @throws TransportException if the subscription could not be reopened. The message names the
+   *     channel and the remedy.
+   */
+  public int pollIngress(int limit) {
+    ingressAdapter.reassembly().tidy();
+    return ingress.controlledPoll(ingressAdapter, limit);
+  }
+
+  /** Closes every publication and subscription except the answer streams. */
+  @Override
+  public void close() {
+    ingress.close();
+    opener.closeAll();
+  }
+}

@@ -1,0 +1,146 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.Aeron;
+import io.aeron.AvailableImageHandler;
+import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
+import io.aeron.UnavailableImageHandler;
+import io.aeron.exceptions.AeronException;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.frame.Reassembly;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+
+/**
+ * Opens publications and subscriptions, and turns Aeron's failures into clear error messages. Every
+ * call waits for the driver, so do not use this class on a hot path.
+ */
+final class Opener {
+
+  private static final String CHANNEL_ERROR = "channel error - ";
+  private static final AvailableImageHandler NO_HANDLER = image -> {};
+
+  private final Aeron aeron;
+  private final List<AutoCloseable> opened = new ArrayList<>();
+
+  Opener(Aeron aeron) {
+    this.aeron = aeron;
+  }
+
+  ExclusivePublication publication(ChannelSpec spec) {
+    try {
+      return spec.destinations().isEmpty()
+          ? open(spec.channel(), spec.streamId())
+          : openToMany(spec);
+    } catch (AeronException | IllegalArgumentException e) {
+      throw refused("publication", spec, e);
+    }
+  }
+
+  Subscription subscription(ChannelSpec spec) {
+    return subscription(spec, image -> {});
+  }
+
+  Subscription subscription(ChannelSpec spec, Reassembly reassembly) {
+    return subscription(spec, image -> reassembly.onSenderGone(image.sessionId()));
+  }
+
+  SubscriptionGroup subscriptions(List<ChannelSpec> specs) {
+    return new SubscriptionGroup(
+        specs.stream().map(this::subscription).toArray(Subscription[]::new));
+  }
+
+  SubscriptionGroup subscriptions(List<ChannelSpec> specs, Reassembly reassembly) {
+    return new SubscriptionGroup(
+        specs.stream().map(spec -> subscription(spec, reassembly)).toArray(Subscription[]::new));
+  }
+
+  /** Closes everything that was opened so far. */
+  void closeAll() {
+    CloseHelper.quietCloseAll(opened);
+    opened.clear();
+  }
+
+  private Subscription subscription(ChannelSpec spec, UnavailableImageHandler gone) {
+    try {
+      Subscription subscription =
+          aeron.addSubscription(spec.channel(), spec.streamId(), NO_HANDLER, gone);
+      opened.add(subscription);
+      return subscription;
+    } catch (AeronException | IllegalArgumentException e) {
+      throw refused("subscription", spec, e);
+    }
+  }
+
+  private ExclusivePublication open(String channel, int streamId) {
+    ExclusivePublication publication = aeron.addExclusivePublication(channel, streamId);
+    opened.add(publication);
+    return publication;
+  }
+
+  /**
+   * Opens a publication with several destinations. A new publication sends a setup frame
+   * immediately, and repeats it only after 100 ms. The destinations must therefore exist first, or
+   * the first setup frame would reach no receiver. Destinations belong to the socket, so a
+   * temporary publication on the same socket adds them.
+   */
+  private ExclusivePublication openToMany(ChannelSpec spec) {
+    String channel = spec.channel() + "|tags=" + aeron.nextCorrelationId();
+    try (ExclusivePublication first =
+        aeron.addExclusivePublication(channel, DriverSettings.PREPARING_STREAM)) {
+      for (String destination : spec.destinations()) {
+        first.addDestination(destination);
+      }
+      return open(channel, spec.streamId());
+    }
+  }
+
+  static TransportException refused(String what, ChannelSpec spec, RuntimeException cause) {
+    String reason = reasonOf(cause);
+    return new TransportException(
+        "cannot open the "
+            + what
+            + " for the "
+            + spec.purpose()
+            + " on "
+            + spec.channel()
+            + " stream "
+            + spec.streamId()
+            + ": "
+            + reason
+            + "; "
+            + adviceFor(reason),
+        cause);
+  }
+
+  /**
+   * Extracts the operating system's error message. Aeron wraps it in class names and part of a
+   * stack trace.
+   */
+  private static String reasonOf(RuntimeException cause) {
+    String message = String.valueOf(cause.getMessage());
+    int begin = message.indexOf(CHANNEL_ERROR);
+    int end = message.indexOf(" (at ");
+    return begin >= 0 && end > begin
+        ? message.substring(begin + CHANNEL_ERROR.length(), end)
+        : message;
+  }
+
+  private static String adviceFor(String reason) {
+    if (reason.contains("already in use")) {
+      return "stop the process that uses the port, or choose another hotpair.port.base below the"
+          + " ephemeral ports (net.ipv4.ip_local_port_range)";
+    }
+    if (reason.contains("Cannot assign")) {
+      return "the address does not belong to this host: correct the host in the settings";
+    }
+    if (reason.contains("interface")) {
+      return "no network interface has the address: set hotpair.interface to an address of this"
+          + " host";
+    }
+    return "check the addresses and ports in the settings";
+  }
+}

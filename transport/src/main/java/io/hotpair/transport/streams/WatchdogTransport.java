@@ -1,0 +1,97 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.Aeron;
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.StreamKind;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.message.ControlAdapter;
+import io.hotpair.transport.message.ControlHandler;
+import io.hotpair.transport.message.ControlPublisher;
+
+/** Owns the watchdog's control publication and subscriptions. Not thread-safe. */
+public final class WatchdogTransport implements AutoCloseable {
+  private final Opener opener;
+  private final ControlAdapter adapter;
+  private final SubscriptionGroup feeds;
+  private final ControlPublisher control;
+  private final int[] ports;
+
+  private WatchdogTransport(
+      Topology topology,
+      ControlHandler handler,
+      FrameRejections rejections,
+      ClusterId cluster,
+      Opener opener) {
+    this.opener = opener;
+    Channels channels = new Channels(topology);
+    int self = Topology.WATCHDOG_ID;
+    ports = topology.peerPorts(self);
+    adapter = new ControlAdapter(handler, rejections, cluster);
+    feeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, self));
+    control =
+        new ControlPublisher(
+            opener.publication(channels.publication(StreamKind.CONTROL, self)), cluster);
+  }
+
+  /**
+   * Opens a watchdog's streams, for nodes that are launched without a cluster id. Nodes connect
+   * whenever they start.
+   *
+   * @param rejections counts the invalid frames.
+   * @throws io.hotpair.transport.TransportException if a channel cannot be opened. The message
+   *     names the channel and the remedy.
+   */
+  public static WatchdogTransport launch(
+      Aeron aeron, Topology topology, ControlHandler handler, FrameRejections rejections) {
+    return launch(aeron, topology, handler, rejections, ClusterId.common());
+  }
+
+  /**
+   * Opens a watchdog's streams. Nodes connect whenever they start.
+   *
+   * @param rejections counts the invalid frames.
+   * @param cluster the watchdog's cluster id.
+   * @throws io.hotpair.transport.TransportException if a channel cannot be opened. The message
+   *     names the channel and the remedy.
+   */
+  public static WatchdogTransport launch(
+      Aeron aeron,
+      Topology topology,
+      ControlHandler handler,
+      FrameRejections rejections,
+      ClusterId cluster) {
+    Opener opener = new Opener(aeron);
+    try {
+      return new WatchdogTransport(topology, handler, rejections, cluster, opener);
+    } catch (RuntimeException e) {
+      opener.closeAll();
+      throw e;
+    }
+  }
+
+  /** Returns the publisher for views and other control messages. */
+  public ControlPublisher control() {
+    return control;
+  }
+
+  /** Returns the ports on which the watchdog receives messages from nodes. */
+  public int[] ports() {
+    return ports.clone();
+  }
+
+  /**
+   * Passes control messages to the handler, and returns the number of frames read.
+   *
+   * @param limitEach the maximum number of frames to read from each node.
+   */
+  public int poll(int limitEach) {
+    return feeds.poll(adapter, limitEach);
+  }
+
+  @Override
+  public void close() {
+    opener.closeAll();
+  }
+}

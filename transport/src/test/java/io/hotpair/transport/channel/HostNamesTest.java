@@ -1,0 +1,133 @@
+package io.hotpair.transport.channel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class HostNamesTest {
+  private static final long PATIENCE_NS = 10_000_000_000L;
+  private static final String HOST = "node-b.test";
+
+  private final Map<String, List<String>> addresses = new ConcurrentHashMap<>();
+  private final List<String> told = new CopyOnWriteArrayList<>();
+  private final AtomicInteger asked = new AtomicInteger();
+  private volatile CountDownLatch nameServer = new CountDownLatch(0);
+  private final HostNames names = new HostNames(this::lookUp, 0, e -> told.add(e.getMessage()));
+
+  @AfterEach
+  void close() {
+    names.onClose();
+  }
+
+  private InetAddress[] lookUp(String name) throws UnknownHostException {
+    asked.incrementAndGet();
+    try {
+      nameServer.await();
+    } catch (InterruptedException e) {
+      throw new UnknownHostException("closed");
+    }
+    List<String> found = addresses.getOrDefault(name, List.of());
+    if (found.isEmpty()) {
+      throw new UnknownHostException(name);
+    }
+    InetAddress[] all = new InetAddress[found.size()];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = InetAddress.getByName(found.get(i));
+    }
+    return all;
+  }
+
+  private String resolve(boolean isAgain) {
+    InetAddress address = names.resolve(HOST, "endpoint", isAgain);
+    return address == null ? null : address.getHostAddress();
+  }
+
+  private void awaitAsked(int times) {
+    long startNs = System.nanoTime();
+    while (asked.get() < times) {
+      assertEquals("127.0.0.2", resolve(true));
+      assertTrue(System.nanoTime() - startNs < PATIENCE_NS, "asked only " + asked + " times");
+    }
+  }
+
+  private void awaitAgain(String expected) {
+    long startNs = System.nanoTime();
+    while (!expected.equals(resolve(true))) {
+      assertTrue(System.nanoTime() - startNs < PATIENCE_NS, "still " + resolve(true));
+    }
+  }
+
+  @Test
+  void shouldFindAHostThatReturnsWithAnotherAddress() {
+    addresses.put(HOST, List.of("127.0.0.2"));
+    assertEquals("127.0.0.2", resolve(false));
+    addresses.put(HOST, List.of("127.0.0.3"));
+    awaitAgain("127.0.0.3");
+    assertEquals(List.of("host node-b.test has the address 127.0.0.3"), told);
+  }
+
+  @Test
+  void shouldNotWaitForANameServerAgain() {
+    addresses.put(HOST, List.of("127.0.0.2"));
+    resolve(false);
+    nameServer = new CountDownLatch(1);
+    addresses.put(HOST, List.of("127.0.0.3"));
+    assertEquals("127.0.0.2", resolve(true));
+    assertEquals("127.0.0.2", resolve(true));
+    nameServer.countDown();
+    awaitAgain("127.0.0.3");
+  }
+
+  @Test
+  void shouldKeepAnAddressAsLongAsItIsOneOfTheHosts() throws Exception {
+    addresses.put(HOST, List.of("127.0.0.2"));
+    resolve(false);
+    addresses.put(HOST, List.of("127.0.0.4", "127.0.0.2"));
+    awaitAsked(2);
+    addresses.remove(HOST); // a failed lookup does not invalidate the last address
+    awaitAsked(4);
+    assertEquals(List.of(), told);
+  }
+
+  @Test
+  void shouldStartWithoutAHostThatIsNotKnownYet() {
+    assertNull(resolve(false));
+    assertNull(resolve(true));
+    addresses.put(HOST, List.of("127.0.0.2"));
+    awaitAgain("127.0.0.2");
+    assertEquals(
+        List.of(
+            "host node-b.test cannot be resolved, so nothing is sent to it. Start that host, or"
+                + " correct its name",
+            "host node-b.test has the address 127.0.0.2"),
+        told);
+  }
+
+  @Test
+  void shouldIgnoreTheSocketsForAnswersWhenChoosingAnAddressFamily() {
+    names.resolve("0.0.0.0", "control", false);
+    names.resolve("::0", "control", false);
+    addresses.put(HOST, List.of("::1", "127.0.0.2"));
+    assertEquals("127.0.0.2", resolve(false));
+  }
+
+  @Test
+  void shouldGiveNoIpv6AddressToASocketForIpv4() {
+    addresses.put(HOST, List.of("::1", "127.0.0.2"));
+    assertEquals("127.0.0.2", resolve(false));
+    names.resolve("::", "control", false); // opens a dual-stack socket
+    addresses.put(HOST, List.of("::1"));
+    awaitAgain("0:0:0:0:0:0:0:1");
+  }
+}
