@@ -15,6 +15,9 @@ public final class AnswerBuffers {
   private static final int SMALLEST = 64;
   private static final int MAX_GROWTH_BYTES = 1 << 16;
 
+  /** Closed sessions take their buffers with them, so the count of buffers made only grows. */
+  private static final int MAX_GROWTH = 32;
+
   /**
    * A buffer up to this size is reused for any shorter answer. Exchanging such a buffer would cost
    * more than the wasted space.
@@ -84,7 +87,8 @@ public final class AnswerBuffers {
       freeBytes = 0;
       hasOverflowed = false;
     }
-    int count = Math.max(1, Math.min(sizeClass.made, MAX_GROWTH_BYTES / capacity));
+    int most = Math.min(MAX_GROWTH, MAX_GROWTH_BYTES / capacity);
+    int count = Math.max(1, Math.min(sizeClass.made, most));
     sizeClass.made = Math.min(sizeClass.made + count, ReplyCache.MAX_BYTES / capacity);
     freeBytes += (long) count * capacity;
     sizeClass.free.ensureCapacity(sizeClass.made);
