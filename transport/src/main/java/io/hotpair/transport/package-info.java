@@ -1,5 +1,6 @@
 /**
- * Encodes messages and carries them over Aeron. This package knows about views and journals only as
- * message fields, and must never make protocol decisions.
+ * Encodes messages and carries them over Aeron. This module knows about views and journals only as
+ * message fields, and must never make protocol decisions. Start in {@code streams}; the module's
+ * README describes the other packages.
  */
 package io.hotpair.transport;
