@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
@@ -62,12 +63,13 @@ public final class PipelinePair implements AutoCloseable {
       nodes.add(
           new Node(
               new NodeSettings(id, ProtocolSettings.DEFAULT, SETTINGS),
-              journals.get(id),
-              SnapshotTransfers.NONE,
               services.get(),
-              network.output(id, CountingChannel::new),
-              new QuietEvents(),
-              new NodeClocks(new HostClocks(id), SystemNanoClock.INSTANCE)));
+              new NodePorts(
+                  journals.get(id),
+                  SnapshotTransfers.NONE,
+                  network.output(id, CountingChannel::new),
+                  new QuietEvents(),
+                  new NodeClocks(new HostClocks(id), SystemNanoClock.INSTANCE))));
       setUp.accept(nodes.get(id), id);
       nodes.get(id).onRegistered(1);
       network.join(nodes.get(id));

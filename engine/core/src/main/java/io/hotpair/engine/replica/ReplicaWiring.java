@@ -24,6 +24,7 @@ import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -118,12 +119,13 @@ final class ReplicaWiring {
             : StageObserver.NONE;
     return new Node(
         new NodeSettings(settings.nodeId, protocol, settings.pipeline),
-        journal,
-        snapshots.transfers(),
         context.service,
-        output,
-        new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
-        new NodeClocks(epochClock, SystemNanoClock.INSTANCE));
+        new NodePorts(
+            journal,
+            snapshots.transfers(),
+            output,
+            new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
+            new NodeClocks(epochClock, SystemNanoClock.INSTANCE)));
   }
 
   /**

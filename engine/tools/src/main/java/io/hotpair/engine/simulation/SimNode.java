@@ -16,6 +16,7 @@ import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
@@ -216,12 +217,13 @@ final class SimNode {
         new Node(
             new NodeSettings(
                 id, sim.parameters().protocolSettings(), sim.parameters().pipelineSettings()),
-            journal,
-            snapshots == null ? SnapshotTask.NO_SNAPSHOTS : snapshots,
             newService(),
-            output,
-            new NodeTrace(sim, this, snapshots),
-            new NodeClocks(clocks, this::monotonicNs));
+            new NodePorts(
+                journal,
+                snapshots == null ? SnapshotTask.NO_SNAPSHOTS : snapshots,
+                output,
+                new NodeTrace(sim, this, snapshots),
+                new NodeClocks(clocks, this::monotonicNs)));
     if (isObserver()) {
       pipeline.observe();
     }

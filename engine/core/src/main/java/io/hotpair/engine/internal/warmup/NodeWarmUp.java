@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
@@ -135,12 +136,13 @@ public final class NodeWarmUp implements AutoCloseable {
     Node node =
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
-            journal,
-            SnapshotTransfers.NONE,
             new WarmUpService(),
-            network.output(id, client::channel),
-            events,
-            new NodeClocks(epochClock, this::nowNs));
+            new NodePorts(
+                journal,
+                SnapshotTransfers.NONE,
+                network.output(id, client::channel),
+                events,
+                new NodeClocks(epochClock, this::nowNs)));
     node.onRegistered(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.membership.ReplicaAdmission;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.pipeline.RulesVersionTracker;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
@@ -20,11 +21,11 @@ final class Admitter {
   private final RulesVersionTracker rules;
   private final PeerOutput output;
 
-  Admitter(NodeParts parts) {
-    protocol = parts.protocol;
-    publisher = parts.publisher;
-    rules = parts.rules;
-    output = parts.output;
+  Admitter(ReplicaProtocol protocol, Pipeline pipeline, PeerOutput output) {
+    this.protocol = protocol;
+    this.output = output;
+    publisher = pipeline.publisher();
+    rules = pipeline.rules();
   }
 
   void onTick(long nowNs) {

@@ -1,17 +1,17 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StandbyAlignment;
-import io.hotpair.engine.kernel.node.pipeline.AckSender;
-import io.hotpair.engine.kernel.node.pipeline.CommitStage;
-import io.hotpair.engine.kernel.node.pipeline.JournalStage;
-import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
-import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 
@@ -21,35 +21,32 @@ import io.hotpair.journal.Journal;
  * the sequencing thread.
  */
 final class JournalAligner {
+  private final Pipeline pipeline;
+  private final SnapshotTransfers snapshots;
   private final Journal journal;
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
   private final NodeEvents events;
-  private final OperationRing ring;
-  private final ReplayFeed replay;
-  private final JournalStage journalStage;
-  private final CommitStage commitStage;
-  private final AckSender acks;
   private final CatchUp catchUp;
   private final SkipExchange skips;
   private final FollowedTimeline timeline;
-  private final int maxRecordsPerRequest;
 
-  JournalAligner(NodeParts parts, SkipExchange skips, FollowedTimeline timeline) {
-    this.timeline = timeline;
+  JournalAligner(
+      ReplicaProtocol protocol,
+      Pipeline pipeline,
+      CatchUp catchUp,
+      SkipExchange skips,
+      FollowedTimeline timeline,
+      NodePorts ports) {
+    this.protocol = protocol;
+    this.pipeline = pipeline;
+    this.catchUp = catchUp;
     this.skips = skips;
-    journal = parts.journal;
-    protocol = parts.protocol;
-    output = parts.output;
-    events = parts.events;
-    ring = parts.ring;
-    replay = parts.replay;
-    journalStage = parts.journalStage;
-    commitStage = parts.commitStage;
-    acks = parts.acks;
-    catchUp = parts.catchUp;
-    // Two requests can be in flight, and live records need room in the ring, too.
-    maxRecordsPerRequest = parts.settings.ringSize() / 4;
+    this.timeline = timeline;
+    journal = ports.journal();
+    snapshots = ports.snapshots();
+    output = ports.network();
+    events = ports.events();
   }
 
   /** On a standby: sends the next request to the primary, if one is due. */
@@ -79,7 +76,7 @@ final class JournalAligner {
 
   /** Requests as many records as the ring has room for, and returns the last sequence requested. */
   private long requestRecords(View view, long from) {
-    long room = replay.isDone() ? Math.min(ring.freeForRecords(), maxRecordsPerRequest) : 0;
+    long room = pipeline.roomForCatchUp();
     long to = from + room - 1;
     if (room > 0) {
       output.send(
@@ -95,7 +92,7 @@ final class JournalAligner {
    */
   void onRequest(PeerMessage.AlignRequest request) {
     if (!protocol.isSequencing()) { // the EpochStart record may still be in the ring
-      journalStage.pollAll();
+      pipeline.journalAll();
     }
     PeerMessage.AlignReply reply = protocol.answer(request, catchUp.firstRecordFor(request));
     if (reply != null) {
@@ -110,20 +107,40 @@ final class JournalAligner {
    * @throws DivergentHistoryException if the later records must be set aside instead (R3).
    */
   void onReply(PeerMessage.AlignReply reply) {
-    journalStage.pollAll();
+    pipeline.journalAll();
     if (!skips.onReply(reply)) {
       return;
     }
     long lastShared = protocol.onAlignReply(reply);
     if (lastShared < journal.epochs().lastSequence()) {
-      long formerLast = journal.lastSequence();
+
       if (protocol.isOutside()
           && (lastShared < protocol.committed() || timeline.mayBeAcknowledged(lastShared))) {
-        throw new DivergentHistoryException(lastShared, formerLast);
+        throw new DivergentHistoryException(lastShared, journal.lastSequence());
       }
-      replay.onJournalTruncated(lastShared, commitStage.cut(lastShared));
-      acks.onJournalTruncated();
-      events.onJournalTruncated(lastShared, formerLast);
+      pipeline.truncate(lastShared);
+    }
+  }
+
+  /**
+   * Installs a snapshot from the primary, if one has arrived and can be installed now. Installing
+   * is safe even if the primary has changed since: a snapshot covers only committed records, and no
+   * commit depends on a node outside the view.
+   */
+  void installReceivedSnapshot() {
+    StateSnapshot snapshot = snapshots.received();
+    if (snapshot == null) {
+      return;
+    }
+    long sequence = snapshot.header().sequence();
+    if (!protocol.isOutside() || sequence <= journal.lastSequence()) {
+      if (protocol.role() != NodeRole.RECOVERING) {
+        snapshots.onReceivedUsed();
+      }
+    } else if (catchUp.hasOutputsOf(snapshot)
+        && pipeline.replaceWith(snapshot, catchUp::forceOutputs)) {
+      snapshots.onReceivedUsed();
+      events.onSnapshotInstalled(sequence);
     }
   }
 }

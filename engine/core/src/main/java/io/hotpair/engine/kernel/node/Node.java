@@ -1,11 +1,11 @@
 package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.model.NodeIds;
-import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
+import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.links.LinkStream;
 import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import io.hotpair.engine.kernel.node.membership.NodeState;
@@ -14,18 +14,19 @@ import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.membership.ViewRelay;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
-import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
+import io.hotpair.engine.kernel.node.pipeline.DigestComparison;
 import io.hotpair.engine.kernel.node.pipeline.DigestLog;
-import io.hotpair.engine.kernel.node.pipeline.JournalStage;
-import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
-import io.hotpair.engine.kernel.node.ports.NodeClocks;
-import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
+import io.hotpair.engine.kernel.node.pipeline.TimerFeed;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
-import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.sessions.ClientRelay;
 import io.hotpair.engine.kernel.node.sessions.Egress;
+import io.hotpair.engine.kernel.node.sessions.InProcessClients;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.node.sessions.RingIngress;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
@@ -46,14 +47,15 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.RecordFlyweight;
 import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * One replica without its network. Messages come in through the methods that begin with "on", and
  * go out through {@link PeerOutput}. Production and the simulator run this same class.
  *
- * <p>{@link #onDuty} is the duty cycle. {@link NodeParts} builds the pipeline, {@link ViewChange}
- * installs views, {@link Admitter} adds a joining replica, and {@link JournalAligner} and {@link
- * SnapshotInstaller} bring this replica up to date.
+ * <p>{@link #onDuty} is the duty cycle. {@link Pipeline} moves the records, {@link ViewChange}
+ * installs views, {@link Admitter} adds a joining replica, and {@link JournalAligner} brings this
+ * replica up to date.
  *
  * <p>The sequencing thread calls everything except {@link #apply}, which the apply thread calls.
  * The two may be the same thread.
@@ -62,17 +64,25 @@ public final class Node implements AutoCloseable {
   private static final long TICK_INTERVAL_NS = 50_000;
   private static final long EXPIRY_INTERVAL_NS = 1_000_000_000;
 
-  private final NodeParts parts;
+  private final NodePorts ports;
+  private final PipelineSettings settings;
+  private final RuleVersions applicable;
   private final Journal journal;
-  private final PeerOutput output;
   private final ReplicaProtocol protocol;
-  private final SharedRole sharedRole;
-  private final CycleBudget turn;
-  private final IngressFeed ingress;
-  private final ReplayFeed replay;
-  private final JournalStage journalStage;
+  private final SharedRole sharedRole = new SharedRole();
+
+  private final OperationRing ring;
+  private final Pipeline pipeline;
+
   private final ApplyStage applyStage;
+  private final TimerFeed timers;
+  private final DigestComparison comparison;
+
+  private final InProcessClients inProcess = new InProcessClients();
+  private final IngressFeed ingress;
+  private final LinkFeeds links;
   private final Egress egress;
+
   private final CatchUp catchUp;
   private final RolePublisher role;
   private final ViewChange views;
@@ -80,7 +90,6 @@ public final class Node implements AutoCloseable {
   private final SkipExchange skips;
   private final JournalAligner aligner;
   private final FollowedTimeline timeline;
-  private final SnapshotInstaller snapshots;
   private final RelayInbox relayInbox;
   private OutputSender outputs;
   private StoredRegister register;
@@ -90,39 +99,46 @@ public final class Node implements AutoCloseable {
   private boolean isTimeKnown;
   private int sessions;
 
-  /**
-   * Creates a node.
-   *
-   * @param transfers the node's snapshot store, or {@link SnapshotTransfers#NONE} if it has none.
-   */
-  public Node(
-      NodeSettings settings,
-      Journal journal,
-      SnapshotTransfers transfers,
-      ReplicatedService service,
-      PeerOutput output,
-      NodeEvents events,
-      NodeClocks clocks) {
-    parts = new NodeParts(settings, journal, transfers, service, output, events, clocks);
-    this.journal = journal;
-    this.output = output;
-    protocol = parts.protocol;
-    sharedRole = parts.sharedRole;
-    turn = parts.turn;
-    ingress = parts.ingress;
-    replay = parts.replay;
-    journalStage = parts.journalStage;
-    applyStage = parts.applyStage;
-    egress = parts.egress;
-    catchUp = parts.catchUp;
-    role = new RolePublisher(parts);
-    views = new ViewChange(parts, role);
-    admitter = new Admitter(parts);
-    skips = new SkipExchange(parts);
+  /** Creates a node, and starts its service. */
+  public Node(NodeSettings nodeSettings, ReplicatedService service, NodePorts ports) {
+    this.ports = ports;
+    settings = nodeSettings.pipeline();
+    journal = ports.journal();
+    applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
+    protocol =
+        new ReplicaProtocol(nodeSettings.nodeId(), journal.epochs(), nodeSettings.protocol());
+    ring = new OperationRing(settings.ringSize(), settings.configuration().operationMaxLength());
+
+    ingress = new IngressFeed(ring, protocol, inProcess::isLive, sharedRole, settings, ports);
+    links = new LinkFeeds(ingress, ports.events()::onLinkStopped, ring.maxPayloadLength());
+    relayInbox =
+        new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
+    NanoClock clock = ports.clocks().monotonic();
+    egress = new Egress(ports.network()::openAnswers, sharedRole, inProcess, settings, clock);
+
+    ReplicatedState state =
+        new ReplicatedState(service, egress, settings.configuration().sessionWindow());
+    state.skipping(journal::skips);
+    egress.sessions(state.sessions());
+    applyStage = new ApplyStage(ring, state, egress, sharedRole, settings, ports);
+    pipeline = new Pipeline(ring, protocol, applyStage, applicable, settings, ports);
+    timers = new TimerFeed(ring, state, sharedRole, ports.clocks());
+    comparison = new DigestComparison(applyStage.digests(), protocol, ports.events());
+
+    role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
+    views = new ViewChange(protocol, pipeline, ingress, role, settings.durability(), ports);
+    admitter = new Admitter(protocol, pipeline, ports.network());
+    catchUp =
+        new CatchUp(
+            journal,
+            ports.snapshots(),
+            protocol,
+            ports.network(),
+            pipeline.budget(),
+            ports.events()::onUnreadableRecord);
+    skips = new SkipExchange(protocol, applyStage, ports);
     timeline = new FollowedTimeline(protocol, journal.epochs());
-    aligner = new JournalAligner(parts, skips, timeline);
-    snapshots = new SnapshotInstaller(parts);
-    relayInbox = new RelayInbox(parts);
+    aligner = new JournalAligner(protocol, pipeline, catchUp, skips, timeline, ports);
   }
 
   /**
@@ -138,14 +154,14 @@ public final class Node implements AutoCloseable {
         new OutputSender(
             replicated().outputStreams(),
             kept,
-            output::openAnswers,
+            ports.network()::openAnswers,
             late,
             holds,
-            parts.settings.maxSessions());
+            settings.maxSessions());
     egress.outputs(outputs);
     skips.outputs(log);
     if (kept != null) {
-      catchUp.withOutputs(kept, log, parts.events::onUnreadableOutput);
+      catchUp.withOutputs(kept, log, ports.events()::onUnreadableOutput);
     }
   }
 
@@ -155,7 +171,7 @@ public final class Node implements AutoCloseable {
    * @param source the component and stream, for example {@code risk.orders}.
    */
   public void linkTo(String source, LinkStream stream) {
-    parts.links.add(source, stream);
+    links.add(source, stream);
   }
 
   /**
@@ -171,7 +187,7 @@ public final class Node implements AutoCloseable {
    * warm up. Call this before the node's threads start.
    */
   public void markAllAsPossibleRepeats() {
-    journalStage.markAllAsPossibleRepeats();
+    pipeline.markAllAsPossibleRepeats();
   }
 
   /** Sets the node's copy of the register, which a standby watchdog needs to take over. */
@@ -179,7 +195,7 @@ public final class Node implements AutoCloseable {
     register = kept;
     views.syncWith(kept);
     timeline.readFrom(kept);
-    viewRelay = new ViewRelay(kept, output::passOn);
+    viewRelay = new ViewRelay(kept, ports.network()::passOn);
     protocol.newcomers().noteIn(kept);
     protocol.peers().registrationTest(kept::isStorageKnown);
   }
@@ -198,7 +214,7 @@ public final class Node implements AutoCloseable {
    * follow the snapshot.
    */
   public void startFrom(StateSnapshot snapshot) {
-    snapshots.startFrom(snapshot);
+    pipeline.startFrom(snapshot);
   }
 
   /**
@@ -216,23 +232,17 @@ public final class Node implements AutoCloseable {
    */
   public int onDuty(long nowNs) {
     ingress.onTime(nowNs);
-    parts.clock.onTime(nowNs);
-    int work = views.onDuty(nowNs) + replayOwnJournal();
-    turn.beginWork(sharedRole.isAnswering());
-    work += journalStage.poll();
+    pipeline.onTime(nowNs);
+    int work = views.onDuty(nowNs) + pipeline.replay();
+    pipeline.budget().beginWork(sharedRole.isAnswering());
+    work += pipeline.journal();
     if (!isTimeKnown || nowNs - nextTickNs >= 0) {
       nextTickNs = nowNs + TICK_INTERVAL_NS;
       onTick(nowNs);
-      work += journalStage.poll();
+      work += pipeline.journal();
     }
-    turn.begin();
-    work += parts.replicateStage.poll();
-    if (hasValidAppendPosition()) {
-      parts.acks.onDuty(nowNs);
-    }
-    turn.begin();
-    work += parts.commitStage.poll();
-    turn.begin();
+    work += pipeline.replicateAndCommit(nowNs);
+    pipeline.budget().begin();
     work += catchUp.poll(nowNs);
     role.publish();
     relayInbox.onDuty(nowNs);
@@ -246,9 +256,9 @@ public final class Node implements AutoCloseable {
     } else if (protocol.isFollowing()) {
       aligner.onTick(nowNs);
     }
-    parts.rules.onTick();
+    pipeline.rules().onTick();
     ingress.relay().onTick(nowNs);
-    snapshots.installReceived();
+    aligner.installReceivedSnapshot();
     if (!isTimeKnown || nowNs - nextExpiryNs >= 0) {
       nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
       isTimeKnown = true;
@@ -257,31 +267,17 @@ public final class Node implements AutoCloseable {
       } else {
         ingress.expireSessions();
       }
-      sessions = parts.clientSequences.remoteSessions();
+      sessions = ring.clientSequences().remoteSessions();
     }
-  }
-
-  private int replayOwnJournal() {
-    boolean isReplayable = protocol.role() == NodeRole.PRIMARY || protocol.isPrefix();
-    if (replay.isDone() || !isReplayable) {
-      return 0;
-    }
-    boolean isStart = !replay.isCaughtUp();
-    turn.beginWork(false);
-    int count = replay.poll();
-    if (isStart && replay.isCaughtUp()) {
-      parts.events.onReplayed(journal.lastSequence());
-    }
-    return count;
   }
 
   /** Runs one duty cycle of the apply thread. */
   public int apply() {
     int work = applyStage.poll();
     if (applyStage.isStateAvailable()) {
-      parts.links.reportPositions(replicated());
+      links.reportPositions(replicated());
       relayInbox.report(replicated());
-      work += egress.poll() + parts.timers.poll(applied(), applyStage.timestampNs());
+      work += egress.poll() + timers.poll(applied(), applyStage.timestampNs());
     }
     return work;
   }
@@ -358,7 +354,7 @@ public final class Node implements AutoCloseable {
    * this node must stop serving.
    */
   public long onDigest(int fromId, long lastEpoch, long sequence, long digest) {
-    return parts.comparison.onDigest(fromId, lastEpoch, sequence, digest);
+    return comparison.onDigest(fromId, lastEpoch, sequence, digest);
   }
 
   /** Handles an infrequent control message from a peer. */
@@ -386,18 +382,7 @@ public final class Node implements AutoCloseable {
    * caller must retry with the same record.
    */
   public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
-    return !replay.isDone()
-        || skips.isPending()
-        || (isTaking() && parts.records.onLive(buffer, offset, length));
-  }
-
-  /**
-   * Returns whether this node can take another record from the primary. It cannot while earlier
-   * records are still waiting to be journaled, because later messages from peers may depend on
-   * those records.
-   */
-  private boolean isTaking() {
-    return !journalStage.isBehind();
+    return skips.isPending() || pipeline.onLiveRecord(buffer, offset, length);
   }
 
   /**
@@ -408,8 +393,7 @@ public final class Node implements AutoCloseable {
     if (RecordFlyweight.isOutput(buffer, offset, length)) {
       return catchUp.onOutput(buffer, offset, length);
     }
-    return !replay.isDone()
-        || (isTaking() && parts.records.onCatchUp(epoch, buffer, offset, length));
+    return pipeline.onCatchUpRecord(epoch, buffer, offset, length);
   }
 
   /**
@@ -422,10 +406,10 @@ public final class Node implements AutoCloseable {
   public int pollIngress(IntUnaryOperator clients, int limit) {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
     ingress.pauseIntake(isStopped ? egress.pauseNotifier() : null);
-    boolean isTaking = replay.isDone() && (isStopped || ingress.onDuty());
-    boolean isLinked = sharedRole.isConnected() && parts.rules.areLinksCarried();
+    boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
+    boolean isLinked = sharedRole.isConnected() && pipeline.rules().areLinksCarried();
     return isTaking && relayInbox.mayPollClients()
-        ? parts.links.poll(isLinked, parts.nanoClock.nanoTime()) + clients.applyAsInt(limit)
+        ? links.poll(isLinked, ports.clocks().monotonic().nanoTime()) + clients.applyAsInt(limit)
         : 0;
   }
 
@@ -458,7 +442,7 @@ public final class Node implements AutoCloseable {
    */
   public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
     ingress.noteAlive(sessionId);
-    egress.onAnswered(sessionId, clientSequence, byNodeId == parts.nodeId);
+    egress.onAnswered(sessionId, clientSequence, byNodeId == protocol.self().nodeId());
   }
 
   /**
@@ -471,7 +455,7 @@ public final class Node implements AutoCloseable {
    */
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake);
+    return new RingIngress(ring, sharedRole, inProcess, sessionId, answers, wake);
   }
 
   /**
@@ -480,13 +464,13 @@ public final class Node implements AutoCloseable {
    */
   public NamedIngress namedIngress(
       long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake)
-        .named(name, parts.settings.configuration().sessionWindow(), answers);
+    return new RingIngress(ring, sharedRole, inProcess, sessionId, answers, wake)
+        .named(name, settings.configuration().sessionWindow(), answers);
   }
 
   /** Returns whether an in-process operation is still waiting for its callback. Thread-safe. */
   public boolean hasInProcessPending() {
-    return parts.inProcess.hasPending();
+    return inProcess.hasPending();
   }
 
   /**
@@ -495,17 +479,17 @@ public final class Node implements AutoCloseable {
    */
   public void endInProcess() {
     sharedRole.stop();
-    parts.inProcess.end(parts.ring);
+    inProcess.end(ring);
   }
 
   /** Returns the node's current lifecycle state. */
   public NodeState state() {
-    return NodeState.of(protocol, replay.isDone());
+    return NodeState.of(protocol, pipeline.isReplayed());
   }
 
   /** Returns whether this node's append position is valid in the view's epoch (P6). */
   public boolean hasValidAppendPosition() {
-    return replay.isDone() && protocol.isAligned();
+    return pipeline.hasValidAppendPosition();
   }
 
   /**
@@ -516,7 +500,7 @@ public final class Node implements AutoCloseable {
    */
   public boolean isAwaitingPeers() {
     boolean isCaughtUpPair = hasValidAppendPosition() && protocol.view().members().size() == 2;
-    return !isCaughtUpPair || views.switchoverDelay().isWaiting() || parts.inProcess.isAnyLive();
+    return !isCaughtUpPair || views.switchoverDelay().isWaiting() || inProcess.isAnyLive();
   }
 
   /**
@@ -544,12 +528,12 @@ public final class Node implements AutoCloseable {
 
   /** Returns the rules version in effect at the end of the journal. */
   public RuleVersions rulesInForce() {
-    return parts.rules.inForce();
+    return pipeline.rules().inForce();
   }
 
   /** Returns the highest rules version that this node supports. */
   public RuleVersions applicable() {
-    return parts.applicable;
+    return applicable;
   }
 
   /** Returns a thread-safe view of this node's role. */
@@ -559,7 +543,7 @@ public final class Node implements AutoCloseable {
 
   /** Returns the digests of the replicated state. Thread-safe. */
   public DigestLog digests() {
-    return parts.digests;
+    return applyStage.digests();
   }
 
   /**
@@ -600,7 +584,7 @@ public final class Node implements AutoCloseable {
    */
   @Override
   public void close() {
-    replay.close();
+    pipeline.close();
     catchUp.close();
     egress.closeAll();
     if (register != null) {

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.RelayOutput;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
@@ -95,17 +96,22 @@ public final class RelayInbox {
     static final Broken NONE = new Broken(0, 0, 0);
   }
 
-  RelayInbox(NodeParts parts) {
-    nodeId = parts.nodeId;
-    protocol = parts.protocol;
-    sequences = parts.clientSequences;
-    ingress = parts.ingress;
-    ring = parts.ring;
-    sharedRole = parts.sharedRole;
-    output = parts.output;
-    events = parts.events;
-    // Leaves time for a relayed keep-alive before the session expires.
-    silenceNs = Math.min(MAX_SILENCE_NS, parts.settings.sessionTimeoutNs() / 3);
+  RelayInbox(
+      OperationRing ring,
+      ReplicaProtocol protocol,
+      IngressFeed ingress,
+      SharedRole sharedRole,
+      long sessionTimeoutNs,
+      NodePorts ports) {
+    this.ring = ring;
+    this.protocol = protocol;
+    this.ingress = ingress;
+    this.sharedRole = sharedRole;
+    nodeId = protocol.self().nodeId();
+    sequences = ring.clientSequences();
+    output = ports.network();
+    events = ports.events();
+    silenceNs = Math.min(MAX_SILENCE_NS, sessionTimeoutNs / 3);
   }
 
   /**

@@ -5,9 +5,11 @@ import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
-import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
+import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 
 /**
@@ -15,26 +17,38 @@ import io.hotpair.journal.Journal;
  * events. Used on the sequencing thread.
  */
 final class RolePublisher {
+  private final Pipeline pipeline;
   private final Journal journal;
   private final ReplicaProtocol protocol;
   private final NodeEvents events;
   private final SharedRole sharedRole;
   private final IngressFeed ingress;
-  private final ReplayFeed replay;
   private final ApplyStage applyStage;
   private long sequencingEpoch;
   private long lastSequenceAtChange;
   private boolean isAnsweringReported;
   private NodeState reportedState = NodeState.RECOVERING;
 
-  RolePublisher(NodeParts parts) {
-    journal = parts.journal;
-    protocol = parts.protocol;
-    events = parts.events;
-    sharedRole = parts.sharedRole;
-    ingress = parts.ingress;
-    replay = parts.replay;
-    applyStage = parts.applyStage;
+  RolePublisher(
+      ReplicaProtocol protocol,
+      SharedRole sharedRole,
+      IngressFeed ingress,
+      Pipeline pipeline,
+      ApplyStage applyStage,
+      NodePorts ports) {
+    this.protocol = protocol;
+    this.sharedRole = sharedRole;
+    this.ingress = ingress;
+    this.pipeline = pipeline;
+    this.applyStage = applyStage;
+    journal = ports.journal();
+    events = ports.events();
+  }
+
+  void onView(View view) {
+    sharedRole.view(view, protocol.role(), protocol.self().nodeId());
+    events.onView(view, protocol.role());
+    publish();
   }
 
   void publish() {
@@ -44,8 +58,8 @@ final class RolePublisher {
     }
     boolean isObserver = protocol.role() == NodeRole.OBSERVER;
     boolean isMember = protocol.role() == NodeRole.HOT || protocol.role() == NodeRole.PRIMARY;
-    boolean isAnswering = replay.isCaughtUp() && (isObserver ? isObserving() : isMember);
-    boolean isConnected = replay.isCaughtUp() && !isObserver && protocol.isNear();
+    boolean isAnswering = pipeline.hasStarted() && (isObserver ? isObserving() : isMember);
+    boolean isConnected = pipeline.hasStarted() && !isObserver && protocol.isNear();
     if (epoch != sequencingEpoch
         || protocol.role() != sharedRole.role()
         || isConnected != sharedRole.isConnected()
@@ -63,7 +77,7 @@ final class RolePublisher {
       isAnsweringReported = true;
       events.onAnswering(epoch);
     }
-    NodeState state = NodeState.of(protocol, replay.isDone());
+    NodeState state = NodeState.of(protocol, pipeline.isReplayed());
     if (state != reportedState) {
       reportedState = state;
       events.onState(state);

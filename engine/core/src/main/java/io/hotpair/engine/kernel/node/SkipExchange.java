@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.Baseline;
@@ -36,11 +37,11 @@ final class SkipExchange {
   /** The output log, or null if the service has no outputs. */
   private Journal outputs;
 
-  SkipExchange(NodeParts parts) {
-    journal = parts.journal;
-    protocol = parts.protocol;
-    applyStage = parts.applyStage;
-    transfers = parts.transfers;
+  SkipExchange(ReplicaProtocol protocol, ApplyStage applyStage, NodePorts ports) {
+    this.protocol = protocol;
+    this.applyStage = applyStage;
+    journal = ports.journal();
+    transfers = ports.snapshots();
   }
 
   void outputs(Journal log) {

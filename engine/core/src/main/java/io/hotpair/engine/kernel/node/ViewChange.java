@@ -3,16 +3,12 @@ package io.hotpair.engine.kernel.node;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
-import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.membership.SwitchoverDelay;
-import io.hotpair.engine.kernel.node.pipeline.JournalStage;
-import io.hotpair.engine.kernel.node.pipeline.ReplayFeed;
-import io.hotpair.engine.kernel.node.pipeline.ReplicateStage;
-import io.hotpair.engine.kernel.node.pipeline.RulesVersionTracker;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
-import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.protocol.View;
@@ -33,41 +29,37 @@ final class ViewChange {
   /** The number of epochs from which a node warns, long before its snapshots would fail. */
   private static final int MANY_EPOCHS = SnapshotHeader.MAX_EPOCHS / 2;
 
+  private final Pipeline pipeline;
   private final int nodeId;
   private final Journal journal;
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
   private final NodeEvents events;
   private final NanoClock nanoClock;
-  private final SharedRole sharedRole;
-  private final SlotPublisher publisher;
-  private final RulesVersionTracker rules;
   private final IngressFeed ingress;
-  private final ReplayFeed replay;
-  private final JournalStage journalStage;
-  private final ReplicateStage replicateStage;
   private final Durability durability;
   private final RolePublisher role;
   private final SwitchoverDelay switchoverDelay = new SwitchoverDelay();
   private Runnable syncStoredView = () -> {};
   private long installedNs;
 
-  ViewChange(NodeParts parts, RolePublisher role) {
-    nodeId = parts.nodeId;
-    journal = parts.journal;
-    protocol = parts.protocol;
-    output = parts.output;
-    events = parts.events;
-    nanoClock = parts.nanoClock;
-    sharedRole = parts.sharedRole;
-    publisher = parts.publisher;
-    rules = parts.rules;
-    ingress = parts.ingress;
-    replay = parts.replay;
-    journalStage = parts.journalStage;
-    replicateStage = parts.replicateStage;
-    durability = parts.settings.durability();
+  ViewChange(
+      ReplicaProtocol protocol,
+      Pipeline pipeline,
+      IngressFeed ingress,
+      RolePublisher role,
+      Durability durability,
+      NodePorts ports) {
+    this.protocol = protocol;
+    this.pipeline = pipeline;
+    this.ingress = ingress;
     this.role = role;
+    this.durability = durability;
+    nodeId = protocol.self().nodeId();
+    journal = ports.journal();
+    output = ports.network();
+    events = ports.events();
+    nanoClock = ports.clocks().monotonic();
   }
 
   /** Sets the node's stored copy of the view, which is fsynced together with the journal. */
@@ -116,9 +108,7 @@ final class ViewChange {
     } else {
       joinView(view);
     }
-    sharedRole.view(view, protocol.role(), nodeId);
-    events.onView(view, protocol.role());
-    role.publish();
+    role.onView(view);
     if (journal.epochs().size() > MANY_EPOCHS) {
       events.onManyEpochs(SnapshotHeader.MAX_EPOCHS);
     }
@@ -128,34 +118,34 @@ final class ViewChange {
   private void promote(View view) {
     // Keep all that the old primary has sent. The record feed accepts nothing while the journal
     // stage is behind, so that stage runs first.
-    journalStage.pollAll();
+    pipeline.journalAll();
     output.drainRecords();
-    journalStage.pollAll();
+    pipeline.journalAll();
     syncIfDue(view);
 
     installView(view);
-    journalStage.pollAll();
+    pipeline.journalAll();
 
     // Clients are waiting: send the EpochStart record and their pending operations in one datagram.
-    if (replay.isDone() && !sharedRole.isIntakeStopped()) {
-      ingress.onDuty();
+    if (pipeline.isReplayed()) {
+      ingress.sequencePending();
     }
-    journalStage.pollAll();
-    replicateStage.pollAll();
+    pipeline.journalAll();
+    pipeline.replicateAll();
     output.flush();
   }
 
   /** Gives up the primary role, and sends the last sequence to the new primary (P11). */
   private void demote(View view) {
-    journalStage.pollAll();
+    pipeline.journalAll();
     syncIfDue(view);
-    replicateStage.pollAll();
+    pipeline.replicateAll();
     long last = journal.epochs().lastSequence();
     output.send(new PeerMessage.Stopped(nodeId, view.primaryId(), view.epoch(), last));
     output.flush();
 
     installView(view);
-    journalStage.pollAll();
+    pipeline.journalAll();
   }
 
   /**
@@ -172,10 +162,10 @@ final class ViewChange {
    * the first view after a start, and a view in which a standby remains a standby.
    */
   private void joinView(View view) {
-    journalStage.pollAll();
+    pipeline.journalAll();
     syncIfDue(view);
     installView(view);
-    journalStage.pollAll();
+    pipeline.journalAll();
   }
 
   private void syncIfDue(View view) {
@@ -198,13 +188,15 @@ final class ViewChange {
    */
   void startEpochIfDue() {
     if (protocol.isEpochStartDue()
-        && replay.isDone()
-        && publisher.epochStart(
-            protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
+        && pipeline.isReplayed()
+        && pipeline
+            .publisher()
+            .epochStart(
+                protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
       protocol.onEpochStarted();
       boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
       if (isNewCluster) {
-        rules.begin(protocol.view());
+        pipeline.rules().begin(protocol.view());
       }
     }
   }

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.registration.FormerMembers;
 import io.hotpair.engine.kernel.watchdog.registration.Observers;
 import io.hotpair.engine.kernel.watchdog.registration.ProcessPrecedence;
@@ -61,7 +62,8 @@ final class ActiveRole implements Role {
    */
   private static final int REVIEWS_PER_TIMEOUT = 4;
 
-  private final SharedParts parts;
+  private final WatchdogPorts ports;
+  private final ObservedCluster cluster;
   private final Roles roles;
   private final Register register;
   private final StateMachine machine;
@@ -90,30 +92,36 @@ final class ActiveRole implements Role {
   /** The process that is being promoted. Meaningful in {@link WatchdogState#FORCING} only. */
   private RegistrationRequest beingForced;
 
-  ActiveRole(SharedParts parts, Roles roles, long nowNs) {
-    this.parts = parts;
+  ActiveRole(
+      WatchdogPorts ports,
+      ObservedCluster cluster,
+      Roles roles,
+      WatchdogTimings timings,
+      long nowNs) {
+    this.ports = ports;
+    this.cluster = cluster;
     this.roles = roles;
-    register = parts.register();
-    machine = parts.machine();
-    view = parts.view();
-    NodeTable nodes = parts.nodes();
-    WatchdogTimings timings = parts.timings();
+    register = ports.register();
+    machine = roles.machine();
+    view = roles.view();
+    NodeTable nodes = cluster.nodes();
+
     timeoutNs = timings.takeoverPatienceNs();
     precedence = new ProcessPrecedence(register);
-    wire = new WireRule(register, parts.roster(), parts.events(), timings, nowNs);
-    registrar = new Registrar(register, nodes, precedence, wire, parts.events(), timings);
-    observers = new Observers(register, registrar, this::send, parts.events(), timings);
+    wire = new WireRule(register, roles.roster(), ports.events(), timings, nowNs);
+    registrar = new Registrar(register, nodes, precedence, wire, ports.events(), timings);
+    observers = new Observers(register, registrar, this::send, ports.events(), timings);
     firstStart = new FirstStart(nodes);
     restartEpoch = new RestartEpoch(register);
     ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register), registrar, restartEpoch);
     failover = new FailoverRule(nodes, coldStart, timings.endedPatienceNs());
-    publisher = new ViewPublisher(nodes, this::send, parts.events(), timings);
+    publisher = new ViewPublisher(nodes, this::send, ports.events(), timings);
   }
 
   private void send(View sent, int nodeId, long incarnation) {
     // Nodes would take a standby's view for the active watchdog's heartbeat.
     Invariants.check(machine.state().isActive(), "a standby sends no views");
-    parts.sender().tell(sent, nodeId, incarnation);
+    ports.sender().tell(sent, nodeId, incarnation);
   }
 
   @Override
@@ -122,7 +130,7 @@ final class ActiveRole implements Role {
     boolean wasQuiet = machine.is(WatchdogState.ACTIVE) && !needsReview && !node.isSuspected();
     boolean isNewProcess = report.incarnation() != node.report().incarnation();
     if (!precedence.counts(node, report.incarnation(), before, nowNs)
-        || !parts.suspicion().onReport(node, report, before, nowNs)) {
+        || !cluster.suspicion().onReport(node, report, before, nowNs)) {
       return;
     }
     publisher.onReport(node, before, nowNs);
@@ -145,8 +153,8 @@ final class ActiveRole implements Role {
     RegistrationResponse answer;
     if (request.isObserver()) {
       answer = observers.answer(request, view.get(), nowNs);
-    } else if (parts.nodes().find(request.nodeId()) == null) {
-      parts.registerCheck().onUnlisted(request.nodeId(), 0, nowNs);
+    } else if (cluster.nodes().find(request.nodeId()) == null) {
+      cluster.registerCheck().onUnlisted(request.nodeId(), 0, nowNs);
       // A process that is registered already may be right, and this watchdog's list wrong.
       answer =
           request.incarnation() == 0 ? registrar.rejectUnlisted(request, view.get(), nowNs) : null;
@@ -157,7 +165,7 @@ final class ActiveRole implements Role {
       answer = answer == null ? null : answer.whileWaiting(machine.blockerText());
     }
     if (answer != null) {
-      parts.sender().answer(request, answer);
+      ports.sender().answer(request, answer);
     }
   }
 
@@ -186,7 +194,7 @@ final class ActiveRole implements Role {
   @Override
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
     Member from = request.from();
-    NodeWatch node = parts.nodes().find(from.nodeId());
+    NodeWatch node = cluster.nodes().find(from.nodeId());
     if (node == null || node.report().incarnation() != from.incarnation()) {
       return;
     }
@@ -196,7 +204,7 @@ final class ActiveRole implements Role {
             && from.nodeId() == current.primaryId()
             && current.names(from.nodeId(), from.incarnation());
     if (isCurrent) {
-      NodeWatch newcomer = parts.nodes().find(request.newcomer().nodeId());
+      NodeWatch newcomer = cluster.nodes().find(request.newcomer().nodeId());
       grant(
           AdmissionRule.answer(current, request.newcomer(), newcomer, register.id(), nowNs), nowNs);
     } else {
@@ -246,7 +254,7 @@ final class ActiveRole implements Role {
     needsReview = false;
     reviewedAtNs = nowNs;
     View current = view.get();
-    NodeReport ahead = parts.registerCheck().findAhead(current);
+    NodeReport ahead = cluster.registerCheck().findAhead(current);
     if (ahead != null) {
       onNodeAhead(ahead, nowNs);
       return;
@@ -311,7 +319,8 @@ final class ActiveRole implements Role {
     View current = view.get();
     boolean startsTimeline =
         grant.reason() != GrantReason.ROLL_CALL
-            && AcceptanceRule.isDue(register.metadata(), grant.next().members(), parts.timelines());
+            && AcceptanceRule.isDue(
+                register.metadata(), grant.next().members(), cluster.timelines());
     boolean needsEpoch = startsTimeline && grant.next().epoch() == current.epoch();
     View next = needsEpoch ? NextView.inNextEpoch(grant.next()) : grant.next();
     Invariants.check(next.version() > current.version(), "view versions only rise");
@@ -326,7 +335,7 @@ final class ActiveRole implements Role {
               ? AcceptanceRule.start(metadata, next)
               : metadata.in(metadata.timeline(), next.epoch());
       register.takeOver(register.id(), register.clusterId(), next, former, metadata);
-      parts.timelines().enter(register.metadata().timeline());
+      cluster.timelines().enter(register.metadata().timeline());
     } else if (!register.compareAndSet(current.version(), next, former)) {
       reloadRegister(nowNs);
       return false;
@@ -342,9 +351,9 @@ final class ActiveRole implements Role {
     grantedAtNs = nowNs;
     publish(nowNs);
     if (grant.reason() == GrantReason.ADMITTED) {
-      parts.suspicion().onAdmitted(nowNs);
+      cluster.suspicion().onAdmitted(nowNs);
     }
-    parts.events().granted(next, grant.reason(), grant.nodeId(), nowNs);
+    ports.events().granted(next, grant.reason(), grant.nodeId(), nowNs);
     machine.enter(WatchdogState.ACTIVE, nowNs);
     return true;
   }
@@ -357,7 +366,7 @@ final class ActiveRole implements Role {
 
   private void reloadRegister(long nowNs) {
     adopt(register.read(), nowNs);
-    parts.events().registerMoved(view.get(), nowNs);
+    ports.events().registerMoved(view.get(), nowNs);
   }
 
   /**
@@ -373,8 +382,8 @@ final class ActiveRole implements Role {
   private void publish(long nowNs) {
     needsReview = true;
     publisher.sendToAll(view.get(), nowNs);
-    parts.sender().flush();
-    parts.progress().onView(view.get(), parts.suspicion().audibleNs(nowNs), nowNs);
+    ports.sender().flush();
+    cluster.onView(view.get(), nowNs);
   }
 
   /**
@@ -394,7 +403,7 @@ final class ActiveRole implements Role {
     registrar.reset();
     adopt(first, nowNs);
     if (first.version() > 0) {
-      parts.events().granted(first, reason, first.primaryId(), nowNs);
+      ports.events().granted(first, reason, first.primaryId(), nowNs);
     }
   }
 
@@ -421,7 +430,8 @@ final class ActiveRole implements Role {
       throw new IllegalStateException(
           blocker.isEmpty() ? "a view change is in progress. Try again in a moment" : blocker);
     }
-    if (!grant(SwitchoverRule.judge(before, parts.nodes(), failover, fromId, toId, nowNs), nowNs)) {
+    if (!grant(
+        SwitchoverRule.judge(before, cluster.nodes(), failover, fromId, toId, nowNs), nowNs)) {
       throw new IllegalStateException(
           "another watchdog has written to the register. Check 'hotpair status'");
     }

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
@@ -32,20 +33,22 @@ import java.util.Optional;
  * most once (I5).
  */
 final class OperatorActions {
-  private final SharedParts parts;
+  private final WatchdogPorts ports;
+  private final ObservedCluster cluster;
   private final Roles roles;
   private final Timelines timelines;
 
-  OperatorActions(SharedParts parts, Roles roles) {
-    this.parts = parts;
+  OperatorActions(WatchdogPorts ports, ObservedCluster cluster, Roles roles) {
+    this.ports = ports;
+    this.cluster = cluster;
     this.roles = roles;
-    timelines = parts.timelines();
+    timelines = cluster.timelines();
   }
 
   /** See {@link WatchdogProtocol#planPromotion}. */
   PromotionPlan planPromotion(int nodeId, long nowNs) {
     if (nodeId >= 0) {
-      parts.nodes().get(nodeId);
+      cluster.nodes().get(nodeId);
     }
     requireBlocker();
     requireSupportedWire();
@@ -56,7 +59,7 @@ final class OperatorActions {
 
   private PromotionPlan plan(int nodeId, long nowNs) {
     List<PromotionPlan.Journal> journals = new ArrayList<>();
-    for (NodeWatch node : parts.nodes().all()) {
+    for (NodeWatch node : cluster.nodes().all()) {
       journals.add(journal(node, nowNs));
     }
     PromotionPlan.Journal chosen =
@@ -72,21 +75,21 @@ final class OperatorActions {
         reason,
         chosen,
         List.copyOf(journals),
-        parts.view().get().version(),
+        roles.view().get().version(),
         timelines.current(),
         timelines.oldBuilds());
   }
 
   private PromotionPlan.Journal journal(NodeWatch node, long nowNs) {
     int nodeId = node.nodeId();
-    Position committed = parts.register().lastSeen(nodeId).in(timelines.current()).committed();
+    Position committed = ports.register().lastSeen(nodeId).in(timelines.current()).committed();
     RegistrationRequest waiting = waitingRequest(nodeId, nowNs);
     if (isAlive(node, nowNs)) {
       long incarnation = node.report().incarnation();
       StorageIdentity storage =
           waiting != null && waiting.incarnation() == incarnation
               ? waiting.storage()
-              : parts.register().metadata().storage(new Member(nodeId, incarnation));
+              : ports.register().metadata().storage(new Member(nodeId, incarnation));
       return new PromotionPlan.Journal(
           nodeId, true, storage, node.report().journal(), committed, node.report().timeline());
     }
@@ -105,7 +108,7 @@ final class OperatorActions {
 
   /** See {@link WatchdogProtocol#blocker}. */
   Optional<Blocker> blocker() {
-    Optional<Blocker> blocker = parts.machine().blocker();
+    Optional<Blocker> blocker = roles.machine().blocker();
     return blocker.isPresent() ? blocker : timelines.conflict();
   }
 
@@ -113,7 +116,7 @@ final class OperatorActions {
    * Returns the watchdog's current blocker, and throws an exception if the watchdog is not blocked.
    */
   Blocker requireBlocker() {
-    WatchdogState state = parts.machine().state();
+    WatchdogState state = roles.machine().state();
     return blocker()
         .orElseThrow(
             () ->
@@ -125,7 +128,7 @@ final class OperatorActions {
   /** See {@link WatchdogProtocol#confirm}. */
   boolean confirm(OperatorDecision decision, long nowNs) {
     if (!isInProgress(decision)) {
-      DecisionRule.checkVersion(decision, parts.view());
+      DecisionRule.checkVersion(decision, roles.view());
       // A partition can heal without a view change, so the version alone does not show the need.
       DecisionRule.checkOffered(decision, requireBlocker());
     }
@@ -138,9 +141,9 @@ final class OperatorActions {
     if (!isInProgress(decision)) {
       role.checkResponsible(decision, nowNs);
       if (decision.version() != OperatorDecision.UNNAMED) {
-        DecisionRule.checkVersion(decision, parts.view());
+        DecisionRule.checkVersion(decision, roles.view());
       } else {
-        boolean isBlocked = parts.machine().blocker().isPresent();
+        boolean isBlocked = roles.machine().blocker().isPresent();
         DecisionRule.checkNeeded(decision, role.forcedNodeId(), isPrimaryAlive(nowNs), isBlocked);
       }
     }
@@ -152,7 +155,7 @@ final class OperatorActions {
           return false;
         }
         if (decision.version() == OperatorDecision.UNNAMED) {
-          parts.register().keep(parts.register().metadata().forced(decision.nodeId()));
+          ports.register().keep(ports.register().metadata().forced(decision.nodeId()));
         }
       }
     }
@@ -165,14 +168,17 @@ final class OperatorActions {
   }
 
   private boolean isPrimaryAlive(long nowNs) {
-    View view = parts.view().get();
+    View view = roles.view().get();
     return view.version() > 0
-        && parts.nodes().get(view.primaryId()).isAlive(view.incarnationOf(view.primaryId()), nowNs);
+        && cluster
+            .nodes()
+            .get(view.primaryId())
+            .isAlive(view.incarnationOf(view.primaryId()), nowNs);
   }
 
   /** See {@link WatchdogProtocol#force}. */
   boolean force(int nodeId, long nowNs) {
-    NodeWatch node = parts.nodes().get(nodeId);
+    NodeWatch node = cluster.nodes().get(nodeId);
     requireSupportedWire();
     requireTimelines(nodeId);
     if (!isAlive(node, nowNs)) {
@@ -182,13 +188,13 @@ final class OperatorActions {
       return false;
     }
     PromotionPlan plan = plan(nodeId, nowNs);
-    long ballot = parts.ballots().draw();
+    long ballot = cluster.ballots().draw();
     View view =
         NextView.forced(Ballot.base(ballot), new Member(nodeId, node.report().incarnation()));
     RegisterContent content = roles.current().forcedContent(ballot, view, nowNs);
     ClusterMetadata metadata = content.metadata().starting(timelines.afterAll(view.epoch()));
     roles.activate(content.with(view, metadata), GrantReason.FORCED, nowNs);
-    parts.events().forced(view, OperatorTexts.loss(plan), nowNs);
+    ports.events().forced(view, OperatorTexts.loss(plan), nowNs);
     return true;
   }
 
@@ -207,7 +213,7 @@ final class OperatorActions {
       roles.active().beginForcing(waiting, nowNs);
     } else {
       RegisterContent content =
-          roles.current().forcedContent(parts.ballots().draw(), View.NONE, nowNs);
+          roles.current().forcedContent(cluster.ballots().draw(), View.NONE, nowNs);
       // The process registers only with a watchdog whose timeline covers its own.
       Timeline timeline = isCovered ? timelines.current() : waiting.timeline();
       ClusterMetadata metadata = content.metadata().in(timeline, 0);
@@ -229,8 +235,8 @@ final class OperatorActions {
 
   private void requireSupportedWire() {
     int version = roles.current().wireVersion();
-    if (!parts.roster().supports(version)) {
-      Reason reason = new Reason.WireUnsupported(parts.roster().wire(), version);
+    if (!roles.roster().supports(version)) {
+      Reason reason = new Reason.WireUnsupported(roles.roster().wire(), version);
       throw new IllegalArgumentException(BlockerTexts.describe(Blocker.of(reason)));
     }
   }

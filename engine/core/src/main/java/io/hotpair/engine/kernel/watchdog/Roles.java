@@ -2,17 +2,25 @@ package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
+import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.kernel.watchdog.status.Invariants;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.kernel.watchdog.takeover.RegisterContent;
 import io.hotpair.engine.kernel.watchdog.takeover.Timelines;
 
 /** Switches a watchdog between the active role and the standby role. */
 final class Roles {
-  private final SharedParts parts;
+  private final WatchdogPorts ports;
+  private final ObservedCluster cluster;
+  private final Roster roster;
+  private final WatchdogTimings timings;
+  private final StateMachine machine;
+  private final CurrentView view;
   private final ActiveRole active;
   private Role current;
 
@@ -22,22 +30,44 @@ final class Roles {
   private long awaitedSinceNs;
 
   /** Starts in the active role if the register is usable, and otherwise in the standby role. */
-  Roles(SharedParts parts, long nowNs) {
-    this.parts = parts;
-    active = new ActiveRole(parts, this, nowNs);
+  Roles(
+      WatchdogPorts ports,
+      ObservedCluster cluster,
+      Roster roster,
+      WatchdogTimings timings,
+      long nowNs) {
+    this.ports = ports;
+    this.cluster = cluster;
+    this.roster = roster;
+    this.timings = timings;
+    machine = new StateMachine(ports.events());
+    view = new CurrentView(ports.register().read());
+    active = new ActiveRole(ports, cluster, this, timings, nowNs);
     current = active;
-    Register register = parts.register();
+    Register register = ports.register();
     int wireVersion = register.metadata().wireVersion();
     if (register.id() == 0) {
       stepDown(new Reason.RegisterMissing(), nowNs);
     } else if (register.isMoved()) {
       stepDown(new Reason.RegisterMoved(register.read().version()), nowNs);
-    } else if (!parts.roster().supports(wireVersion)) {
+    } else if (!roster.supports(wireVersion)) {
       // The version may have risen under another watchdog. The nodes' answers will show that.
-      stepDown(new Reason.WireUnsupported(parts.roster().wire(), wireVersion), nowNs);
+      stepDown(new Reason.WireUnsupported(roster.wire(), wireVersion), nowNs);
     } else {
-      parts.machine().enter(WatchdogState.ACTIVE, nowNs);
+      machine.enter(WatchdogState.ACTIVE, nowNs);
     }
+  }
+
+  StateMachine machine() {
+    return machine;
+  }
+
+  CurrentView view() {
+    return view;
+  }
+
+  Roster roster() {
+    return roster;
   }
 
   Role current() {
@@ -60,11 +90,10 @@ final class Roles {
    * numbers (R2).
    */
   void onBallot(long ballot, long nowNs) {
-    Register register = parts.register();
-    Timelines timelines = parts.timelines();
+    Register register = ports.register();
+    Timelines timelines = cluster.timelines();
     boolean isOutnumbered =
-        timelines.abandonedEpoch() > register.read().epoch()
-            && !parts.machine().is(WatchdogState.FORCING);
+        timelines.abandonedEpoch() > register.read().epoch() && !machine.is(WatchdogState.FORCING);
     boolean isAbandoned = !timelines.current().is(register.metadata().timeline());
     if (isActive() && (ballot > register.id() || isAbandoned || isOutnumbered)) {
       stepDown(new Reason.RegisterSuperseded(), nowNs);
@@ -77,7 +106,7 @@ final class Roles {
    * abandoned view, and so void the operator's decision. The sender repeats its message.
    */
   boolean isPremature(Timeline timeline, long ballot, long lastEpoch, long nowNs) {
-    Register register = parts.register();
+    Register register = ports.register();
     Timeline own = register.metadata().timeline();
     if (!isActive()
         || !own.descendsFrom(timeline)
@@ -88,10 +117,10 @@ final class Roles {
       awaited = own;
       awaitedSinceNs = nowNs;
     }
-    NodeWatch primary = parts.nodes().find(register.read().primaryId());
+    NodeWatch primary = cluster.nodes().find(register.read().primaryId());
     return primary != null
         && !primary.report().timeline().is(own)
-        && nowNs - awaitedSinceNs < parts.timings().startPatienceNs();
+        && nowNs - awaitedSinceNs < timings.startPatienceNs();
   }
 
   /**
@@ -100,8 +129,8 @@ final class Roles {
    */
   void stepDown(Reason cause, long nowNs) {
     active.onStepDown();
-    current = new StandbyRole(parts, this, cause, nowNs);
-    parts.events().becameStandby(cause, nowNs);
+    current = new StandbyRole(ports, cluster, this, timings, cause, nowNs);
+    ports.events().becameStandby(cause, nowNs);
   }
 
   /**
@@ -109,7 +138,7 @@ final class Roles {
    * supersedes every other register of the cluster.
    */
   void activate(RegisterContent content, GrantReason reason, long nowNs) {
-    Register register = parts.register();
+    Register register = ports.register();
     Invariants.check(content.ballot() > register.id(), "ballots only rise");
     register.takeOver(
         content.ballot(),
@@ -117,7 +146,7 @@ final class Roles {
         content.view(),
         content.former(),
         content.metadata());
-    parts.timelines().enter(register.metadata().timeline());
+    cluster.timelines().enter(register.metadata().timeline());
     current = active;
     active.onActivated(content.view(), reason, nowNs);
   }

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.registration.Promises;
 import io.hotpair.engine.kernel.watchdog.registration.Promises.Answer;
 import io.hotpair.engine.kernel.watchdog.registration.Registrar;
@@ -21,6 +22,7 @@ import io.hotpair.engine.kernel.watchdog.status.TableSize;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.kernel.watchdog.takeover.AcceptanceRule;
 import io.hotpair.engine.kernel.watchdog.takeover.JournalEnds;
 import io.hotpair.engine.kernel.watchdog.takeover.NewProcesses;
@@ -60,7 +62,8 @@ final class StandbyRole implements Role {
   /** The ballot value for a poll that only asks for the nodes' state, and requests no promise. */
   private static final long POLL_ONLY = 0;
 
-  private final SharedParts parts;
+  private final WatchdogPorts ports;
+  private final ObservedCluster cluster;
   private final Roles roles;
   private final Register register;
   private final StateMachine machine;
@@ -88,29 +91,36 @@ final class StandbyRole implements Role {
    */
   private long ballot;
 
-  StandbyRole(SharedParts parts, Roles roles, Reason cause, long nowNs) {
-    this.parts = parts;
+  StandbyRole(
+      WatchdogPorts ports,
+      ObservedCluster cluster,
+      Roles roles,
+      WatchdogTimings timings,
+      Reason cause,
+      long nowNs) {
+    this.ports = ports;
+    this.cluster = cluster;
     this.roles = roles;
     this.cause = cause;
-    register = parts.register();
-    machine = parts.machine();
-    timeoutNs = parts.timings().takeoverPatienceNs();
+    register = ports.register();
+    machine = roles.machine();
+    timeoutNs = timings.takeoverPatienceNs();
     pollIntervalNs = timeoutNs / POLLS_PER_TIMEOUT;
     learned = register.kept(register.read());
     sinceNs = nowNs;
     nextBidNs = nowNs;
     polledAtNs = nowNs - pollIntervalNs;
     promises = new Promises(FRESH_POLLS * pollIntervalNs);
-    quorum = new TakeoverQuorum(register, promises, parts.timelines());
+    quorum = new TakeoverQuorum(register, promises, cluster.timelines());
     newProcesses = new NewProcesses(timeoutNs);
-    journalEnds = new JournalEnds(parts.nodes());
-    failover = new OverdueFailover(parts.nodes(), OVERDUE_TIMEOUTS * timeoutNs, nowNs);
+    journalEnds = new JournalEnds(cluster.nodes());
+    failover = new OverdueFailover(cluster.nodes(), OVERDUE_TIMEOUTS * timeoutNs, nowNs);
     discover(nowNs);
   }
 
   @Override
   public void onHeartbeat(NodeWatch node, NodeReport report, long nowNs) {
-    parts.suspicion().onReport(node, report, parts.view().get(), nowNs);
+    cluster.suspicion().onReport(node, report, roles.view().get(), nowNs);
   }
 
   /**
@@ -126,7 +136,7 @@ final class StandbyRole implements Role {
     Registrar registrar = roles.active().registrar();
     String blocker = machine.blockerText();
     if (request.incarnation() == 0 && !blocker.isEmpty() && !registrar.hasRegistered(request)) {
-      parts.sender().answer(request, registrar.reject(blocker));
+      ports.sender().answer(request, registrar.reject(blocker));
     }
   }
 
@@ -137,7 +147,7 @@ final class StandbyRole implements Role {
 
   @Override
   public void onPromise(Promise promise, long nowNs) {
-    parts.ballots().observe(promise);
+    cluster.ballots().observe(promise);
     quorum.add(journalEnds.labelled(promise), nowNs);
     hasNews = true;
     if (isPreparing() && isBallotTooLow(promise)) {
@@ -163,7 +173,7 @@ final class StandbyRole implements Role {
 
   @Override
   public void onTick(boolean hasNewSuspect, long nowNs) {
-    failover.onTick(parts.view().get(), nowNs);
+    failover.onTick(roles.view().get(), nowNs);
     boolean isPollDue = nowNs - polledAtNs >= pollIntervalNs;
     if (isPollDue) {
       poll(nowNs);
@@ -176,21 +186,21 @@ final class StandbyRole implements Role {
 
   private void poll(long nowNs) {
     polledAtNs = nowNs;
-    parts.sender().ask(isPreparing() ? ballot : POLL_ONLY, parts.timelines().current());
+    ports.sender().ask(isPreparing() ? ballot : POLL_ONLY, cluster.timelines().current());
   }
 
   private void review(long nowNs) {
     StoredView stored = quorum.highestView();
-    NodeReport ahead = parts.registerCheck().findAhead(parts.view().get());
+    NodeReport ahead = cluster.registerCheck().findAhead(roles.view().get());
     List<Integer> unlisted =
         NodeListRule.missing(register.nodeIds(), stored.view(), stored.former());
     learn(stored);
-    if (parts.timelines().isUndecided(register.metadata().timeline())) {
-      block(parts.timelines().conflict().orElseThrow(), nowNs);
+    if (cluster.timelines().isUndecided(register.metadata().timeline())) {
+      block(cluster.timelines().conflict().orElseThrow(), nowNs);
     } else if (stored.view().version() == 0 && !isNewCluster()) {
       blockAfterDeadline(withoutStoredView(nowNs), nowNs);
-    } else if (!parts.roster().supports(wireVersion())) {
-      block(Blocker.of(new Reason.WireUnsupported(parts.roster().wire(), wireVersion())), nowNs);
+    } else if (!roles.roster().supports(wireVersion())) {
+      block(Blocker.of(new Reason.WireUnsupported(roles.roster().wire(), wireVersion())), nowNs);
     } else if (!unlisted.isEmpty()) {
       block(Blocker.of(new Reason.MembersUnlisted(unlisted)), nowNs);
     } else if (isPreparing()) {
@@ -205,7 +215,7 @@ final class StandbyRole implements Role {
     if (stored.isAfter(learned)
         && NodeListRule.missing(register.nodeIds(), stored.view(), List.of()).isEmpty()) {
       learned = stored;
-      parts.view().set(stored.view());
+      roles.view().set(stored.view());
     }
   }
 
@@ -216,7 +226,7 @@ final class StandbyRole implements Role {
   private boolean isNewCluster() {
     return register.id() != 0
         && register.read().version() == 0
-        && (register.isMoved() || parts.ballots().isRegisterSuperseded());
+        && (register.isMoved() || cluster.ballots().isRegisterSuperseded());
   }
 
   /**
@@ -229,10 +239,10 @@ final class StandbyRole implements Role {
     if (missing.isEmpty() && ahead != null && isTakeoverFutile(stored, ahead)) {
       block(Blocker.of(RegisterCheck.behind(ahead, register.read()), silentNodes(nowNs)), nowNs);
     } else if (missing.isEmpty()) {
-      long turnNs = parts.roster().number() * (2 * pollIntervalNs);
+      long turnNs = roles.roster().number() * (2 * pollIntervalNs);
       machine.await(WatchdogState.CANDIDATE, Math.max(0, nextBidNs - nowNs) + turnNs, nowNs);
       if (quorum.isOperatorVouching() || machine.isOverdue(nowNs)) {
-        ballot = parts.ballots().draw();
+        ballot = cluster.ballots().draw();
         machine.await(WatchdogState.PREPARING, timeoutNs, nowNs);
         poll(nowNs);
       }
@@ -281,10 +291,10 @@ final class StandbyRole implements Role {
     ClusterMetadata metadata = content.metadata();
     View renewed = NextView.inNextEpoch(view);
     List<Member> needed = Stream.concat(view.members().stream(), stored.former().stream()).toList();
-    if (AcceptanceRule.isDue(metadata, needed, parts.timelines())) {
+    if (AcceptanceRule.isDue(metadata, needed, cluster.timelines())) {
       return content.with(renewed, AcceptanceRule.start(metadata, renewed));
     }
-    return parts.timelines().abandonedEpoch() > view.epoch()
+    return cluster.timelines().abandonedEpoch() > view.epoch()
         ? content.with(renewed, metadata)
         : content;
   }
@@ -382,7 +392,7 @@ final class StandbyRole implements Role {
         .map(journalEnds::complete)
         .max(
             Comparator.comparing(
-                    (RegistrationRequest each) -> each.timeline().is(parts.timelines().current()))
+                    (RegistrationRequest each) -> each.timeline().is(cluster.timelines().current()))
                 .thenComparing(RegistrationRequest::journal))
         .orElse(isUnused ? newProcesses.running(nodeId, nowNs) : null);
   }
@@ -399,8 +409,8 @@ final class StandbyRole implements Role {
           ? new SpentDecisionException(OperatorTexts.NOT_ACTIVE)
           : new IllegalStateException(OperatorTexts.NOT_ACTIVE);
     }
-    if (decision.version() > parts.view().get().version()) {
-      throw new IllegalStateException(OperatorTexts.unknownVersion(decision, parts.view().get()));
+    if (decision.version() > roles.view().get().version()) {
+      throw new IllegalStateException(OperatorTexts.unknownVersion(decision, roles.view().get()));
     }
   }
 
@@ -428,7 +438,7 @@ final class StandbyRole implements Role {
 
   @Override
   public List<TableSize> tableSizes() {
-    int nodes = parts.nodes().all().length;
+    int nodes = cluster.nodes().all().length;
     return List.of(
         new TableSize("promises", promises.all().size(), Promises.MAX_PER_NODE * nodes),
         new TableSize("new processes", newProcesses.size(), nodes),

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
 import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
+import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.registration.Observers;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
@@ -46,7 +47,8 @@ import java.util.Set;
  * content is unknown. Discard this object, and create a new one from the reopened register.
  */
 public final class WatchdogProtocol {
-  private final SharedParts parts;
+  private final WatchdogPorts ports;
+  private final ObservedCluster cluster;
   private final NodeTable nodes;
   private final Suspicion suspicion;
   private final Roles roles;
@@ -63,14 +65,15 @@ public final class WatchdogProtocol {
       WatchdogTimings timings,
       long nowNs) {
     timings.conclude();
-    parts = SharedParts.create(register, roster, sender, events, timings, nowNs);
-    nodes = parts.nodes();
-    timelines = parts.timelines();
-    suspicion = parts.suspicion();
-    parts.progress().restart(suspicion.audibleNs(nowNs), nowNs);
+    ports = new WatchdogPorts(register, sender, events);
+    cluster = ObservedCluster.create(ports, timings, nowNs);
+    nodes = cluster.nodes();
+    timelines = cluster.timelines();
+    suspicion = cluster.suspicion();
+
     lastSeen = new LastSeenRecorder(register, nodes, timings.noteIntervalNs(), nowNs);
-    roles = new Roles(parts, nowNs);
-    operator = new OperatorActions(parts, roles);
+    roles = new Roles(ports, cluster, roster, timings, nowNs);
+    operator = new OperatorActions(ports, cluster, roles);
   }
 
   /** Sets the tie-breaker between equally advanced successors. The default is the lowest id. */
@@ -85,20 +88,20 @@ public final class WatchdogProtocol {
     }
     NodeWatch node = nodes.find(report.nodeId());
     if (node != null) {
-      parts.ballots().observe(report);
+      cluster.ballots().observe(report);
       if (timelines.onNode(report.nodeId(), report.timeline(), report.lastEpoch(), nowNs)) {
         roles.onBallot(report.registerId(), nowNs);
         roles.current().onHeartbeat(node, report, nowNs);
       }
     } else if (report.role() == NodeRole.OBSERVER) {
       if (timelines.current().descendsFrom(report.timeline())) {
-        parts.ballots().observe(report);
+        cluster.ballots().observe(report);
         timelines.onProcess(report.timeline(), report.lastEpoch());
         roles.onBallot(report.registerId(), nowNs);
       }
       observers().onHeartbeat(report, nowNs);
     } else {
-      parts.registerCheck().onUnlistedHeartbeat(report, parts.register().id(), nowNs);
+      cluster.registerCheck().onUnlistedHeartbeat(report, ports.register().id(), nowNs);
     }
   }
 
@@ -110,7 +113,7 @@ public final class WatchdogProtocol {
     }
     if (!request.isObserver() && nodes.find(request.nodeId()) != null) {
       suspicion.onClaim(nowNs);
-      parts.ballots().observe(request);
+      cluster.ballots().observe(request);
       timelines.onBuild(request.nodeId(), request.wire().newest());
       if (!timelines.onNode(
           request.nodeId(), request.timeline(), request.journal().epoch(), nowNs)) {
@@ -120,7 +123,7 @@ public final class WatchdogProtocol {
       roles.onBallot(request.registerId(), nowNs);
     } else if (request.isObserver() && timelines.current().descendsFrom(request.timeline())) {
       // An observer of the abandoned side can follow this timeline only under a higher ballot.
-      parts.ballots().observe(request);
+      cluster.ballots().observe(request);
       timelines.onProcess(request.timeline(), request.journal().epoch());
       roles.onBallot(request.registerId(), nowNs);
     }
@@ -131,7 +134,7 @@ public final class WatchdogProtocol {
     timelines.onConflictingClaim(request, nowNs);
     if (request.incarnation() == 0) {
       String why = BlockerTexts.describe(timelines.conflict().orElseThrow());
-      parts.sender().answer(request, roles.active().registrar().reject(why));
+      ports.sender().answer(request, roles.active().registrar().reject(why));
     }
   }
 
@@ -172,7 +175,7 @@ public final class WatchdogProtocol {
     if (node != null) {
       node.onProcess(incarnation, hasEnded);
       if (hasEnded) {
-        parts.events().ended(nodeId, incarnation, nowNs);
+        ports.events().ended(nodeId, incarnation, nowNs);
       }
     }
   }
@@ -182,9 +185,7 @@ public final class WatchdogProtocol {
    * WatchdogTimings#ownStallNs()}, after passing in all received messages.
    */
   public void onTick(long nowNs) {
-    boolean hasNewSuspect = suspicion.onTick(view(), nowNs);
-    hasNewSuspect |= parts.progress().onTick(view(), suspicion.audibleNs(nowNs), nowNs);
-    timelines.onTick(nowNs);
+    boolean hasNewSuspect = cluster.onTick(view(), nowNs);
     roles.current().onTick(hasNewSuspect, nowNs);
     lastSeen.onTick(view(), nowNs);
     Invariants.check(roles.isActive() == state().isActive(), "the role matches the state");
@@ -299,7 +300,7 @@ public final class WatchdogProtocol {
 
   /** The current state. */
   public WatchdogState state() {
-    return parts.machine().state();
+    return roles.machine().state();
   }
 
   /**
@@ -307,7 +308,7 @@ public final class WatchdogProtocol {
    * WatchdogState#hasDeadline} is true.
    */
   public long deadlineNs() {
-    return parts.machine().deadlineNs();
+    return roles.machine().deadlineNs();
   }
 
   /**
@@ -325,7 +326,7 @@ public final class WatchdogProtocol {
 
   /** The newest view that this watchdog knows of. */
   public View view() {
-    return parts.view().get();
+    return roles.view().get();
   }
 
   /** The cluster's wire protocol version, or 0 before the first node has registered. */
@@ -335,7 +336,7 @@ public final class WatchdogProtocol {
 
   /** The size and bound of every table that can grow (L3). */
   public List<TableSize> tableSizes() {
-    Register register = parts.register();
+    Register register = ports.register();
     List<TableSize> sizes = new ArrayList<>(roles.active().tableSizes());
     if (!roles.isActive()) {
       sizes.addAll(roles.current().tableSizes());
@@ -346,7 +347,7 @@ public final class WatchdogProtocol {
             register.metadata().registrations().size(),
             ClusterMetadata.MAX_REGISTRATIONS));
     sizes.add(new TableSize("former members", register.former().size(), nodes.all().length));
-    sizes.add(parts.registerCheck().tableSize());
+    sizes.add(cluster.registerCheck().tableSize());
     return sizes;
   }
 

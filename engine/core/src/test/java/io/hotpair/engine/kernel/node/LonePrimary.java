@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
@@ -118,12 +119,13 @@ public final class LonePrimary implements AutoCloseable {
     node =
         new Node(
             new NodeSettings(0, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
-            journal,
-            transfers,
             service,
-            Silent.except(PeerOutput.class, this::send),
-            Silent.except(NodeEvents.class, this::onEvent),
-            new NodeClocks(() -> hostNs, () -> nowNs += readingNs));
+            new NodePorts(
+                journal,
+                transfers,
+                Silent.except(PeerOutput.class, this::send),
+                Silent.except(NodeEvents.class, this::onEvent),
+                new NodeClocks(() -> hostNs, () -> nowNs += readingNs)));
     node.onRegistered(INCARNATION);
     long epoch = journal.epochs().lastEpoch() + 1;
     adopt(new View(epoch, epoch, 0, members));

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
@@ -103,12 +104,13 @@ public final class RelayPair implements AutoCloseable {
     Node node =
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
-            journal,
-            SnapshotTransfers.NONE,
             ownService,
-            Silent.except(PeerOutput.class, id == 0 ? this::fromPrimary : this::fromStandby),
-            Silent.except(NodeEvents.class, this::onEvent),
-            new NodeClocks(() -> nowNs, () -> nowNs));
+            new NodePorts(
+                journal,
+                SnapshotTransfers.NONE,
+                Silent.except(PeerOutput.class, id == 0 ? this::fromPrimary : this::fromStandby),
+                Silent.except(NodeEvents.class, this::onEvent),
+                new NodeClocks(() -> nowNs, () -> nowNs)));
     node.onRegistered(1);
     return node;
   }

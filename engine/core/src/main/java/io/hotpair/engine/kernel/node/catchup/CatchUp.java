@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.catchup;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
@@ -45,8 +46,7 @@ public final class CatchUp {
   /**
    * Creates the catch-up handler of one node.
    *
-   * @param isTurnOver a check that returns true when {@link #poll} must stop sending for this duty
-   *     cycle.
+   * @param budget limits how long {@link #poll} sends in one duty cycle.
    * @param onUnreadable a callback that receives the reason if a record cannot be read for a
    *     joining replica.
    */
@@ -55,14 +55,13 @@ public final class CatchUp {
       SnapshotTransfers transfers,
       AdoptedView protocol,
       CatchUpOutput output,
-      BooleanSupplier isTurnOver,
-      Consumer<String> onUnreadable,
-      NanoClock clock) {
+      CycleBudget budget,
+      Consumer<String> onUnreadable) {
     this.journal = journal;
     this.protocol = protocol;
     this.output = output;
-    this.isTurnOver = isTurnOver;
-    this.clock = clock;
+    isTurnOver = budget::isOver;
+    clock = budget.clock();
     records = new CatchUpServer(journal, protocol, output, isTurnOver, onUnreadable);
     snapshots = new SnapshotServer(records, holds, protocol, transfers, output);
     receiver = new SnapshotReceiver(transfers, output);

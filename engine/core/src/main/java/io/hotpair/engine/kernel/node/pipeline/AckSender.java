@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * where the other nodes need the ack to commit. It is also the case for a client in the primary's
  * process, which gets its answer from the primary.
  */
-public final class AckSender {
+final class AckSender {
   private final Journal journal;
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
@@ -30,7 +30,7 @@ public final class AckSender {
   private long waitingSinceNs;
   private boolean isWaiting;
 
-  public AckSender(
+  AckSender(
       Journal journal,
       ReplicaProtocol protocol,
       PeerOutput output,
@@ -49,7 +49,7 @@ public final class AckSender {
    * Sends an ack if one is due. Call this only while the journal contains the EpochStart record of
    * the current epoch, because the append position is not valid before that (P6).
    */
-  public void onDuty(long nowNs) {
+  void onDuty(long nowNs) {
     long held = journal.lastSequence();
     long epoch = protocol.view().epoch();
     if (!protocol.isFollowing() || (held == ackedSequence && epoch == ackedEpoch)) {
@@ -84,7 +84,7 @@ public final class AckSender {
    * Resets the acked position after the journal was truncated or replaced, so that new records are
    * acked again.
    */
-  public void onJournalTruncated() {
+  void onJournalTruncated() {
     ackedSequence = 0;
   }
 }

@@ -2,6 +2,8 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import com.lmax.disruptor.Sequence;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
@@ -48,24 +50,23 @@ public final class ApplyStage {
   private long timestampNs;
 
   public ApplyStage(
-      StageTools tools,
+      OperationRing ring,
       ReplicatedState state,
       Egress egress,
-      QueryHandler queries,
       SharedRole sharedRole,
-      DigestLog digests,
-      LatencyMeter waits,
-      SnapshotTransfers transfers) {
-    ring = tools.ring();
-    observer = tools.observer();
-    turn = tools.turn();
+      PipelineSettings settings,
+      NodePorts ports) {
+    this.ring = ring;
     this.state = state;
     this.egress = egress;
     this.sharedRole = sharedRole;
-    this.digests = digests;
-    this.waits = waits;
-    this.transfers = transfers;
-    this.queries = queries;
+    observer = ports.events().stages();
+    // This stage may run on another thread, so it has its own time limit.
+    turn = new CycleBudget(ports.clocks().monotonic(), settings.waits().turnNs());
+    digests = new DigestLog(settings.configuration().digestInterval());
+    waits = new LatencyMeter(sharedRole, ports.clocks().wall(), ports.events().waits());
+    queries = new QueryHandler(state, egress, ports.events()::onQueryFailed);
+    transfers = ports.snapshots();
     baseline = transfers.baseline();
     position = ring.applied().get();
   }
@@ -253,5 +254,9 @@ public final class ApplyStage {
   /** Returns the replicated state. Call this on the apply thread. */
   public ReplicatedState state() {
     return state;
+  }
+
+  public DigestLog digests() {
+    return digests;
   }
 }

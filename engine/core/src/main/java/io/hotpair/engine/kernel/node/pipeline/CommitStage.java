@@ -1,46 +1,43 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
-import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.sbe.RecordKind;
 
 /**
  * Releases committed records to the apply stage (P5), and rolls back truncated records. Runs on the
  * sequencing thread.
  */
-public final class CommitStage {
+final class CommitStage {
+  private final SequencedState sequenced;
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final Journal journal;
-  private final ClientSequences clientSequences;
-  private final RulesVersionTracker rules;
   private final StageObserver observer;
   private final CycleBudget turn;
   private long position;
 
-  public CommitStage(
-      StageTools tools,
+  CommitStage(
+      OperationRing ring,
       ReplicaProtocol protocol,
-      Journal journal,
-      ClientSequences clientSequences,
-      RulesVersionTracker rules) {
-    ring = tools.ring();
-    observer = tools.observer();
-    turn = tools.turn();
+      SequencedState sequenced,
+      CycleBudget turn,
+      NodePorts ports) {
+    this.ring = ring;
     this.protocol = protocol;
-    this.journal = journal;
-    this.clientSequences = clientSequences;
-    this.rules = rules;
+    this.sequenced = sequenced;
+    this.turn = turn;
+    journal = ports.journal();
+    observer = ports.events().stages();
     position = ring.committed().get();
   }
 
   /** Advances the ring's commit position past all slots that may be applied. */
-  public int poll() {
+  int poll() {
     long journaled = ring.journaled().get();
     long committed = protocol.committed();
     long first = position;
@@ -70,7 +67,7 @@ public final class CommitStage {
    * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
    * @throws IllegalStateException if this node would lose a committed record.
    */
-  public long cut(long lastSequence) {
+  long cut(long lastSequence) {
     if (lastSequence < protocol.committed()) {
 
       throw new IllegalStateException(
@@ -89,7 +86,7 @@ public final class CommitStage {
    * Discards the uncommitted records in the ring before a snapshot is installed. Their operations
    * are not reported as dropped, because the snapshot may contain them.
    */
-  public void drop() {
+  void drop() {
     discardAfter(protocol.committed(), journal.lastSequence());
   }
 
@@ -104,10 +101,7 @@ public final class CommitStage {
     for (long at = ring.journaled().get(); at > position; at--) {
       RingSlot slot = ring.slot(at);
       if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
-        clientSequences.onUndone(slot);
-        if (slot.kind() == RecordKind.RULES) {
-          rules.onUndone(slot);
-        }
+        sequenced.onTruncated(slot);
         boolean isKept = slot.sequence() <= lastKept;
         slot.state(isKept ? SlotState.MOVED : SlotState.DROPPED);
         firstMoved = isKept ? slot.sequence() : firstMoved;

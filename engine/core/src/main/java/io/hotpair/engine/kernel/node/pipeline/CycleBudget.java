@@ -78,4 +78,8 @@ public final class CycleBudget {
     left = checkInterval;
     return nowNs - endNs >= 0;
   }
+
+  public NanoClock clock() {
+    return clock;
+  }
 }

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.pipeline;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
@@ -19,14 +20,12 @@ import io.hotpair.journal.sbe.RecordKind;
  * stage sees the record (P4). Unsequenced slots that this node may not sequence are dropped. Runs
  * on the sequencing thread.
  */
-public final class JournalStage {
+final class JournalStage {
+  private final SequencedState sequenced;
   private final OperationRing ring;
   private final Journal journal;
   private final ReplicaProtocol protocol;
-  private final ClientSequences clientSequences;
   private final Durability durability;
-  private final ReplicatedClock clock;
-  private final RulesVersionTracker rules;
   private final StageObserver observer;
   private final CycleBudget turn;
   private final RecordWriter writer = new RecordWriter();
@@ -35,28 +34,25 @@ public final class JournalStage {
   private boolean isBehind;
   private boolean areAllRepeats;
 
-  public JournalStage(
-      StageTools tools,
-      Journal journal,
+  JournalStage(
+      OperationRing ring,
       ReplicaProtocol protocol,
-      ClientSequences clientSequences,
+      SequencedState sequenced,
       Durability durability,
-      ReplicatedClock clock,
-      RulesVersionTracker rules) {
-    ring = tools.ring();
-    observer = tools.observer();
-    turn = tools.turn();
-    this.journal = journal;
+      CycleBudget turn,
+      NodePorts ports) {
+    this.ring = ring;
     this.protocol = protocol;
-    this.clientSequences = clientSequences;
+    this.sequenced = sequenced;
     this.durability = durability;
-    this.clock = clock;
-    this.rules = rules;
+    this.turn = turn;
+    journal = ports.journal();
+    observer = ports.events().stages();
     position = ring.journaled().get();
   }
 
   /** Processes published slots until the time limit for this duty cycle is reached. */
-  public int poll() {
+  int poll() {
     return poll(false);
   }
 
@@ -64,12 +60,12 @@ public final class JournalStage {
    * Processes all published slots, ignoring the duty cycle's time limit. Use this only if the
    * caller's next step requires every published slot to be journaled.
    */
-  public int pollAll() {
+  int pollAll() {
     return poll(true);
   }
 
   /** Returns whether the last poll left published slots for the next duty cycle. */
-  public boolean isBehind() {
+  boolean isBehind() {
     return isBehind;
   }
 
@@ -114,10 +110,10 @@ public final class JournalStage {
       // Drop an EpochStart whose view has been replaced by a newer view.
       return protocol.awaitsEpochStart() && slot.clientSequence() == protocol.view().version();
     }
-    if (slot.kind() == RecordKind.QUERY && !rules.areQueriesSequenced()) {
+    if (slot.kind() == RecordKind.QUERY && !sequenced.rules().areQueriesSequenced()) {
       return false;
     }
-    if (slot.kind() == RecordKind.SESSION_NAME && !rules.areNamesSupported()) {
+    if (slot.kind() == RecordKind.SESSION_NAME && !sequenced.rules().areNamesSupported()) {
       return false;
     }
     // An in-process client can offer an operation after its session has ended, if another node was
@@ -125,18 +121,18 @@ public final class JournalStage {
     boolean isLate =
         (slot.kind() == RecordKind.OPERATION || slot.kind() == RecordKind.SESSION_NAME)
             && slot.sessionId() < 0
-            && clientSequences.last(slot.sessionId()) == ClientSequences.UNKNOWN;
+            && sequenced.sessions().last(slot.sessionId()) == ClientSequences.UNKNOWN;
     return protocol.isSequencing() && !isLate;
   }
 
   private void sequence(RingSlot slot) {
     if (!isWanted(slot)) {
       slot.state(SlotState.DROPPED);
-      clientSequences.onUndone(slot);
+      sequenced.sessions().onUndone(slot);
       return;
     }
     long sequence = journal.lastSequence() + 1;
-    long timestampNs = Math.max(clock.time(), slot.timestampNs());
+    long timestampNs = Math.max(sequenced.clock().time(), slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
     writer
         .wrap(slot.buffer(), 0, slot.recordLength())
@@ -157,8 +153,7 @@ public final class JournalStage {
   }
 
   private void onJournaled(RingSlot slot) {
-    clock.onRecord(slot.timestampNs());
-    clientSequences.onTaken(slot.kind(), slot.sessionId(), slot.clientSequence());
+    sequenced.onJournaled(slot);
     if (slot.kind() == RecordKind.ADMIT) {
       wrapAdmit(slot);
       protocol.onAdmitJournaled(
@@ -166,8 +161,6 @@ public final class JournalStage {
     } else if (slot.kind() == RecordKind.CANCEL_ADMIT) {
       wrapAdmit(slot);
       protocol.onCancelAdmitJournaled(admit.nodeId(), admit.incarnation());
-    } else if (slot.kind() == RecordKind.RULES) {
-      rules.onJournaled(slot);
     }
   }
 
@@ -176,7 +169,7 @@ public final class JournalStage {
         slot.buffer(), slot.offset(), AdmitDecoder.BLOCK_LENGTH, AdmitDecoder.SCHEMA_VERSION);
   }
 
-  public void markAllAsPossibleRepeats() {
+  void markAllAsPossibleRepeats() {
     areAllRepeats = true;
   }
 }

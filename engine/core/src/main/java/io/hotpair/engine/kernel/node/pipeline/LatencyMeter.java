@@ -8,13 +8,13 @@ import org.agrona.concurrent.EpochNanoClock;
  * Measures the time from sequencing an operation to answering it, on the primary. The clock is read
  * once per batch of applied records. Runs on the apply thread.
  */
-public final class LatencyMeter {
+final class LatencyMeter {
   private final SharedRole sharedRole;
   private final EpochNanoClock clock;
   private final LongConsumer times;
   private long nowNs;
 
-  public LatencyMeter(SharedRole sharedRole, EpochNanoClock clock, LongConsumer times) {
+  LatencyMeter(SharedRole sharedRole, EpochNanoClock clock, LongConsumer times) {
     this.sharedRole = sharedRole;
     this.clock = clock;
     this.times = times;

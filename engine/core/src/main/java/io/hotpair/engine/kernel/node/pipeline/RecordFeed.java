@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  * that directly follows the standby's journal. A corrupt record is ignored, and catch-up fills the
  * resulting gap. Used on the sequencing thread.
  */
-public final class RecordFeed {
+final class RecordFeed {
   private static final long NOT_AN_EPOCH_START = -1;
 
   private final OperationRing ring;
@@ -26,7 +26,7 @@ public final class RecordFeed {
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
   private long inProcessSequence;
 
-  public RecordFeed(OperationRing ring, ReplicaProtocol protocol, StageObserver observer) {
+  RecordFeed(OperationRing ring, ReplicaProtocol protocol, StageObserver observer) {
     this.ring = ring;
     this.protocol = protocol;
     this.observer = observer;
@@ -37,7 +37,7 @@ public final class RecordFeed {
    * Handles a record from the live stream. The buffer is valid only during the call. Returns false
    * if the ring is full, in which case the caller must retry with the same record.
    */
-  public boolean onLive(DirectBuffer buffer, int offset, int length) {
+  boolean onLive(DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
       return false;
     }
@@ -52,7 +52,7 @@ public final class RecordFeed {
    * Handles a catch-up record, which the primary has read from its journal. Returns false if the
    * ring is full, in which case the caller must retry with the same record.
    */
-  public boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
+  boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
       return false;
     }
@@ -107,7 +107,7 @@ public final class RecordFeed {
    * Returns the sequence of the last record from a client in the primary's process. Such a client
    * gets its answer from the primary.
    */
-  public long inProcessSequence() {
+  long inProcessSequence() {
     return inProcessSequence;
   }
 }

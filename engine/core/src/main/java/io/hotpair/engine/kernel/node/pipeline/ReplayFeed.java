@@ -11,7 +11,7 @@ import io.hotpair.journal.record.RecordFlyweight;
  * to be committed. Replay happens after a restart, and after a truncation has emptied the ring.
  * Nothing else may enter the ring until replay is done. Used on the sequencing thread.
  */
-public final class ReplayFeed {
+final class ReplayFeed {
   private final Journal journal;
   private final CycleBudget turn;
   private final SlotPublisher publisher;
@@ -27,7 +27,7 @@ public final class ReplayFeed {
    *
    * @param turn the time limit for each {@link #poll}.
    */
-  public ReplayFeed(OperationRing ring, Journal journal, CycleBudget turn) {
+  ReplayFeed(OperationRing ring, Journal journal, CycleBudget turn) {
     this.journal = journal;
     this.turn = turn;
     publisher = new SlotPublisher(ring);
@@ -37,7 +37,7 @@ public final class ReplayFeed {
   }
 
   /** Restarts replay after the given sequence, which is the last record that a snapshot covers. */
-  public void startAfter(long sequence) {
+  void startAfter(long sequence) {
     close();
     next = sequence + 1;
     end = journal.lastSequence();
@@ -48,17 +48,17 @@ public final class ReplayFeed {
    * Returns whether the startup replay has finished. Records that are applied after that are new to
    * clients.
    */
-  public boolean isCaughtUp() {
+  boolean isCaughtUp() {
     return isCaughtUp;
   }
 
   /** Returns whether no records are left to replay. */
-  public boolean isDone() {
+  boolean isDone() {
     return next > end;
   }
 
   /** Publishes records to the ring until the time limit for this duty cycle is reached. */
-  public int poll() {
+  int poll() {
     if (cursor == null) {
       cursor = journal.cursor(next);
     }
@@ -92,7 +92,7 @@ public final class ReplayFeed {
    * @param firstMoved the first record that was removed from the ring but remains in the journal,
    *     or {@code lastSequence + 1} if there is none.
    */
-  public void onJournalTruncated(long lastSequence, long firstMoved) {
+  void onJournalTruncated(long lastSequence, long firstMoved) {
     close();
     next = isDone() ? firstMoved : Math.min(next, firstMoved);
     end = lastSequence;
@@ -100,7 +100,7 @@ public final class ReplayFeed {
   }
 
   /** Closes the journal cursor. */
-  public void close() {
+  void close() {
     if (cursor != null) {
       cursor.close();
       cursor = null;

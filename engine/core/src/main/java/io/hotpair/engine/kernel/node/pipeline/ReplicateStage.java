@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
@@ -18,7 +19,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>A record that stays back-pressured for too long is skipped, so that a blocked network cannot
  * stall the ring forever. Standbys detect the gap and fill it through catch-up.
  */
-public final class ReplicateStage {
+final class ReplicateStage {
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
@@ -31,19 +32,19 @@ public final class ReplicateStage {
   private long stalledSinceNs;
 
   /** Creates a stage that skips a record after {@code skipAfterNs} of back pressure. */
-  public ReplicateStage(
-      StageTools tools,
+  ReplicateStage(
+      OperationRing ring,
       ReplicaProtocol protocol,
-      PeerOutput output,
-      NanoClock clock,
-      long skipAfterNs) {
-    ring = tools.ring();
-    observer = tools.observer();
-    turn = tools.turn();
+      long skipAfterNs,
+      CycleBudget turn,
+      NodePorts ports) {
+    this.ring = ring;
     this.protocol = protocol;
-    this.output = output;
-    this.clock = clock;
     this.skipAfterNs = skipAfterNs;
+    this.turn = turn;
+    output = ports.network();
+    clock = ports.clocks().monotonic();
+    observer = ports.events().stages();
     position = ring.replicated().get();
   }
 
@@ -51,12 +52,12 @@ public final class ReplicateStage {
    * Sends journaled records until the time limit for this duty cycle is reached. Returns the number
    * of slots processed.
    */
-  public int poll() {
+  int poll() {
     return poll(false);
   }
 
   /** Sends all journaled records, ignoring the time limit. */
-  public int pollAll() {
+  int pollAll() {
     return poll(true);
   }
 

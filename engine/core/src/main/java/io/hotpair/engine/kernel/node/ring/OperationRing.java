@@ -33,6 +33,7 @@ public final class OperationRing {
   private final Sequence replicated = new Sequence();
   private final Sequence committed = new Sequence();
   private final Sequence applied = new Sequence();
+  private final ClientSequences clientSequences = new ClientSequences();
   private final int maxPayloadLength;
   private final int maxRecordLength;
   private final int keptFree;
@@ -171,5 +172,10 @@ public final class OperationRing {
 
   public Sequence applied() {
     return applied;
+  }
+
+  /** Returns each session's last client sequence, including the operations in this ring. */
+  public ClientSequences clientSequences() {
+    return clientSequences;
   }
 }

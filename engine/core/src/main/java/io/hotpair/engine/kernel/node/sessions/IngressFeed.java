@@ -3,8 +3,8 @@ package io.hotpair.engine.kernel.node.sessions;
 import io.hotpair.engine.kernel.node.links.LinkIngress;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
-import io.hotpair.engine.kernel.node.ports.RelayOutput;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
@@ -74,21 +74,19 @@ public final class IngressFeed implements LinkIngress {
   public IngressFeed(
       OperationRing ring,
       ReplicaProtocol protocol,
-      ClientSequences clientSequences,
       LongPredicate isLive,
       SharedRole sharedRole,
-      RelayOutput relayOutput,
       PipelineSettings settings,
-      StageObserver observer) {
+      NodePorts ports) {
     this.protocol = protocol;
-    this.clientSequences = clientSequences;
+    clientSequences = ring.clientSequences();
     this.isLive = isLive;
     this.sharedRole = sharedRole;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
-    relay = new ClientRelay(protocol, clientSequences, pending, relayOutput, maxSessions);
+    relay = new ClientRelay(protocol, clientSequences, pending, ports.network(), maxSessions);
     sessionTimeoutNs = settings.sessionTimeoutNs();
-    this.observer = observer;
+    observer = ports.events().stages();
     publisher = new SlotPublisher(ring);
     maxOperationLength = ring.maxPayloadLength();
     restartTimeout = sessionId -> lastReceivedNs.put(sessionId, nowNs);
@@ -384,6 +382,13 @@ public final class IngressFeed implements LinkIngress {
     }
     pending.trim(TRIM_LIMIT);
     return true;
+  }
+
+  /** Sequences a new primary's first pending operations, unless intake is paused. */
+  public void sequencePending() {
+    if (!sharedRole.isIntakeStopped()) {
+      onDuty();
+    }
   }
 
   /** Sets the current time. Call this in every duty cycle. */

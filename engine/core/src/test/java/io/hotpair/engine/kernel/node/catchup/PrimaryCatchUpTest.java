@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
@@ -36,7 +37,8 @@ class PrimaryCatchUpTest {
   private final List<String> unreadable = new ArrayList<>();
   private final Surroundings around = new Surroundings();
   private final CatchUp catchUp =
-      new CatchUp(new FakeJournal(), around, around, around, () -> false, unreadable::add, () -> 0);
+      new CatchUp(
+          new FakeJournal(), around, around, around, new CycleBudget(() -> 0, 1), unreadable::add);
   private View view = new View(1, 1, 0, List.of(PRIMARY));
   private long damaged;
   private boolean hasSnapshot = true;

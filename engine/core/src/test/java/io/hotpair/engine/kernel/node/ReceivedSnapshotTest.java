@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the installation of a snapshot that was received from the primary. */
-class SnapshotInstallerTest {
+class ReceivedSnapshotTest {
   private static final long LAST = 1000;
 
   @TempDir private Path directory;

@@ -1,0 +1,231 @@
+package io.hotpair.engine.kernel.node.pipeline;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.journal.Journal;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Moves the ring's records through the stages, in the order that makes them safe: journal, then
+ * replicate (P4) or acknowledge, then commit, then apply (P5). Only this class takes records back,
+ * by truncating the journal or by replacing it with a snapshot.
+ *
+ * <p>Used on the sequencing thread. The apply thread polls the {@link ApplyStage} by itself.
+ */
+public final class Pipeline {
+  private final OperationRing ring;
+  private final ReplicaProtocol protocol;
+  private final Journal journal;
+  private final NodeEvents events;
+  private final SlotPublisher publisher;
+  private final CycleBudget budget;
+  private final SequencedState sequenced;
+  private final ReplayFeed replay;
+  private final RecordFeed records;
+  private final JournalStage journalStage;
+  private final ReplicateStage replicateStage;
+  private final AckSender acks;
+  private final CommitStage commitStage;
+  private final ApplyStage applyStage;
+  private final int maxCatchUpRecords;
+
+  /** {@code applicable} is the highest rules version that this node supports. */
+  public Pipeline(
+      OperationRing ring,
+      ReplicaProtocol protocol,
+      ApplyStage applyStage,
+      RuleVersions applicable,
+      PipelineSettings settings,
+      NodePorts ports) {
+    this.ring = ring;
+    this.protocol = protocol;
+    this.applyStage = applyStage;
+    journal = ports.journal();
+    events = ports.events();
+    NanoClock clock = ports.clocks().monotonic();
+    PipelineSettings.Waits waits = settings.waits();
+    publisher = new SlotPublisher(ring);
+    budget = new CycleBudget(clock, waits.turnNs());
+    sequenced =
+        new SequencedState(
+            ring.clientSequences(),
+            new RulesVersionTracker(
+                protocol.self().nodeId(), applicable, protocol, publisher, events),
+            new ReplicatedClock(ports.clocks().wall(), clock.nanoTime()));
+    replay = new ReplayFeed(ring, journal, budget);
+    records = new RecordFeed(ring, protocol, events.stages());
+    journalStage =
+        new JournalStage(ring, protocol, sequenced, settings.durability(), budget, ports);
+    replicateStage = new ReplicateStage(ring, protocol, waits.sendPatienceNs(), budget, ports);
+    acks =
+        new AckSender(
+            journal,
+            protocol,
+            ports.network(),
+            events.stages(),
+            records::inProcessSequence,
+            waits.ackHoldNs());
+    commitStage = new CommitStage(ring, protocol, sequenced, budget, ports);
+    maxCatchUpRecords = settings.ringSize() / 4;
+  }
+
+  public void onTime(long nowNs) {
+    sequenced.clock().onTime(nowNs);
+  }
+
+  /** Feeds this node's own journal into the ring, once it is known to agree with the primary's. */
+  public int replay() {
+    boolean isReplayable = protocol.role() == NodeRole.PRIMARY || protocol.isPrefix();
+    if (replay.isDone() || !isReplayable) {
+      return 0;
+    }
+    boolean isStart = !replay.isCaughtUp();
+    budget.beginWork(false);
+    int count = replay.poll();
+    if (isStart && replay.isCaughtUp()) {
+      events.onReplayed(journal.lastSequence());
+    }
+    return count;
+  }
+
+  /**
+   * Takes a record from the live stream, or returns false if the caller must retry. No record is
+   * taken while earlier ones wait to be journaled, because later messages may depend on those.
+   */
+  public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
+    return !replay.isDone() || (!journalStage.isBehind() && records.onLive(buffer, offset, length));
+  }
+
+  /** Like {@link #onLiveRecord}, for a record from the primary's journal. */
+  public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
+    return !replay.isDone()
+        || (!journalStage.isBehind() && records.onCatchUp(epoch, buffer, offset, length));
+  }
+
+  /** Returns how many records this node may request from the primary now. */
+  public long roomForCatchUp() {
+    return replay.isDone() ? Math.min(ring.freeForRecords(), maxCatchUpRecords) : 0;
+  }
+
+  /** Journals waiting records, within the current {@link #budget}. */
+  public int journal() {
+    return journalStage.poll();
+  }
+
+  public void journalAll() {
+    journalStage.pollAll();
+  }
+
+  public void replicateAll() {
+    replicateStage.pollAll();
+  }
+
+  /** Sends or acknowledges the journaled records, and releases the committed ones to be applied. */
+  public int replicateAndCommit(long nowNs) {
+    budget.begin();
+    int work = replicateStage.poll();
+    if (hasValidAppendPosition()) {
+      acks.onDuty(nowNs);
+    }
+    budget.begin();
+    work += commitStage.poll();
+    assert ring.applied().get() <= ring.committed().get() : "only committed slots are applied";
+    assert ring.committed().get() <= ring.journaled().get() : "only journaled slots commit";
+    assert ring.replicated().get() <= ring.journaled().get() : "only journaled slots are sent";
+    return work;
+  }
+
+  /** Removes the records after {@code lastKept}, which must be uncommitted (P6). */
+  public void truncate(long lastKept) {
+    long formerLast = journal.lastSequence();
+    assert protocol.isFollowing() : "a primary never truncates";
+    assert lastKept < formerLast : "a truncation removes records";
+    replay.onJournalTruncated(lastKept, commitStage.cut(lastKept));
+    acks.onJournalTruncated();
+    events.onJournalTruncated(lastKept, formerLast);
+  }
+
+  /** Restores a local snapshot at startup. The journal must contain the records that follow it. */
+  public void startFrom(StateSnapshot snapshot) {
+    assert protocol.view().version() == 0 : "a local snapshot precedes the first view";
+    applyStage.restore(snapshot);
+    continueAfter(snapshot);
+    protocol.onStart(snapshot.header().sequence());
+  }
+
+  /**
+   * Replaces the state and the journal with a snapshot from the primary. Returns false if the ring
+   * has no room yet.
+   *
+   * @param prepare runs when the replacement is certain, before anything is discarded.
+   */
+  public boolean replaceWith(StateSnapshot snapshot, Runnable prepare) {
+    journalAll();
+    long position = publisher.claimAfterJournaled();
+    if (position == OperationRing.FULL) {
+      return false;
+    }
+    long sequence = snapshot.header().sequence();
+    prepare.run();
+    commitStage.drop();
+    journal.resetTo(snapshot.header().epochs());
+    protocol.onReset(sequence);
+    continueAfter(snapshot);
+    applyStage.install(snapshot);
+    publisher.snapshot(position, sequence);
+    acks.onJournalTruncated();
+    return true;
+  }
+
+  private void continueAfter(StateSnapshot snapshot) {
+    sequenced.restore(snapshot);
+    replay.startAfter(snapshot.header().sequence());
+  }
+
+  /** Returns whether every record of the journal is in the ring or applied. */
+  public boolean isReplayed() {
+    return replay.isDone();
+  }
+
+  /**
+   * Returns whether the replay at startup is over. Unlike {@link #isReplayed}, this stays true
+   * after a truncation.
+   */
+  public boolean hasStarted() {
+    return replay.isCaughtUp();
+  }
+
+  /** Returns whether this node's append position is valid in the view's epoch (P6). */
+  public boolean hasValidAppendPosition() {
+    return replay.isDone() && protocol.isAligned();
+  }
+
+  public void markAllAsPossibleRepeats() {
+    journalStage.markAllAsPossibleRepeats();
+  }
+
+  /** Returns the publisher for the protocol's own records, such as EpochStart and Admit. */
+  public SlotPublisher publisher() {
+    return publisher;
+  }
+
+  public RulesVersionTracker rules() {
+    return sequenced.rules();
+  }
+
+  public CycleBudget budget() {
+    return budget;
+  }
+
+  public void close() {
+    replay.close();
+  }
+}
