@@ -3,6 +3,8 @@ package io.hotpair.engine.replica;
 import com.sun.management.OperatingSystemMXBean;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.WarmUpMode;
+import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.warmup.CompilerWatch;
 import io.hotpair.engine.internal.warmup.EchoService;
 import io.hotpair.engine.internal.warmup.HeapRoom;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.IoUtil;
@@ -56,10 +59,13 @@ final class DataPathWarmUp implements AutoCloseable {
   /** The heap that a scratch cluster needs apart from its services. */
   private static final long HEAP_BYTES = 7 << 20;
 
-  private final ReplicaContext context;
+  private final ReplicaPlan plan;
   private final Node node;
   private final Journal journal;
   private final Path directory;
+  private final CheckedServiceFactory factory;
+  private final Supplier<OperationGenerator> userGenerator;
+  private final BooleanSupplier hasIngress;
   private final List<String> streams;
   private RealLoad load;
   private HeapRoom heap;
@@ -80,11 +86,23 @@ final class DataPathWarmUp implements AutoCloseable {
     }
   }
 
-  /** Call this before the node's threads start. */
-  DataPathWarmUp(ReplicaContext context, Node node, Journal journal, Path directory) {
-    this.context = context;
-    this.node = node;
-    this.journal = journal;
+  /**
+   * Call this before the node's threads start.
+   *
+   * @param userGenerator creates the application's generator, or is null.
+   */
+  DataPathWarmUp(
+      ReplicaPlan plan,
+      ReplicaWiring real,
+      Path directory,
+      Supplier<OperationGenerator> userGenerator,
+      BooleanSupplier hasIngress) {
+    this.plan = plan;
+    node = real.node();
+    journal = real.journal();
+    factory = plan.application().factory();
+    this.userGenerator = userGenerator;
+    this.hasIngress = hasIngress;
     this.directory = directory;
     OutputStreams outputs = node.replicated().outputStreams();
     streams = outputs == null ? List.of() : outputs.names();
@@ -99,7 +117,8 @@ final class DataPathWarmUp implements AutoCloseable {
   Result run() {
     load = new RealLoad(node.applied(), System.nanoTime());
     heap = new HeapRoom();
-    Semaphore turn = context.process == null ? new Semaphore(1) : context.process.warmUpTurn();
+    HostProcess process = plan.threading().process();
+    Semaphore turn = process == null ? new Semaphore(1) : process.warmUpTurn();
     while (!turn.tryAcquire()) {
       sample();
     }
@@ -115,8 +134,8 @@ final class DataPathWarmUp implements AutoCloseable {
 
   /** Returns what the host lacks for a scratch cluster, or null. */
   private String lack() {
-    long freeBytes = context.checked.directory.toFile().getUsableSpace();
-    if (freeBytes - DISK_BYTES < context.settings.getLong(Setting.DISK_LOW_BYTES)) {
+    long freeBytes = plan.settings().directory.toFile().getUsableSpace();
+    if (freeBytes - DISK_BYTES < plan.settings().all.getLong(Setting.DISK_LOW_BYTES)) {
       return "too little disk space";
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
@@ -127,18 +146,18 @@ final class DataPathWarmUp implements AutoCloseable {
   }
 
   private Result warmUp() {
-    if (context.warmUpGenerator == null && context.checked.warmUp != WarmUpMode.FULL) {
+    if (userGenerator == null && plan.settings().warmUp != WarmUpMode.FULL) {
       return withStandIn("not warmed up: neither warmUpGenerator nor hotpair.warm.up=full is set");
     }
-    if (context.serviceFactory == null) {
+    if (factory == null) {
       return withStandIn("not warmed up: there is no service factory");
     }
-    if (HEAP_BYTES + ScratchCluster.NODES * context.serviceFactory.initialBytes() > heap.bytes()) {
+    if (HEAP_BYTES + ScratchCluster.NODES * factory.initialBytes() > heap.bytes()) {
       return withStandIn("not warmed up: the heap has no room for two more instances");
     }
     try {
-      if (context.warmUpGenerator != null) {
-        return withService(context.warmUpGenerator, "generator");
+      if (userGenerator != null) {
+        return withService(userGenerator, "generator");
       }
       OperationGenerator recent = recentOperations();
       if (recent != null) {
@@ -153,12 +172,7 @@ final class DataPathWarmUp implements AutoCloseable {
   }
 
   private Result withService(Supplier<OperationGenerator> generator, String source) {
-    String why =
-        runWith(
-            context.serviceFactory,
-            context.serviceFactory.sharedState()::checkScratch,
-            generator,
-            streams);
+    String why = runWith(factory, factory.sharedState()::checkScratch, generator, streams);
     return new Result(operations, why, source);
   }
 
@@ -170,7 +184,7 @@ final class DataPathWarmUp implements AutoCloseable {
   }
 
   private OperationGenerator recentOperations() {
-    int maxLength = ScratchSettings.maxOperationLength(context.settings);
+    int maxLength = ScratchSettings.maxOperationLength(plan.settings().all);
     return RecentOperations.of(journal, node.applied(), maxLength).orElse(null);
   }
 
@@ -187,12 +201,8 @@ final class DataPathWarmUp implements AutoCloseable {
     if (why == null) {
       ScratchRun.Workload workload =
           new ScratchRun.Workload(
-              services,
-              check,
-              generator,
-              clients -> clients.connectForNode(outputs),
-              () -> context.hasIngress);
-      current = ScratchRun.start(context.settings, directory.resolve("run-" + ++runs), workload);
+              services, check, generator, clients -> clients.connectForNode(outputs), hasIngress);
+      current = ScratchRun.start(plan.settings().all, directory.resolve("run-" + ++runs), workload);
       try {
         why = supervise(current);
       } finally {

@@ -11,9 +11,11 @@ import org.agrona.concurrent.AgentTerminationException;
  * an untrustworthy state or journal sends nothing more. Thread-safe.
  */
 final class FailureLatch {
-  private final AtomicReference<Throwable> failure = new AtomicReference<>();
+  private final AtomicReference<Failure> failure = new AtomicReference<>();
   private final Consumer<Throwable> onFailure;
   private final Consumer<Throwable> onWarning;
+
+  private record Failure(Throwable error, long divergedAt) {}
 
   FailureLatch(Consumer<Throwable> onFailure, Consumer<Throwable> onWarning) {
     this.onFailure = onFailure;
@@ -36,21 +38,26 @@ final class FailureLatch {
 
   /** Stops the replica, whatever the type of the error. Only the first failure is reported. */
   void fail(Throwable error) {
-    if (failure.compareAndSet(null, error)) {
+    fail(error, 0);
+  }
+
+  /** Stops the replica because its state differs from the primary's at a sequence number. */
+  void fail(Throwable error, long divergedAt) {
+    if (failure.compareAndSet(null, new Failure(error, divergedAt))) {
       onFailure.accept(error);
     }
   }
 
   /** Stops all agents of the replica, without calling the failure handler. */
   void silence() {
-    failure.compareAndSet(null, new AgentTerminationException());
+    failure.compareAndSet(null, new Failure(null, 0));
   }
 
   /**
    * Returns the sequence number at which this node diverged from the primary, or 0 if it did not.
    */
   long divergedAt() {
-    return failure.get() instanceof DivergenceException divergence ? divergence.sequence() : 0;
+    return hasFailed() ? failure.get().divergedAt() : 0;
   }
 
   /** Returns whether the replica has failed, so that its state can no longer be trusted. */
@@ -60,13 +67,13 @@ final class FailureLatch {
 
   /** Returns the failure that was reported, or null. */
   Throwable cause() {
-    Throwable error = failure.get();
+    Throwable error = hasFailed() ? failure.get().error() : null;
     return error instanceof AgentTerminationException ? null : error;
   }
 
   /** Returns whether the replica stopped because its disk failed. */
   boolean hasJournalFailed() {
-    return failure.get() instanceof JournalException;
+    return cause() instanceof JournalException;
   }
 
   /** Ends the calling agent if there was a failure. */

@@ -2,7 +2,6 @@ package io.hotpair.engine.replica;
 
 import io.aeron.Aeron;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.ClusterFinder;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.host.Host;
@@ -24,7 +23,7 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
   /** Several times the interval at which a source reports to an idle subscriber. */
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(3);
 
-  private final Source source;
+  private final ReplicaPlan.Link source;
   private final long followerId;
   private final ClusterFinder finder = new ClusterFinder();
   private final ClusterId cluster = new ClusterId((other, address) -> {});
@@ -40,16 +39,10 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
   private long heardNs;
 
   /**
-   * The source of a link: a component's name, its stream, and the client settings for that
-   * component.
-   */
-  record Source(String component, String stream, Settings settings) {}
-
-  /**
    * Creates a subscriber. Call this constructor only on a thread that is allowed to use the Aeron
    * client.
    */
-  LinkSubscriber(Source source, String taker, Aeron aeron) {
+  LinkSubscriber(ReplicaPlan.Link source, String taker, Aeron aeron) {
     this.source = source;
     followerId =
         LinkHolds.newFollowerId(

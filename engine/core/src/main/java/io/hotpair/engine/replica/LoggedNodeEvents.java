@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /** Writes a node's events to its event log, and raises the related notices. */
@@ -26,7 +27,7 @@ final class LoggedNodeEvents implements NodeEvents {
   private final LongConsumer onSnapshotInstalled;
   private final StageObserver observer;
   private final LongConsumer waits;
-  private final RoleAgent roles;
+  private final BiConsumer<NodeRole, View> roles;
   private View known = View.NONE;
   private Member diverged;
 
@@ -36,7 +37,7 @@ final class LoggedNodeEvents implements NodeEvents {
       LongConsumer onSnapshotInstalled,
       StageObserver observer,
       LongConsumer waits,
-      RoleAgent roles) {
+      BiConsumer<NodeRole, View> roles) {
     this.log = log;
     this.onSnapshotInstalled = onSnapshotInstalled;
     this.observer = observer;
@@ -76,7 +77,7 @@ final class LoggedNodeEvents implements NodeEvents {
       log.notices().clear(UNREADABLE_NOTICE); // the joining replica has caught up after all
     }
     if (roles != null) {
-      roles.onView(role, view);
+      roles.accept(role, view);
     }
     log.event(
         "view",

@@ -30,32 +30,17 @@ final class NodeOutputs implements Agent {
   private long nextForceNs = nextUpkeepNs;
   private long forcedRecords;
 
-  private NodeOutputs(
-      ChronicleJournal log,
-      LaggingFeeds late,
-      LinkHolds holds,
-      OutputRetention retention,
-      StorageHealth health) {
-    this.holds = holds;
-    this.log = log;
-    this.late = late;
-    this.retention = retention;
-    this.health = health;
-    toucher = log == null ? null : log.pageToucher();
-  }
-
   /** Opens the output log, if the service uses outputs, and connects it to the node. */
-  static NodeOutputs open(
-      ReplicaContext context, NodeStorage files, Node node, Runnable wake, StorageHealth health) {
-    ReplicaSettings settings = context.checked;
-    OutputRetention retention = new OutputRetention(settings.all);
-    ChronicleJournal log = node.replicated().outputStreams() == null ? null : files.outputLog();
-    LaggingFeeds late =
-        new LaggingFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
+  NodeOutputs(ReplicaPlan plan, NodeStorage files, Node node, Runnable wake) {
+    health = files.health;
+    retention = new OutputRetention(plan.settings().all);
+    log = node.replicated().outputStreams() == null ? null : files.outputLog();
+    toucher = log == null ? null : log.pageToucher();
+    late = new LaggingFeeds(wake, why -> plan.log().event("outputsNotRead", "reason", why));
     // No link reads from an observer, so an observer retains no outputs for links.
-    LinkHolds holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(context.feeding);
+    holds =
+        plan.settings().isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
     node.enableOutputs(log, late, holds);
-    return new NodeOutputs(log, late, holds, retention, health);
   }
 
   @Override

@@ -31,10 +31,11 @@ import org.agrona.concurrent.SystemNanoClock;
 final class NodeSnapshots implements AutoCloseable {
   private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final ReplicaContext context;
+  private final ReplicaPlan plan;
   private final ChronicleJournal journal;
   private final SnapshotSettings settings;
   private final String cluster;
+  private final CheckedServiceFactory factory;
   private final SnapshotStore store;
   private final SnapshotEvents events;
   private final Pacer pacer;
@@ -48,19 +49,24 @@ final class NodeSnapshots implements AutoCloseable {
   private volatile long installed;
   private long nextNs = System.nanoTime();
 
-  NodeSnapshots(ReplicaContext context, ChronicleJournal journal, StorageHealth health) {
-    this.context = context;
+  NodeSnapshots(ReplicaPlan plan, ChronicleJournal journal, StorageHealth health) {
+    this.plan = plan;
     this.journal = journal;
-    settings = context.checked.snapshots;
-    cluster = context.checked.clusterName;
-    store = new SnapshotStore(context.checked.directory);
+    settings = plan.settings().snapshots;
+    cluster = plan.settings().clusterName;
+    store = new SnapshotStore(plan.settings().directory);
     store.prepare();
-    events = new LoggedSnapshotEvents(context.eventLog, health);
+    events = new LoggedSnapshotEvents(plan.log(), health);
     pacer = new Pacer(settings.cpuPercent(), SystemNanoClock.INSTANCE);
     transfers =
         new FileSnapshotTransfers(
-            store, cluster, context.service.name(), settings.shortcutRecords(), pacer, events);
-    CheckedServiceFactory factory = context.serviceFactory;
+            store,
+            cluster,
+            plan.application().service().name(),
+            settings.shortcutRecords(),
+            pacer,
+            events);
+    factory = plan.application().factory();
     heap = new HeapGuard(factory == null ? 0 : factory.initialBytes());
     if (factory != null && factory.probeFailure() != null) {
       events.onNotTaken(
@@ -79,7 +85,7 @@ final class NodeSnapshots implements AutoCloseable {
             journal.firstSequence(),
             journal.epochs(),
             cluster,
-            context.service.name(),
+            plan.application().service().name(),
             events::onSkipped);
     store.onStart(base);
     return base;
@@ -91,13 +97,13 @@ final class NodeSnapshots implements AutoCloseable {
    * @throws SnapshotException if that is impossible. The log is then unchanged.
    */
   void rebuildOutputs(Journal log, SnapshotFile base) {
-    if (context.serviceFactory == null) {
+    if (factory == null) {
       throw new SnapshotException("the replica has no service factory");
     }
     long last = log.lastSequence();
-    int window = context.checked.pipeline.configuration().sessionWindow();
-    new OutputRebuilder(journal, store, log).rebuild(base, context.serviceFactory, window);
-    context.eventLog.event("outputsRebuilt", "from", last + 1, "to", log.lastSequence());
+    int window = plan.settings().pipeline.configuration().sessionWindow();
+    new OutputRebuilder(journal, store, log).rebuild(base, factory, window);
+    plan.log().event("outputsRebuilt", "from", last + 1, "to", log.lastSequence());
   }
 
   /** Returns why the node could not restart from its snapshots, or null. Thread-safe. */
@@ -114,16 +120,16 @@ final class NodeSnapshots implements AutoCloseable {
    * Enables snapshots, if the service has a factory. Call this before the snapshot thread starts.
    */
   void enableFor(Node node) {
-    if (context.serviceFactory == null) {
+    if (factory == null) {
       return;
     }
-    ClusterConfiguration configuration = context.checked.pipeline.configuration();
+    ClusterConfiguration configuration = plan.settings().pipeline.configuration();
     JournalSource source = new LiveJournal(journal, node);
     snapshotter =
         new Snapshotter(
             store,
             source,
-            context.serviceFactory,
+            factory,
             cluster,
             configuration.sessionWindow(),
             pacer,
@@ -183,8 +189,7 @@ final class NodeSnapshots implements AutoCloseable {
   void takeLast(Node node) {
     long sequence = node.applied();
     boolean isDue =
-        context.serviceFactory != null
-            && settings.schedule().isReplayLong(sequence - newest(), store.newest());
+        factory != null && settings.schedule().isReplayLong(sequence - newest(), store.newest());
     if (!isDue) {
       return;
     }

@@ -1,7 +1,9 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.SetAside;
@@ -18,16 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeStorage {
   static final String OUTPUTS_NAME = "outputs";
-  private static final int SCRATCH_BLOCK_BYTES = 4 << 20;
 
-  final ChronicleJournal journal;
-  final NodeSnapshots snapshots;
+  private final ChronicleJournal journal;
+  private final NodeSnapshots snapshots;
+  final StorageHealth health;
 
   /** The snapshot to start from. */
-  final @Nullable SnapshotFile base;
+  private final @Nullable SnapshotFile base;
 
   private final ReplicaSettings settings;
-  private final StorageHealth health;
+
   private @Nullable ChronicleJournal outputLog;
   private @Nullable RuntimeException missingOutputs;
   private @Nullable RuntimeException reported;
@@ -36,20 +38,20 @@ final class NodeStorage {
    * Opens all of the node's files, and adds them to {@code resources} for closing. If this
    * constructor fails, no file stays open.
    */
-  NodeStorage(ReplicaContext context, StorageHealth health, ReplicaResources resources) {
-    settings = context.checked;
-    this.health = health;
-    int blockBytes = context.isScratch ? SCRATCH_BLOCK_BYTES : context.journalBlockBytes;
+  NodeStorage(ReplicaPlan plan, ReplicaResources resources) {
+    settings = plan.settings();
+    health = new StorageHealth(plan.log());
+
     journal =
         ChronicleJournal.open(
             settings
                 .journalIn(settings.directory)
-                .blockBytes(blockBytes)
+                .blockBytes(plan.profile().journalBlockBytes())
                 .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS))
                 .archiveDirectory(settings.snapshots.archive()));
     NodeSnapshots opened = null;
     try {
-      opened = new NodeSnapshots(context, journal, health);
+      opened = new NodeSnapshots(plan, journal, health);
       base = opened.base();
       if (Files.isDirectory(outputDirectory())) {
         outputLog = openOutputLog();
@@ -133,5 +135,21 @@ final class NodeStorage {
       health.onCorruption(found);
     }
     return found;
+  }
+
+  ChronicleJournal journal() {
+    return journal;
+  }
+
+  NodeSnapshots snapshots() {
+    return snapshots;
+  }
+
+  /** Restores the node's state from the snapshot to start from, if there is one. */
+  void restore(Node node, EventLog log) {
+    if (base != null) {
+      node.startFrom(base);
+      log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.repair.RepairProbe;
@@ -21,12 +22,14 @@ final class PeerSearch {
 
   private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final ReplicaContext context;
+  private final ReplicaPlan plan;
   private final ReplicaSettings settings;
+  private final HostProcess process;
 
-  PeerSearch(ReplicaContext context) {
-    this.context = context;
-    settings = context.checked;
+  PeerSearch(ReplicaPlan plan) {
+    this.plan = plan;
+    settings = plan.settings();
+    process = plan.threading().process();
   }
 
   /**
@@ -39,31 +42,31 @@ final class PeerSearch {
       // without an id, any cluster on the network could be mistaken for this node's cluster
       return false;
     }
-    ClusterId cluster = new ClusterId(new OtherClusters(context.eventLog));
+    ClusterId cluster = new ClusterId(new OtherClusters(plan.log()));
     cluster.set(membership.clusterId());
     RepairProbe probe =
         new RepairProbe(
             settings.nodeId, membership.registerId(), membership.version(), storedView());
-    if (context.process != null) {
-      MediaDriverLauncher driver = context.process.driver();
-      ControlListener listener = context.process.call(() -> listen(driver, probe, cluster));
+    if (process != null) {
+      MediaDriverLauncher driver = process.driver();
+      ControlListener listener = process.call(() -> listen(driver, probe, cluster));
       try {
         return await(
             probe,
             () -> {
               // Only running replicas invoke the shared driver, and there may be none.
-              context.process.call(driver::invoke);
+              process.call(driver::invoke);
               listener.poll();
             });
       } finally {
-        context.process.call(
+        process.call(
             () -> {
               listener.close();
               return null;
             });
       }
     }
-    NetworkWarnings warnings = new NetworkWarnings(context.eventLog);
+    NetworkWarnings warnings = new NetworkWarnings(plan.log());
     try (MediaDriverLauncher driver =
             settings.host.driver().forNode(settings.nodeId, warnings::add);
         ControlListener listener = listen(driver, probe, cluster)) {

@@ -3,31 +3,23 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
-import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
-import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.directory.SetAside;
-import io.hotpair.journal.writer.ChronicleJournal;
-import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,31 +38,33 @@ public final class Replica implements AutoCloseable {
   private final ReplicaSettings settings;
   private final EventLog log;
   private final FailureLatch failure;
-  private final StorageRepair repair;
-  private final ChronicleJournal journal;
-  private final MediaDriverLauncher driver;
+  private final ReplicaWiring wiring;
   private final Node node;
   private volatile ReplicaThreads threads;
+
+  /** Whether the application has opened an in-process ingress, which is then warmed up, too. */
+  private volatile boolean hasIngress;
 
   /** Recovers the node from its journal, starting from a snapshot if there is a suitable one. */
   private Replica(ReplicaContext context) {
     this.context = context;
-    settings = context.checked;
+    settings = context.plan.settings();
     log = context.isOwnEventLog ? resources.add(context.eventLog) : context.eventLog;
-    StorageHealth storage = new StorageHealth(log);
-    repair = new StorageRepair(context);
     failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
     closer = new CloseOnce(this::release, failure::fail);
     RoleAgent roles = context.roleListener == null ? null : newRoleAgent();
     try {
-      NodeStorage files = repair.open(() -> new NodeStorage(context, storage, resources));
-      journal = files.journal;
-      log.event(
-          "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
-      ReplicaWiring wiring = new ReplicaWiring(context, resources, files, failure, roles);
-      driver = wiring.driver();
+      wiring =
+          new ReplicaWiring(context.plan, resources, failure, roles == null ? null : roles::onView);
       node = wiring.node();
-      wiring.start(storage, repair, created -> threads = created);
+      context.onServiceStarted.accept(context.plan.application().service());
+      Agent warmUp = newWarmUp();
+      threads = wiring.start(this::onDivergence);
+      if (roles != null) {
+        threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
+      }
+      threads.startInBackground(warmUp, ReplicaThreads.UPKEEP_IDLE_NS);
+      wiring.showToTools();
     } catch (OutOfMemoryError e) {
       CloseHelper.quietClose(this);
       throw settings.outOfMemory(e);
@@ -102,8 +96,8 @@ public final class Replica implements AutoCloseable {
    */
   public InProcessIngress ingress(InProcessAnswers answers) {
     Objects.requireNonNull(answers, "answers");
-    context.hasIngress = true;
-    return node.inProcessIngress(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
+    hasIngress = true;
+    return wiring.ingress(answers);
   }
 
   /**
@@ -118,12 +112,8 @@ public final class Replica implements AutoCloseable {
   public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(answers, "answers");
-    context.hasIngress = true;
-    return node.namedIngress(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
-  }
-
-  private static long newSessionId() {
-    return ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
+    hasIngress = true;
+    return wiring.ingress(name, answers);
   }
 
   /**
@@ -147,7 +137,7 @@ public final class Replica implements AutoCloseable {
    */
   @NullMarked
   public AsyncClient client(AsyncClientContext options) {
-    return clients.open(options, settings, driver.directory());
+    return clients.open(options, settings, wiring.driver().directory());
   }
 
   /**
@@ -193,7 +183,7 @@ public final class Replica implements AutoCloseable {
    * journal. Returns 0 if the journal is empty.
    */
   public long held() {
-    return journal.lastSequence();
+    return wiring.journal().lastSequence();
   }
 
   /**
@@ -214,7 +204,7 @@ public final class Replica implements AutoCloseable {
 
   /** Returns the media driver's directory, which also contains this replica's counters. */
   public String driverDirectory() {
-    return driver.directory();
+    return wiring.driver().directory();
   }
 
   /**
@@ -264,50 +254,25 @@ public final class Replica implements AutoCloseable {
 
   private void onFailure(Throwable error) {
     stopServing();
-    try {
-      setAsideOtherHistory(error);
-    } catch (RuntimeException e) {
-      error.addSuppressed(e);
-    }
     new FailureHandlerThread(context.failureHandler, new IsolatedFaults(log))
-        .accept(repair.onFailure(error));
+        .accept(new StorageRepair(context.plan).onFailure(error));
   }
 
-  /**
-   * Handles a node whose history differs from the primary's. The node re-initializes itself at its
-   * next launch. Its old files are kept, because they may be the only record of acknowledged
-   * operations.
-   */
-  private void setAsideOtherHistory(Throwable error) {
-    if (error instanceof DivergentHistoryException other) {
-      // Outputs that differ because of a skip have the same epochs, so catch-up could keep them.
-      Path kept =
-          SetAside.order(
-              settings.directory,
-              other.isOfSkip()
-                  ? List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME)
-                  : List.of(SnapshotStore.DIRECTORY_NAME));
-      log.event(
-          "historyGivenUp",
-          "sharedTo",
-          other.sharedTo(),
-          "appliedTo",
-          other.appliedTo(),
-          "keptIn",
-          kept.toString());
-      log.notices()
-          .raise(
-              NoticeCode.HISTORY_DISCARDED,
-              "historyGivenUp",
-              "Operations may be LOST: this node had "
-                  + (other.isOfSkip()
-                      ? "other skips than the primary"
-                      : "records that the primary does not have")
-                  + ". It re-initializes itself from the primary, and keeps its old files in "
-                  + kept
-                  + ". To list the lost operations, run 'hotpair journal diff' on that directory"
-                  + " and the primary's journal.");
-    }
+  private void onDivergence(int primaryId, long sequence) {
+    DivergenceException divergence = new DivergenceException(settings.nodeId, primaryId, sequence);
+    failure.fail(divergence, sequence);
+    throw divergence;
+  }
+
+  private Agent newWarmUp() {
+    Path stage = settings.directory.resolve("rehearsal");
+    // This closes after the node's threads, so waiting for it does not delay a failover.
+    DataPathWarmUp dataPath =
+        resources.add(
+            new DataPathWarmUp(
+                context.plan, wiring, stage, context.warmUpGenerator, () -> hasIngress));
+    return new WarmUpAgent(
+        stage, wiring.epochClock(), node.sharedRole(), log, settings.warmUp, dataPath::run);
   }
 
   private RoleAgent newRoleAgent() {

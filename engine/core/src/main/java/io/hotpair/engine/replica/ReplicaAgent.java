@@ -3,19 +3,10 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.internal.adapter.HeartbeatSender;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.Registration;
-import io.hotpair.engine.internal.counters.NodeCounters;
-import io.hotpair.engine.internal.host.ClockNotices;
-import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.repair.RepairTrigger;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
-import io.hotpair.engine.protocol.Member;
-import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.Journal;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.streams.NodeTransport;
-import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.Agent;
 
@@ -48,29 +39,17 @@ final class ReplicaAgent implements Agent {
 
   private static final long COUNTER_INTERVAL_NS = 1_000_000;
 
-  /**
-   * The time without a heartbeat after which a member counts as silent. It is far longer than the
-   * heartbeat interval. A working watchdog would have dropped the member much earlier.
-   */
-  private static final long SILENT_NS = 1_000_000_000;
-
   private final MediaDriverLauncher driver;
   private final NodeTransport transport;
   private final Node node;
   private final IntUnaryOperator clients;
   private final WakingPorts clientPorts;
   private final WakingPorts peerPorts;
-  private final Journal journal;
   private final HeartbeatSender heartbeats;
   private final Registration registration;
 
   private final NodeAdapters adapters;
-  private final HostClocks clocks;
-  private final ClockNotices clockNotices;
-  private final NodeCounters counters;
-  private final Runnable showStorage;
-  private final RepairTrigger repair;
-  private final RoleNotices notices;
+  private final NodeMonitor monitor;
   private final FailureLatch failure;
   private boolean isReceivingClients = true;
   private long nextCountNs;
@@ -79,14 +58,8 @@ final class ReplicaAgent implements Agent {
       MediaDriverLauncher driver,
       NodeTransport transport,
       Node node,
-      Journal journal,
       NodeAdapters adapters,
-      HostClocks clocks,
-      ClockNotices clockNotices,
-      NodeCounters counters,
-      Runnable showStorage,
-      RepairTrigger repair,
-      RoleNotices notices,
+      NodeMonitor monitor,
       FailureLatch failure) {
     this.driver = driver;
     this.transport = transport;
@@ -94,16 +67,10 @@ final class ReplicaAgent implements Agent {
     clients = transport::pollIngress;
     clientPorts = new WakingPorts(driver::endWaitsOn, transport.ingressPort());
     peerPorts = new WakingPorts(driver::endWaitsOn, transport.peerPorts());
-    this.journal = journal;
     this.adapters = adapters;
     heartbeats = adapters.heartbeats();
     registration = adapters.registration();
-    this.clocks = clocks;
-    this.clockNotices = clockNotices;
-    this.counters = counters;
-    this.showStorage = showStorage;
-    this.repair = repair;
-    this.notices = notices;
+    this.monitor = monitor;
     this.failure = failure;
   }
 
@@ -188,73 +155,8 @@ final class ReplicaAgent implements Agent {
     if (!node.isIdle()) {
       driver.onBusy(nowNs);
     }
-    ReplicaProtocol protocol = node.protocol();
-    counters.role(protocol.role(), protocol.view());
-    counters.state(node);
-    node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
-    showStorage.run();
-    repair.onDuty(nowNs);
-    if (registration.isRegistered()) {
-      clockNotices.onDuty(nowNs);
-    }
-    counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
-    counters.primarySilent(primarySilentNs(protocol, nowNs));
-    counters.progress(
-        journal.lastSequence(),
-        protocol.committed(),
-        node.applied(),
-        protocol.watchdogSilentNs(nowNs));
-    if (!registration.isRefused()) { // a refused node has already reported the reason
-      notices.update(
-          protocol.role(),
-          protocol.watchdogSilentNs(nowNs),
-          primarySilentNs(protocol, nowNs),
-          node.applied(),
-          nowNs);
-    }
-  }
 
-  /**
-   * Returns whether another member of the view has stopped sending heartbeats. Returns false if
-   * this node is not in the view, because such a node does not receive every member's heartbeats.
-   */
-  private static boolean isMemberSilent(ReplicaProtocol protocol, long nowNs) {
-    if (protocol.role() != NodeRole.PRIMARY && protocol.role() != NodeRole.HOT) {
-      return false;
-    }
-    List<Member> members = protocol.view().members();
-    for (int i = 0; i < members.size(); i++) {
-      int id = members.get(i).nodeId();
-      if (id != protocol.self().nodeId() && protocol.peers().silentNs(id, nowNs) > SILENT_NS) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Returns the longest silence of any other member. Returns {@link Long#MAX_VALUE} if a member has
-   * a newer view, because that view may exclude this node.
-   */
-  private static long membersSilentNs(ReplicaProtocol protocol, long nowNs) {
-    long longestNs = 0;
-    List<Member> members = protocol.view().members();
-    for (int i = 0; i < members.size(); i++) {
-      int id = members.get(i).nodeId();
-      if (id != protocol.self().nodeId()) {
-        if (protocol.peers().version(id) > protocol.view().version()) {
-          return Long.MAX_VALUE;
-        }
-        longestNs = Math.max(longestNs, protocol.peers().silentNs(id, nowNs));
-      }
-    }
-    return longestNs;
-  }
-
-  private static long primarySilentNs(ReplicaProtocol protocol, long nowNs) {
-    int primaryId = protocol.view().primaryId();
-    boolean isOther = primaryId != View.NO_PRIMARY && protocol.role() != NodeRole.PRIMARY;
-    return isOther ? protocol.peers().silentNs(primaryId, nowNs) : 0;
+    monitor.onDuty(registration, nowNs);
   }
 
   @Override

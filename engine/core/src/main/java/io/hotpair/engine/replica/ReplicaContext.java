@@ -9,14 +9,12 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.NoticeListener;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.host.StorageIdentityReader;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -33,54 +31,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaContext {
   Settings settings = Settings.defaults();
-  ReplicatedService service;
-  CheckedServiceFactory serviceFactory;
+  private ReplicatedService service;
+  private CheckedServiceFactory serviceFactory;
   Supplier<OperationGenerator> warmUpGenerator;
   EventLog eventLog;
   private NoticeListener noticeListener;
   RoleListener roleListener;
   Consumer<Throwable> failureHandler = ReplicaContext::reportToStandardError;
-  final List<LinkSubscriber.Source> links = new ArrayList<>();
-  final List<String> feeding = new ArrayList<>();
+  private final List<ReplicaPlan.Link> links = new ArrayList<>();
+  private final List<String> feeding = new ArrayList<>();
 
   /** Receives the service after its {@code onStart}, and before it has any state. */
   Consumer<ReplicatedService> onServiceStarted = started -> {};
 
-  /** The resources shared with other replicas, or null if this replica is alone in its process. */
-  HostProcess process;
+  private HostProcess process;
+  private boolean isDriven;
+  private ThreadFactory threadFactory = Thread::new;
+  private Supplier<IdleStrategy> idleStrategy;
+  private EpochNanoClock clock;
+  LaunchProfile profile = LaunchProfile.PRODUCTION;
 
-  boolean isDriven;
-  ThreadFactory threadFactory = Thread::new;
-  Supplier<IdleStrategy> idleStrategy;
-  EpochNanoClock clock;
-
-  /**
-   * Whether the node skips its startup delays, so that a test gets a working node quickly. The node
-   * then does not listen for another cluster with the same name, does not run the warm-up, and does
-   * not wait for JIT compilation. In production, the warm-up and the wait for compilation save
-   * clients a few milliseconds.
-   */
-  boolean isInTest;
-
-  /** Where the host's machine id and boot id are read. A test gives each node a host of its own. */
-  Path systemRoot = StorageIdentityReader.SYSTEM;
-
-  /** The size by which a journal file grows. A test that restarts nodes often lowers it. */
-  int journalBlockBytes = ChronicleJournal.Context.DEFAULT_BLOCK_BYTES;
-
-  /**
-   * Whether the replica belongs to a {@link ScratchCluster}. It is then small, and hidden from
-   * tools.
-   */
-  boolean isScratch;
-
-  /**
-   * Whether the application has opened an in-process ingress, whose code is then warmed up, too.
-   */
-  volatile boolean hasIngress;
-
-  /** The validated settings. Null until {@link #conclude} has run. */
-  ReplicaSettings checked;
+  /** Null until {@link #conclude} has run. */
+  ReplicaPlan plan;
 
   /** Whether the replica opened the event log itself, and so must close it. */
   boolean isOwnEventLog;
@@ -160,7 +132,7 @@ public final class ReplicaContext {
    * @param source the client settings for the source component.
    */
   public ReplicaContext link(String component, String stream, Settings source) {
-    links.add(new LinkSubscriber.Source(component, stream, source));
+    links.add(new ReplicaPlan.Link(component, stream, source));
     return this;
   }
 
@@ -280,7 +252,7 @@ public final class ReplicaContext {
    *     new instances, or if this method was called before.
    */
   public ReplicaContext conclude() {
-    if (checked != null) {
+    if (plan != null) {
       throw new IllegalStateException("a ReplicaContext can be launched only once");
     }
     if (serviceFactory != null) {
@@ -297,7 +269,15 @@ public final class ReplicaContext {
     if (isOwnEventLog) {
       eventLog = openEventLog(read);
     }
-    checked = read;
+    // For measurements, a service can implement StageObserver to observe the pipeline's stages.
+    StageObserver stages = service instanceof StageObserver own ? own : StageObserver.NONE;
+    plan =
+        new ReplicaPlan(
+            read,
+            new ReplicaPlan.Application(service, serviceFactory, stages, clock, links, feeding),
+            new ReplicaPlan.Threading(process, isDriven, threadFactory, idleStrategy),
+            profile,
+            eventLog);
     if (noticeListener != null) {
       eventLog.notices().listen(noticeListener);
     }

@@ -97,7 +97,8 @@ final class ReplicaSettings {
     forceRecords = readForce(Setting.FORCE_RECORDS);
     forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
     writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;
-    warmUp = WarmUpMode.of(settings);
+    WarmUpMode mode = WarmUpMode.of(settings);
+    warmUp = isObserver ? WarmUpMode.OFF : mode;
     clusterName = settings.get(Setting.CLUSTER);
     directory = Path.of(settings.get(Setting.DIR));
   }

@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.liveness.LivenessClient;
 import io.hotpair.engine.internal.liveness.LivenessListener;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.internal.threads.UseGuard;
+import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -43,8 +44,9 @@ final class ReplicaThreads implements AutoCloseable {
    */
   private static final long PAGES_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final ReplicaContext context;
+  private final ReplicaPlan plan;
   private final ReplicaSettings settings;
+  private final HostProcess process;
   private final MediaDriverLauncher driver;
   private final FailureLatch failure;
   private final IsolatedFaults faults;
@@ -62,14 +64,14 @@ final class ReplicaThreads implements AutoCloseable {
   /** Null unless the application drives the duty cycle. */
   private AgentInvoker invoker;
 
-  ReplicaThreads(
-      ReplicaContext context, MediaDriverLauncher driver, FailureLatch failure, Duties duties) {
-    this.duties = duties;
-    faults = new IsolatedFaults(context.eventLog);
+  ReplicaThreads(ReplicaPlan plan, MediaDriverLauncher driver, FailureLatch failure, Node node) {
+    duties = new Duties(node, failure);
+    faults = new IsolatedFaults(plan.log());
     this.driver = driver;
-    this.context = context;
+    this.plan = plan;
     this.failure = failure;
-    settings = context.checked;
+    settings = plan.settings();
+    process = plan.threading().process();
   }
 
   /** Starts the sequencing and apply duty cycles, either on one thread or on one thread each. */
@@ -80,23 +82,24 @@ final class ReplicaThreads implements AutoCloseable {
     if (!settings.host.threads().isShared()) {
       startDuty(applying, settings.applyCore);
       startDuty(attributed(sequencing), settings.sequencingCore);
-    } else if (context.isDriven) {
+    } else if (plan.threading().isDriven()) {
       duties.expectEnd(); // the application may interrupt its own thread
       invoker = new AgentInvoker(failure::onError, null, both);
       invoker.start();
-    } else if (context.process != null) {
-      shared = context.process.start(both, failure::onError);
+    } else if (process != null) {
+      shared = process.start(both, failure::onError);
     } else {
       startDuty(both, settings.sequencingCore);
     }
   }
 
   private Agent attributed(Agent agent) {
-    return context.process == null ? agent : HostProcess.attribute(agent, failure::onError);
+    return process == null ? agent : HostProcess.attribute(agent, failure::onError);
   }
 
   private void startDuty(Agent agent, int core) {
-    IdleStrategy given = context.idleStrategy == null ? null : context.idleStrategy.get();
+    IdleStrategy given =
+        plan.threading().idleStrategy() == null ? null : plan.threading().idleStrategy().get();
     IdleStrategy idle =
         given == null
             ? settings.host.threads().idle().newStrategy(driver)
@@ -135,7 +138,7 @@ final class ReplicaThreads implements AutoCloseable {
    * application drives the duty cycle.
    */
   void drain() {
-    if (!context.isDriven) {
+    if (!plan.threading().isDriven()) {
       duties.drain();
     }
   }
@@ -176,7 +179,7 @@ final class ReplicaThreads implements AutoCloseable {
               cluster::get,
               settings.nodeId,
               sharedRole::incarnation,
-              new LoggedLiveness(context.eventLog, notice),
+              new LoggedLiveness(plan.log(), notice),
               SystemNanoClock.INSTANCE,
               driver.keys());
       startIsolated(lifeline, UPKEEP_IDLE_NS);
@@ -200,7 +203,7 @@ final class ReplicaThreads implements AutoCloseable {
   }
 
   private void start(IdleStrategy idle, Agent agent) {
-    runners.push(new AgentThread(agent, idle, failure::onError, context.threadFactory));
+    runners.push(new AgentThread(agent, idle, failure::onError, plan.threading().factory()));
   }
 
   @Override

@@ -1,32 +1,35 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterParts;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
-import io.hotpair.engine.internal.adapter.RegistrationTimings;
+import io.hotpair.engine.internal.adapter.PeerAdapter;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.WaitTimes;
-import io.hotpair.engine.internal.host.ClockNotices;
-import io.hotpair.engine.internal.host.DriverFactory;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
-import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -36,7 +39,8 @@ import io.hotpair.transport.streams.NodeHandlers;
 import io.hotpair.transport.streams.NodeTransport;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
@@ -44,13 +48,14 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Wires a {@link Replica} together on top of its opened storage: the media driver, the node, the
- * network and the threads. Everything is added to the replica's resources, which are closed in
- * reverse order, so the order of the steps matters.
+ * Wires a replica together: its storage, the media driver, the node, the network and the threads.
+ * Everything is added to the replica's resources, which are closed in reverse order, so the order
+ * of the steps matters.
  */
 final class ReplicaWiring {
-  private final ReplicaContext context;
+  private final ReplicaPlan plan;
   private final ReplicaSettings settings;
+  private final HostProcess process;
   private final EventLog log;
   private final FailureLatch failure;
   private final ReplicaResources resources;
@@ -61,32 +66,38 @@ final class ReplicaWiring {
   private final TransportPeerOutput output;
   private final HostClocks clocks;
   private final EpochNanoClock epochClock;
-  private final RoleAgent roles;
   private final Node node;
 
-  /** Opens the media driver and creates the node. {@code roles} is null without a role listener. */
+  /**
+   * Opens the storage and the media driver, and creates the node. The service is then started, but
+   * has no state yet.
+   *
+   * @param roles receives each installed view on the sequencing thread, or is null.
+   */
   ReplicaWiring(
-      ReplicaContext context,
+      ReplicaPlan plan,
       ReplicaResources resources,
-      NodeStorage files,
       FailureLatch failure,
-      RoleAgent roles) {
-    this.roles = roles;
-    this.context = context;
+      BiConsumer<NodeRole, View> roles) {
+    this.plan = plan;
     this.resources = resources;
-    this.files = files;
     this.failure = failure;
-    settings = context.checked;
-    log = context.eventLog;
-    journal = files.journal;
-    snapshots = files.snapshots;
+    settings = plan.settings();
+    process = plan.threading().process();
+    log = plan.log();
+    files = new StorageRepair(plan).open(resources);
+    journal = files.journal();
+    snapshots = files.snapshots();
+    log.event(
+        "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
     driver = openDriver();
     output = new TransportPeerOutput(settings.nodeId, driver::invoke);
     clocks = new HostClocks(settings.nodeId);
     epochClock =
-        context.clock == null ? clocks : new GuardedClock(context.clock, new IsolatedFaults(log));
-    node = opened(newNode());
-    context.onServiceStarted.accept(context.service);
+        plan.application().clock() == null
+            ? clocks
+            : new GuardedClock(plan.application().clock(), new IsolatedFaults(log));
+    node = opened(newNode(roles));
   }
 
   Node node() {
@@ -97,29 +108,39 @@ final class ReplicaWiring {
     return driver;
   }
 
-  private MediaDriverLauncher openDriver() {
-    if (context.process == null) {
-      DriverFactory drivers = settings.host.driver();
-      return opened(
-          context.isScratch
-              ? drivers.forScratchNode(failure::onError)
-              : drivers.forNode(settings.nodeId, failure::onError));
-    }
-    opened(context.process.listen(failure::onError));
-    return context.process.driver();
+  ChronicleJournal journal() {
+    return journal;
   }
 
-  private Node newNode() {
-    ProtocolSettings protocol =
-        context.isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
-    // For measurements, a service can implement StageObserver to observe the pipeline's stages.
-    StageObserver stages =
-        !context.isScratch && context.service instanceof StageObserver own
-            ? own
-            : StageObserver.NONE;
+  EpochNanoClock epochClock() {
+    return epochClock;
+  }
+
+  InProcessIngress ingress(InProcessAnswers answers) {
+    return node.inProcessIngress(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  NamedIngress ingress(SessionName name, InProcessAnswers answers) {
+    return node.namedIngress(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  private static long newSessionId() {
+    return ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
+  }
+
+  private MediaDriverLauncher openDriver() {
+    if (process == null) {
+      return opened(plan.profile().driver().apply(settings, failure::onError));
+    }
+    opened(process.listen(failure::onError));
+    return process.driver();
+  }
+
+  private Node newNode(BiConsumer<NodeRole, View> roles) {
+    StageObserver stages = plan.application().stages();
     return new Node(
-        new NodeSettings(settings.nodeId, protocol, settings.pipeline),
-        context.service,
+        new NodeSettings(settings.nodeId, plan.profile().protocol(), settings.pipeline),
+        plan.application().service(),
         new NodePorts(
             journal,
             snapshots.transfers(),
@@ -128,100 +149,61 @@ final class ReplicaWiring {
             new NodeClocks(epochClock, SystemNanoClock.INSTANCE)));
   }
 
-  /**
-   * Restores the node's snapshot, opens the network and starts the threads.
-   *
-   * @param onThreads receives the threads before any of them starts, because a callback on one of
-   *     them may close the replica.
-   */
-  void start(StorageHealth storage, StorageRepair repair, Consumer<ReplicaThreads> onThreads) {
+  /** Restores the node's snapshot, opens the network and starts the threads. */
+  ReplicaThreads start(PeerAdapter.DivergenceHandler onDivergence) {
     if (settings.isObserver) {
       node.observe();
     }
-    if (context.isScratch) {
-      node.markAllAsPossibleRepeats();
-    }
-    NodeOutputs outputs = NodeOutputs.open(context, files, node, driver::wake, storage);
-    restoreSnapshot();
+    NodeOutputs outputs = new NodeOutputs(plan, files, node, driver::wake);
+    files.restore(node, log);
     Topology topology = settings.host.topology();
     NodeDirectory directory = new NodeDirectory(settings.directory, journal);
     MembershipKeeper keeper = new MembershipKeeper(directory, node);
     ClusterId cluster = new ClusterId(new OtherClusters(log));
-    NodeAdapters adapters = opened(newAdapters(directory, keeper, cluster));
+    NodeAdapters adapters = opened(newAdapters(directory, keeper, cluster, onDivergence));
     NodeTransport transport = connect(adapters.handlers(), cluster);
     int nodes = topology.nodeIds().size();
     NodeCounters counters =
         openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
     node.protocol().peers().expect(topology.nodeIds());
-    Upkeep upkeep = new Upkeep(settings, journal, node, log, storage);
-    ReplicaAgent sequencing =
-        new ReplicaAgent(
-            driver,
-            transport,
-            node,
-            journal,
-            adapters,
-            clocks,
-            new ClockNotices(log.notices(), clocks, topology),
-            counters,
-            () -> upkeep.show(counters, snapshots.newest()),
-            repair.trigger(node, files),
-            new RoleNotices(log.notices(), topology.watchdogs()),
-            failure);
-    Agent warmUp = newWarmUp();
+    Upkeep upkeep = new Upkeep(settings, files, node, log);
+    NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep);
+    Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
     // These three run at close, after the threads have stopped and before the earlier resources are
     // closed.
     opened(this::logStop);
     opened(this::takeLastSnapshot);
     opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
-    ReplicaThreads threads =
-        opened(new ReplicaThreads(context, driver, failure, new Duties(node, failure)));
-    onThreads.accept(threads);
+    ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
-    startBackground(threads, outputs, cluster, directory, keeper, upkeep, counters);
-    if (warmUp != null) {
-      threads.startInBackground(warmUp, ReplicaThreads.UPKEEP_IDLE_NS);
+    if (!settings.isObserver) {
+      threads.startLivenessConnections(cluster, node.sharedRole());
     }
-    if (!context.isScratch) {
-      opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
-    }
+    startStorageTasks(threads, outputs, directory, keeper, upkeep);
+    Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
+    threads.startIsolated(probe, DiskProbe.IDLE_NS);
+    return threads;
   }
 
-  /**
-   * Returns the agent that warms up this node, or null if the node is in a test or has no warm-up.
-   */
-  private Agent newWarmUp() {
-    if (context.isInTest) {
-      node.sharedRole().onWarm();
-      return null;
-    }
-    Path stage = settings.directory.resolve("rehearsal");
-    WarmUpMode mode = settings.isObserver ? WarmUpMode.OFF : settings.warmUp;
-    // This closes after the node's threads, so waiting for it does not delay a failover.
-    DataPathWarmUp dataPath = opened(new DataPathWarmUp(context, node, journal, stage));
-    return new WarmUpAgent(stage, epochClock, node.sharedRole(), log, mode, dataPath::run);
-  }
-
-  private void restoreSnapshot() {
-    SnapshotFile base = files.base;
-    if (base != null) {
-      node.startFrom(base);
-      log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
-    }
+  /** Writes the file through which the operator's commands find this replica. */
+  void showToTools() {
+    opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
   }
 
   private NodeAdapters newAdapters(
-      NodeDirectory directory, MembershipKeeper keeper, ClusterId cluster) {
+      NodeDirectory directory,
+      MembershipKeeper keeper,
+      ClusterId cluster,
+      PeerAdapter.DivergenceHandler onDivergence) {
     StoredViewFile file = StoredViewFile.open(settings.directory);
     node.keep(new StoredRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
-    RegistrationTimings timings = RegistrationTimings.DEFAULT;
     return new NodeAdapters(
         new AdapterSettings(
             settings.clusterName,
             settings.host.topology().nodeIds(),
             settings.heartbeatIntervalNs,
-            context.isInTest ? timings.withoutDiscovery() : timings),
-        directory.registrationRequest(settings, context.systemRoot),
+            plan.profile().registration()),
+        directory.registrationRequest(settings, plan.profile().systemRoot()),
         new AdapterParts(
             node,
             journal,
@@ -231,9 +213,7 @@ final class ReplicaWiring {
             clocks,
             SystemNanoClock.INSTANCE,
             AdapterLog.of(log)),
-        (primaryId, sequence) -> {
-          throw new DivergenceException(settings.nodeId, primaryId, sequence);
-        });
+        onDivergence);
   }
 
   private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {
@@ -252,7 +232,7 @@ final class ReplicaWiring {
     output.open(transport, node.protocol());
     node.sharedRole().limitClients(driver::lackForClients);
     if (!settings.isObserver) {
-      for (LinkSubscriber.Source link : context.links) {
+      for (ReplicaPlan.Link link : plan.application().links()) {
         node.linkTo(
             link.component() + "." + link.stream(),
             openOnDriver(() -> new LinkSubscriber(link, settings.clusterName, driver.aeron())));
@@ -262,17 +242,12 @@ final class ReplicaWiring {
   }
 
   /** Starts the background tasks, each on its own thread. */
-  private void startBackground(
+  private void startStorageTasks(
       ReplicaThreads threads,
       NodeOutputs outputs,
-      ClusterId cluster,
       NodeDirectory directory,
       MembershipKeeper keeper,
-      Upkeep upkeep,
-      NodeCounters counters) {
-    if (!settings.isObserver) {
-      threads.startLivenessConnections(cluster, node.sharedRole());
-    }
+      Upkeep upkeep) {
     threads.repeat(
         "hotpair-membership",
         () -> {
@@ -285,12 +260,7 @@ final class ReplicaWiring {
     snapshots.enableFor(node);
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
-    if (roles != null) {
-      threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
-    }
     threads.startJournalTasks(journal);
-    Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
-    threads.startIsolated(probe, DiskProbe.IDLE_NS);
   }
 
   /** Opens the file that publishes wait times. If that fails, the node serves without the file. */
@@ -311,7 +281,7 @@ final class ReplicaWiring {
    * Returns the label that distinguishes this node's counters when several replicas share a driver.
    */
   private String group() {
-    return context.process == null ? "" : settings.clusterName;
+    return process == null ? "" : settings.clusterName;
   }
 
   private void takeLastSnapshot() {
@@ -328,7 +298,7 @@ final class ReplicaWiring {
 
   /** Opens a resource through the Aeron client, which other replicas in this process may share. */
   private <T extends AutoCloseable> T openOnDriver(Supplier<T> opening) {
-    return opened(context.process == null ? opening.get() : context.process.call(opening::get));
+    return opened(process == null ? opening.get() : process.call(opening::get));
   }
 
   private <T extends AutoCloseable> T opened(T resource) {

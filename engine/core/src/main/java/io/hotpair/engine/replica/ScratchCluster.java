@@ -3,10 +3,13 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
-import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +42,7 @@ final class ScratchCluster implements AutoCloseable {
 
   private final Settings settings;
   private final Path directory;
-  private final List<Replica> replicas = new CopyOnWriteArrayList<>();
+  private final List<ScratchNode> replicas = new CopyOnWriteArrayList<>();
   private final Deque<AutoCloseable> unclosed = new ConcurrentLinkedDeque<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private EventLog log;
@@ -63,21 +66,29 @@ final class ScratchCluster implements AutoCloseable {
 
   void startNode(ReplicatedService service, Consumer<ReplicatedService> check) {
     int id = replicas.size();
-    ReplicaContext context =
-        new ReplicaContext()
-            .settings(settings)
-            .set(Setting.NODE_ID, id)
-            .set(Setting.DIR, directory.resolve("node-" + id))
-            .service(service)
-            .eventLog(log)
-            .threadFactory(THREADS)
-            .failureHandler(this::onFailure);
-    context.isInTest = true;
-    context.isScratch = true;
-    context.onServiceStarted = check;
-    Replica replica = Replica.launch(context);
-    replicas.add(replica);
-    unclosed.push(replica);
+    Settings own =
+        settings.with(Setting.NODE_ID, id).with(Setting.DIR, directory.resolve("node-" + id));
+    ReplicaPlan plan =
+        new ReplicaPlan(
+            new ReplicaSettings(own, Host.of(own)),
+            new ReplicaPlan.Application(
+                service, null, StageObserver.NONE, null, List.of(), List.of()),
+            new ReplicaPlan.Threading(null, false, THREADS, null),
+            LaunchProfile.SCRATCH,
+            log);
+    ScratchNode replica = new ScratchNode();
+    try {
+      replica.wiring = new ReplicaWiring(plan, replica.resources, replica.latch, null);
+      check.accept(service);
+      replica.wiring.node().markAllAsPossibleRepeats();
+      replica.wiring.start(
+          (primaryId, sequence) -> {
+            throw new IllegalStateException("the nodes' states differ at sequence " + sequence);
+          });
+      replicas.add(replica);
+    } finally {
+      unclosed.push(replica);
+    }
   }
 
   private void onFailure(Throwable error) {
@@ -93,30 +104,45 @@ final class ScratchCluster implements AutoCloseable {
   }
 
   boolean isRedundant() {
-    return primary() != null
-        && replicas.stream().anyMatch(replica -> replica.role() == ReplicaRole.HOT);
+    return withRole(NodeRole.PRIMARY) != null && withRole(NodeRole.HOT) != null;
   }
 
   /** Returns the primary, or null during a failover. */
-  Replica primary() {
+  ReplicaWiring primary() {
+    ScratchNode primary = withRole(NodeRole.PRIMARY);
+    return primary == null ? null : primary.wiring;
+  }
+
+  private ScratchNode withRole(NodeRole role) {
     return replicas.stream()
-        .filter(replica -> replica.role() == ReplicaRole.PRIMARY)
+        .filter(node -> !node.latch.hasFailed() && node.wiring.node().sharedRole().role() == role)
         .findAny()
         .orElse(null);
   }
 
   /** Stops the primary as a crash would, so that the standby takes over and serves alone. */
   void failOver() {
-    Replica primary = primary();
-    primary.simulateCrash();
-    CloseHelper.quietClose(primary);
+    withRole(NodeRole.PRIMARY).close();
   }
 
   @Override
   public void close() {
-    replicas.forEach(Replica::simulateCrash);
+    replicas.forEach(replica -> replica.latch.silence());
     while (!unclosed.isEmpty()) {
       CloseHelper.quietClose(unclosed.poll());
+    }
+  }
+
+  private final class ScratchNode implements AutoCloseable {
+    final ReplicaResources resources = new ReplicaResources();
+    final FailureLatch latch = new FailureLatch(ScratchCluster.this::onFailure, warning -> {});
+    final CloseOnce closer = new CloseOnce(() -> resources.closeAll(log));
+    ReplicaWiring wiring;
+
+    @Override
+    public void close() {
+      latch.silence();
+      closer.close();
     }
   }
 }

@@ -5,6 +5,7 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.internal.repair.RepairTrigger;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.journal.JournalException;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Replaces a node's corrupt files with another node's data (B3). The corrupt files are moved aside
@@ -34,15 +34,15 @@ final class StorageRepair {
   private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
   private static final String NOTICE = "repaired";
 
-  private final ReplicaContext context;
+  private final ReplicaPlan plan;
   private final ReplicaSettings settings;
   private final EventLog log;
   private final Path request;
 
-  StorageRepair(ReplicaContext context) {
-    this.context = context;
-    settings = context.checked;
-    log = context.eventLog;
+  StorageRepair(ReplicaPlan plan) {
+    this.plan = plan;
+    settings = plan.settings();
+    log = plan.log();
     request = settings.directory.resolve(REQUEST_NAME);
   }
 
@@ -52,10 +52,10 @@ final class StorageRepair {
    *
    * @throws JournalException if the files are corrupt and may be the only copy of the data.
    */
-  <T> T open(Supplier<T> opening) {
+  NodeStorage open(ReplicaResources resources) {
     readRequest().ifPresent(this::serveRequest);
     try {
-      return opening.get();
+      return new NodeStorage(plan, resources);
     } catch (RuntimeException e) {
       if (!isCorruption(e)) {
         throw e;
@@ -64,16 +64,21 @@ final class StorageRepair {
         throw onlyCopy(e.getMessage(), e);
       }
     }
-    return opening.get();
+    return new NodeStorage(plan, resources);
   }
 
   /** Returns the rule that stops the running node when its files need a repair. */
-  RepairTrigger trigger(Node node, NodeStorage files) {
+  static RepairTrigger trigger(Node node, NodeStorage files) {
     return new RepairTrigger(node.protocol(), files::corruption, MAX_SILENCE_NS, PRIMARY_DELAY_NS);
   }
 
   /** Returns the failure to report. If it is corruption, asks the next launch for a repair. */
   Throwable onFailure(Throwable error) {
+    try {
+      setAsideOtherHistory(error);
+    } catch (RuntimeException e) {
+      error.addSuppressed(e);
+    }
     Throwable failure = isCorruption(error) ? new RepairNeededException(error, true) : error;
     if (failure instanceof RepairNeededException needed) {
       String cause = needed.getCause().getMessage();
@@ -87,6 +92,43 @@ final class StorageRepair {
       }
     }
     return failure;
+  }
+
+  /**
+   * Handles a node whose history differs from the primary's. The node re-initializes itself at its
+   * next launch. Its old files are kept, because they may be the only record of acknowledged
+   * operations.
+   */
+  private void setAsideOtherHistory(Throwable error) {
+    if (error instanceof DivergentHistoryException other) {
+      // Outputs that differ because of a skip have the same epochs, so catch-up could keep them.
+      Path kept =
+          SetAside.order(
+              settings.directory,
+              other.isOfSkip()
+                  ? List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME)
+                  : List.of(SnapshotStore.DIRECTORY_NAME));
+      log.event(
+          "historyGivenUp",
+          "sharedTo",
+          other.sharedTo(),
+          "appliedTo",
+          other.appliedTo(),
+          "keptIn",
+          kept.toString());
+      log.notices()
+          .raise(
+              NoticeCode.HISTORY_DISCARDED,
+              "historyGivenUp",
+              "Operations may be LOST: this node had "
+                  + (other.isOfSkip()
+                      ? "other skips than the primary"
+                      : "records that the primary does not have")
+                  + ". It re-initializes itself from the primary, and keeps its old files in "
+                  + kept
+                  + ". To list the lost operations, run 'hotpair journal diff' on that directory"
+                  + " and the primary's journal.");
+    }
   }
 
   private static boolean isCorruption(Throwable error) {
@@ -130,7 +172,7 @@ final class StorageRepair {
             settings.clusterName,
             settings.nodeId,
             List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME),
-            new PeerSearch(context)::isPeerServing);
+            new PeerSearch(plan)::isPeerServing);
     kept.ifPresent(
         path -> {
           log.event("repairing", "keptIn", path.toString(), "message", cause);

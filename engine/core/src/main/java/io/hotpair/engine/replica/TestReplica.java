@@ -1,5 +1,7 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.internal.host.HostProcess;
 import java.util.List;
@@ -33,8 +35,8 @@ public final class TestReplica implements AutoCloseable {
     this.context = context;
     host = ReplicaHost.launch(context.settings, 1);
     try {
-      context.isInTest = true;
-      replica = Replica.launch(context.host(host));
+      context.profile = context.profile.withoutDelays();
+      replica = Replica.launch(context.host(host).set(Setting.WARM_UP, WarmUpMode.OFF));
     } catch (RuntimeException e) {
       host.close();
       throw e;

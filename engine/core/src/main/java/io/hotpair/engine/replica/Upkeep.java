@@ -26,23 +26,20 @@ final class Upkeep {
   private final long lowBytes;
   private final RulesRequests rulesRequests;
   private final ChronicleJournal journal;
+  private final NodeSnapshots snapshots;
   private final Node node;
   private final EventLog log;
   private final StorageHealth health;
   private volatile boolean isDiskLow;
   private volatile long freeBytes;
 
-  Upkeep(
-      ReplicaSettings settings,
-      ChronicleJournal journal,
-      Node node,
-      EventLog log,
-      StorageHealth health) {
-    this.health = health;
+  Upkeep(ReplicaSettings settings, NodeStorage files, Node node, EventLog log) {
+    health = files.health;
+    snapshots = files.snapshots();
     directory = settings.directory;
     lowBytes = settings.snapshots.diskLowBytes();
     rulesRequests = new RulesRequests(directory);
-    this.journal = journal;
+    journal = files.journal();
     this.node = node;
     this.log = log;
     try {
@@ -119,8 +116,8 @@ final class Upkeep {
   }
 
   /** Publishes the storage counters. Call this on the sequencing thread. */
-  void show(NodeCounters counters, long newestSnapshot) {
-    counters.storage(journal.firstSequence(), newestSnapshot, freeBytes, isDiskLow);
+  void show(NodeCounters counters) {
+    counters.storage(journal.firstSequence(), snapshots.newest(), freeBytes, isDiskLow);
     health.show(counters);
   }
 }

@@ -99,7 +99,7 @@ class RoleAgentTest {
   @Test
   void shouldReportADivergenceOnceAndEnd() {
     change(1, NodeRole.HOT);
-    failure.onError(new DivergenceException(0, 1, 77));
+    failure.fail(new DivergenceException(0, 1, 77), 77);
     assertThrows(AgentTerminationException.class, agent::doWork);
     assertEquals(List.of("HOT 1", "diverged 77"), told);
   }

@@ -8,8 +8,10 @@ public final class TestHosts {
 
   /** Launches a node that reads its machine id and boot id from the files under a directory. */
   public static TestReplica launch(ReplicaContext context, Path systemRoot) {
-    context.systemRoot = systemRoot;
-    context.journalBlockBytes = 1 << 20;
+    LaunchProfile usual = context.profile;
+    context.profile =
+        new LaunchProfile(
+            usual.protocol(), usual.registration(), systemRoot, 1 << 20, usual.driver());
     return new TestReplica(context);
   }
 }
