@@ -6,6 +6,7 @@ import io.hotpair.engine.client.ClientStatus;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.transport.channel.Topology;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;

@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.warmup.EchoService;
+import io.hotpair.engine.internal.warmup.ScratchRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

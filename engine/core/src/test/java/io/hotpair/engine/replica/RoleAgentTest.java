@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.internal.launch.LaunchProfile;
 import java.nio.file.Path;
 
 /** Lets a test run each node as if on a host of its own. */

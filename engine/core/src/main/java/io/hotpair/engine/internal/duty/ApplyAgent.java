@@ -1,0 +1,62 @@
+package io.hotpair.engine.internal.duty;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import org.agrona.concurrent.Agent;
+
+/** The duty cycle that applies committed records to the service. */
+public final class ApplyAgent implements Agent {
+  private final Node node;
+  private final FailureLatch failure;
+  private final EventLog log;
+
+  public ApplyAgent(Node node, FailureLatch failure, EventLog log) {
+    this.log = log;
+    this.node = node;
+    this.failure = failure;
+  }
+
+  @Override
+  public int doWork() {
+    failure.check();
+    try {
+      return node.apply();
+    } catch (Throwable e) {
+      // Do not suggest skipping the operation if the cause is a lack of memory or a disk fault.
+      boolean isOfHost =
+          e instanceof OutOfMemoryError
+              || e instanceof InternalError
+              || e instanceof CorruptSnapshotException;
+      if (node.replicated().failedAt() > 0 && !isOfHost) {
+        reportFailedOperation(node.replicated().failedAt(), e);
+      }
+      if (node.replicated().isInDoubt()) {
+        // Stop for any exception type. An AeronException from the service must not be mistaken for
+        // a network warning.
+        failure.fail(e);
+      }
+      throw e;
+    }
+  }
+
+  private void reportFailedOperation(long sequence, Throwable e) {
+    log.event("operationFailed", "sequence", sequence, "why", e.toString());
+    log.notices()
+        .raise(
+            NoticeCode.OPERATION_FAILED,
+            "operationFailed",
+            "The service threw at record "
+                + sequence
+                + ". Every node stops at this record, also after a restart. Install a"
+                + " fixed build, or stop all nodes and run 'hotpair skip "
+                + sequence
+                + " --why TEXT' on each node's host.");
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-apply";
+  }
+}

@@ -1,0 +1,85 @@
+package io.hotpair.engine.internal.duty;
+
+import io.aeron.exceptions.AeronException;
+import io.hotpair.journal.JournalException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.agrona.concurrent.AgentTerminationException;
+
+/**
+ * Records a replica's first fatal error. All agents of the replica then stop, so that a node with
+ * an untrustworthy state or journal sends nothing more. Thread-safe.
+ */
+public final class FailureLatch {
+  private final AtomicReference<Failure> failure = new AtomicReference<>();
+  private final Consumer<Throwable> onFailure;
+  private final Consumer<Throwable> onWarning;
+
+  private record Failure(Throwable error, long divergedAt) {}
+
+  public FailureLatch(Consumer<Throwable> onFailure, Consumer<Throwable> onWarning) {
+    this.onFailure = onFailure;
+    this.onWarning = onWarning;
+  }
+
+  /** Handles an error from the media driver, the Aeron client, or one of the replica's threads. */
+  public void onError(Throwable error) {
+    if (error instanceof AgentTerminationException) {
+      return;
+    }
+    if (error instanceof AeronException) {
+      // Network errors are either repaired or detected as missing heartbeats. They do not affect
+      // this node's data.
+      onWarning.accept(error);
+    } else {
+      fail(error);
+    }
+  }
+
+  /** Stops the replica, whatever the type of the error. Only the first failure is reported. */
+  public void fail(Throwable error) {
+    fail(error, 0);
+  }
+
+  /** Stops the replica because its state differs from the primary's at a sequence number. */
+  public void fail(Throwable error, long divergedAt) {
+    if (failure.compareAndSet(null, new Failure(error, divergedAt))) {
+      onFailure.accept(error);
+    }
+  }
+
+  /** Stops all agents of the replica, without calling the failure handler. */
+  public void silence() {
+    failure.compareAndSet(null, new Failure(null, 0));
+  }
+
+  /**
+   * Returns the sequence number at which this node diverged from the primary, or 0 if it did not.
+   */
+  public long divergedAt() {
+    return hasFailed() ? failure.get().divergedAt() : 0;
+  }
+
+  /** Returns whether the replica has failed, so that its state can no longer be trusted. */
+  public boolean hasFailed() {
+    return failure.get() != null;
+  }
+
+  /** Returns the failure that was reported, or null. */
+  public Throwable cause() {
+    Throwable error = hasFailed() ? failure.get().error() : null;
+    return error instanceof AgentTerminationException ? null : error;
+  }
+
+  /** Returns whether the replica stopped because its disk failed. */
+  public boolean hasJournalFailed() {
+    return cause() instanceof JournalException;
+  }
+
+  /** Ends the calling agent if there was a failure. */
+  public void check() {
+    if (failure.get() != null) {
+      throw new AgentTerminationException();
+    }
+  }
+}

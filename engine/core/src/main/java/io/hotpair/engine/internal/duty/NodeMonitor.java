@@ -1,0 +1,123 @@
+package io.hotpair.engine.internal.duty;
+
+import io.hotpair.engine.internal.adapter.Registration;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.host.ClockNotices;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.internal.repair.RepairTrigger;
+import io.hotpair.engine.internal.storage.NodeStorage;
+import io.hotpair.engine.internal.storage.StorageRepair;
+import io.hotpair.engine.internal.storage.Upkeep;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import java.util.List;
+
+/** Checks a node's health on the sequencing thread, and publishes it as counters and notices. */
+public final class NodeMonitor {
+  /**
+   * The time without a heartbeat after which a member counts as silent. It is far longer than the
+   * heartbeat interval. A working watchdog would have dropped the member much earlier.
+   */
+  private static final long SILENT_NS = 1_000_000_000;
+
+  private final Node node;
+  private final Journal journal;
+  private final HostClocks clocks;
+  private final ClockNotices clockNotices;
+  private final NodeCounters counters;
+  private final Upkeep upkeep;
+  private final RepairTrigger repair;
+  private final RoleNotices notices;
+
+  public NodeMonitor(
+      ReplicaPlan plan,
+      Node node,
+      NodeStorage files,
+      HostClocks clocks,
+      NodeCounters counters,
+      Upkeep upkeep) {
+    this.node = node;
+    this.clocks = clocks;
+    this.counters = counters;
+    this.upkeep = upkeep;
+    journal = files.journal();
+    repair = StorageRepair.trigger(node, files);
+    clockNotices = new ClockNotices(plan.log().notices(), clocks, plan.settings().host.topology());
+    notices = new RoleNotices(plan.log().notices(), plan.settings().host.topology().watchdogs());
+  }
+
+  void onDuty(Registration registration, long nowNs) {
+    ReplicaProtocol protocol = node.protocol();
+    counters.role(protocol.role(), protocol.view());
+    counters.state(node);
+    node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
+    upkeep.show(counters);
+    repair.onDuty(nowNs);
+    if (registration.isRegistered()) {
+      clockNotices.onDuty(nowNs);
+    }
+    counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
+    counters.primarySilent(primarySilentNs(protocol, nowNs));
+    counters.progress(
+        journal.lastSequence(),
+        protocol.committed(),
+        node.applied(),
+        protocol.watchdogSilentNs(nowNs));
+    if (!registration.isRefused()) { // a refused node has already reported the reason
+      notices.update(
+          protocol.role(),
+          protocol.watchdogSilentNs(nowNs),
+          primarySilentNs(protocol, nowNs),
+          node.applied(),
+          nowNs);
+    }
+  }
+
+  /**
+   * Returns whether another member of the view has stopped sending heartbeats. Returns false if
+   * this node is not in the view, because such a node does not receive every member's heartbeats.
+   */
+  private static boolean isMemberSilent(ReplicaProtocol protocol, long nowNs) {
+    if (protocol.role() != NodeRole.PRIMARY && protocol.role() != NodeRole.HOT) {
+      return false;
+    }
+    List<Member> members = protocol.view().members();
+    for (int i = 0; i < members.size(); i++) {
+      int id = members.get(i).nodeId();
+      if (id != protocol.self().nodeId() && protocol.peers().silentNs(id, nowNs) > SILENT_NS) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns the longest silence of any other member. Returns {@link Long#MAX_VALUE} if a member has
+   * a newer view, because that view may exclude this node.
+   */
+  private static long membersSilentNs(ReplicaProtocol protocol, long nowNs) {
+    long longestNs = 0;
+    List<Member> members = protocol.view().members();
+    for (int i = 0; i < members.size(); i++) {
+      int id = members.get(i).nodeId();
+      if (id != protocol.self().nodeId()) {
+        if (protocol.peers().version(id) > protocol.view().version()) {
+          return Long.MAX_VALUE;
+        }
+        longestNs = Math.max(longestNs, protocol.peers().silentNs(id, nowNs));
+      }
+    }
+    return longestNs;
+  }
+
+  private static long primarySilentNs(ReplicaProtocol protocol, long nowNs) {
+    int primaryId = protocol.view().primaryId();
+    boolean isOther = primaryId != View.NO_PRIMARY && protocol.role() != NodeRole.PRIMARY;
+    return isOther ? protocol.peers().silentNs(primaryId, nowNs) : 0;
+  }
+}

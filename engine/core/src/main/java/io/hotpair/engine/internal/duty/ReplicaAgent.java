@@ -1,0 +1,166 @@
+package io.hotpair.engine.internal.duty;
+
+import io.hotpair.engine.internal.adapter.HeartbeatSender;
+import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.Registration;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.streams.NodeTransport;
+import java.util.function.IntUnaryOperator;
+import org.agrona.concurrent.Agent;
+
+/**
+ * The sequencing duty cycle. It polls the network, drives the node and sends heartbeats. It never
+ * blocks.
+ */
+public final class ReplicaAgent implements Agent {
+  private static final int CONTROL_LIMIT = 32;
+
+  /**
+   * The maximum number of operations or records per duty cycle, which is at most half a millisecond
+   * of work. On shared cores a node gets only a few thousand cycles per second, so this limit also
+   * bounds its throughput.
+   */
+  private static final int TURN_LIMIT = 512;
+
+  /**
+   * The maximum number of catch-up records per duty cycle. It is higher than the limit for live
+   * records, because a node could otherwise never catch up with a busy primary.
+   */
+  private static final int CATCH_UP_LIMIT = 2 * TURN_LIMIT;
+
+  /**
+   * The number of media driver cycles per duty cycle during catch-up, on both the sender and the
+   * receiver. A driver cycle moves only one or two datagrams, and on shared cores this thread gets
+   * few duty cycles.
+   */
+  private static final int CATCH_UP_ROW = 96;
+
+  private static final long COUNTER_INTERVAL_NS = 1_000_000;
+
+  private final MediaDriverLauncher driver;
+  private final NodeTransport transport;
+  private final Node node;
+  private final IntUnaryOperator clients;
+  private final WakingPorts clientPorts;
+  private final WakingPorts peerPorts;
+  private final HeartbeatSender heartbeats;
+  private final Registration registration;
+
+  private final NodeAdapters adapters;
+  private final NodeMonitor monitor;
+  private final FailureLatch failure;
+  private boolean isReceivingClients = true;
+  private long nextCountNs;
+
+  public ReplicaAgent(
+      MediaDriverLauncher driver,
+      NodeTransport transport,
+      Node node,
+      NodeAdapters adapters,
+      NodeMonitor monitor,
+      FailureLatch failure) {
+    this.driver = driver;
+    this.transport = transport;
+    this.node = node;
+    clients = transport::pollIngress;
+    clientPorts = new WakingPorts(driver::endWaitsOn, transport.ingressPort());
+    peerPorts = new WakingPorts(driver::endWaitsOn, transport.peerPorts());
+    this.adapters = adapters;
+    heartbeats = adapters.heartbeats();
+    registration = adapters.registration();
+    this.monitor = monitor;
+    this.failure = failure;
+  }
+
+  @Override
+  public void onStart() {
+    nextCountNs = System.nanoTime();
+    for (int port : transport.observerPorts()) {
+      driver.endWaitsOn(port, false);
+    }
+  }
+
+  @Override
+  public int doWork() {
+    failure.check();
+    int work = isCatchingUp() ? driver.invokeInARow(CATCH_UP_ROW) : driver.invokeInARow();
+    work += transport.pollControl(CONTROL_LIMIT);
+    // Poll catch-up records first, because they precede the live records.
+    work += transport.pollCatchUp(CATCH_UP_LIMIT);
+    work += transport.pollRecords(TURN_LIMIT);
+    long turnNs = System.nanoTime();
+    work += node.onDuty(turnNs);
+    updateClientReception(turnNs);
+    chooseWhatWakes(turnNs);
+    int received = node.pollIngress(clients, TURN_LIMIT);
+    work += received;
+    long nowNs = System.nanoTime();
+    if (received > 0) {
+      driver.onBusy(nowNs); // a client that sent a query usually sends another soon
+    }
+    work += node.onDuty(nowNs);
+    long divergedAt = failure.divergedAt();
+    work += registration.onDuty(transport.control(), nowNs);
+    if (!registration.isRegistered()) {
+      count(nowNs);
+      return work;
+    }
+    if (divergedAt > 0) {
+      // Send a final heartbeat with the diverged digest, so that the primary also detects and
+      // records the divergence. This node's newest digest would not do, because the primary may not
+      // have applied that far.
+      heartbeats.beat(transport.control(), nowNs, divergedAt);
+      // Flush now. This agent ends in its next cycle, and on a shared thread nothing else would
+      // send the heartbeat.
+      work += driver.invoke();
+    } else if (heartbeats.onDuty(transport.control(), nowNs)) {
+      driver.invoke(); // send the heartbeat now
+    }
+    count(nowNs);
+    return work;
+  }
+
+  /** Returns whether this node is catching up, or is helping another node to catch up. */
+  private boolean isCatchingUp() {
+    return !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
+  }
+
+  private void updateClientReception(long nowNs) {
+    boolean shouldReceive = adapters.isReceivingClients(nowNs);
+    if (shouldReceive != isReceivingClients) {
+      isReceivingClients = shouldReceive;
+      transport.hearClients(shouldReceive);
+    }
+  }
+
+  /**
+   * Chooses the network ports on which a datagram wakes this thread. Client messages wake the
+   * primary, an observer, and a standby that relays them to the primary. Any other standby only
+   * stores client messages, so it can sleep until the primary's record arrives.
+   */
+  private void chooseWhatWakes(long nowNs) {
+    NodeRole role = node.protocol().role();
+    clientPorts.onDuty(
+        role == NodeRole.PRIMARY || role == NodeRole.OBSERVER || node.relay().isActive(), nowNs);
+    peerPorts.onDuty(node.isAwaitingPeers(), nowNs);
+  }
+
+  private void count(long nowNs) {
+    if (nowNs - nextCountNs < 0) {
+      return;
+    }
+    nextCountNs = nowNs + COUNTER_INTERVAL_NS;
+    if (!node.isIdle()) {
+      driver.onBusy(nowNs);
+    }
+
+    monitor.onDuty(registration, nowNs);
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-sequencing";
+  }
+}

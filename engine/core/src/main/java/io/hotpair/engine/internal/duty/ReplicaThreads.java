@@ -1,0 +1,257 @@
+package io.hotpair.engine.internal.duty;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.IsolatedAgent;
+import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.internal.host.PinnedAgent;
+import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.liveness.LivenessClient;
+import io.hotpair.engine.internal.liveness.LivenessListener;
+import io.hotpair.engine.internal.storage.PeriodicForce;
+import io.hotpair.engine.internal.threads.AgentThread;
+import io.hotpair.engine.internal.threads.UseGuard;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.CompositeAgent;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Assigns a replica's agents to threads. Closing this object stops the threads in the reverse order
+ * of their start.
+ */
+public final class ReplicaThreads implements AutoCloseable {
+  public static final long UPKEEP_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+  public static final long BACKGROUND_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /**
+   * The idle time of the task that pre-touches the journal's pages. It is short enough for the task
+   * to stay ahead of any append rate.
+   */
+  private static final long PAGES_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final ReplicaPlan plan;
+  private final ReplicaSettings settings;
+  private final HostProcess process;
+  private final MediaDriverLauncher driver;
+  private final FailureLatch failure;
+  private final IsolatedFaults faults;
+  private final Duties duties;
+  private final Deque<AgentThread> runners = new ArrayDeque<>();
+
+  /** Keeps another thread from closing the replica during {@link #doWork}. */
+  private final UseGuard callerTurns = new UseGuard();
+
+  /**
+   * Removes this replica's agents from a shared thread. Null if the replica uses no shared thread.
+   */
+  private AutoCloseable shared;
+
+  /** Null unless the application drives the duty cycle. */
+  private AgentInvoker invoker;
+
+  public ReplicaThreads(
+      ReplicaPlan plan, MediaDriverLauncher driver, FailureLatch failure, Node node) {
+    duties = new Duties(node, failure);
+    faults = new IsolatedFaults(plan.log());
+    this.driver = driver;
+    this.plan = plan;
+    this.failure = failure;
+    settings = plan.settings();
+    process = plan.threading().process();
+  }
+
+  /** Starts the sequencing and apply duty cycles, either on one thread or on one thread each. */
+  public void startDuties(Agent sequencingAgent, Agent applyAgent) {
+    Agent sequencing = duties.watch(sequencingAgent);
+    Agent applying = duties.watch(applyAgent);
+    Agent both = new CompositeAgent(sequencing, applying);
+    if (!settings.host.threads().isShared()) {
+      startDuty(applying, settings.applyCore);
+      startDuty(attributed(sequencing), settings.sequencingCore);
+    } else if (plan.threading().isDriven()) {
+      duties.expectEnd(); // the application may interrupt its own thread
+      invoker = new AgentInvoker(failure::onError, null, both);
+      invoker.start();
+    } else if (process != null) {
+      shared = process.start(both, failure::onError);
+    } else {
+      startDuty(both, settings.sequencingCore);
+    }
+  }
+
+  private Agent attributed(Agent agent) {
+    return process == null ? agent : HostProcess.attribute(agent, failure::onError);
+  }
+
+  private void startDuty(Agent agent, int core) {
+    IdleStrategy given =
+        plan.threading().idleStrategy() == null ? null : plan.threading().idleStrategy().get();
+    IdleStrategy idle =
+        given == null
+            ? settings.host.threads().idle().newStrategy(driver)
+            : new GuardedIdleStrategy(given, faults);
+    start(idle, new PinnedAgent(agent, core));
+  }
+
+  public int doWork() {
+    if (invoker == null) {
+      throw new IllegalStateException("this replica runs its own threads");
+    }
+    if (!callerTurns.enter()) {
+      return 0;
+    }
+    try {
+      int work = invoker.invoke();
+      if (!invoker.isRunning()) {
+        invoker.close(); // after an interrupt, Agrona stops the agent without closing it
+      }
+      return work;
+    } finally {
+      callerTurns.exit();
+    }
+  }
+
+  /**
+   * Returns whether the caller is inside {@link #doWork}, and so must not wait for the replica to
+   * close.
+   */
+  public boolean isInCallerTurn() {
+    return callerTurns.isEnteredByCaller();
+  }
+
+  /**
+   * Waits briefly for the accepted in-process operations to complete. Does nothing if the
+   * application drives the duty cycle.
+   */
+  public void drain() {
+    if (!plan.threading().isDriven()) {
+      duties.drain();
+    }
+  }
+
+  /** Starts a background task whose failure only raises a notice; see {@link IsolatedAgent}. */
+  public void startIsolated(Agent agent, long idleNs) {
+    startInBackground(new IsolatedAgent(agent, faults), idleNs);
+  }
+
+  /**
+   * Repeats a background task until the replica fails. A failure of the task only raises a notice.
+   */
+  public void repeatIsolated(String name, IntSupplier work, long idleNs) {
+    startIsolated(new Repeated(name, work, failure), idleNs);
+  }
+
+  /** Starts slow work on a thread that mostly sleeps. Any exception stops the replica. */
+  public void startInBackground(Agent agent, long idleNs) {
+    start(new SleepingIdleStrategy(idleNs), agent);
+  }
+
+  /** Repeats slow background work until the replica fails. Any exception stops the replica. */
+  public void repeat(String name, IntSupplier work, long idleNs) {
+    startInBackground(new Repeated(name, work, failure), idleNs);
+  }
+
+  /**
+   * Starts the liveness connections, which let the watchdogs detect at once that this process has
+   * exited.
+   */
+  public void startLivenessConnections(ClusterId cluster, SharedRole sharedRole) {
+    for (InetSocketAddress watchdog : settings.host.lifelines()) {
+      String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
+      LivenessClient lifeline =
+          new LivenessClient(
+              watchdog.getHostString(),
+              watchdog.getPort(),
+              cluster::get,
+              settings.nodeId,
+              sharedRole::incarnation,
+              new LoggedLiveness(plan.log(), notice),
+              SystemNanoClock.INSTANCE,
+              driver.keys());
+      startIsolated(lifeline, UPKEEP_IDLE_NS);
+    }
+  }
+
+  /** Starts the tasks that pre-touch the journal's pages and flush its records to the disk. */
+  public void startJournalTasks(ChronicleJournal journal) {
+    if (settings.pipeline.durability() == Durability.FORCED) {
+      return; // appending waits for the disk anyway
+    }
+    startIsolated(journal.pageToucher(), PAGES_IDLE_NS);
+    if (settings.forceRecords > 0 || settings.forceIntervalNs > 0) {
+      PeriodicForce force =
+          new PeriodicForce(
+              journal, settings.forceRecords, settings.forceIntervalNs, SystemNanoClock.INSTANCE);
+      repeat("hotpair-force", force::doWork, force.lookIntervalNs());
+    } else if (settings.writeBehindBytes > 0) {
+      startInBackground(journal.writeBehind(settings.writeBehindBytes), BACKGROUND_IDLE_NS);
+    }
+  }
+
+  private void start(IdleStrategy idle, Agent agent) {
+    runners.push(new AgentThread(agent, idle, failure::onError, plan.threading().factory()));
+  }
+
+  @Override
+  public void close() {
+    duties.expectEnd();
+    callerTurns.shut();
+    callerTurns.awaitIdle();
+    while (!runners.isEmpty()) {
+      CloseHelper.quietClose(runners.pop());
+    }
+    CloseHelper.quietCloseAll(shared, invoker);
+    shared = null;
+  }
+
+  private record Repeated(String roleName, IntSupplier work, FailureLatch failure)
+      implements Agent {
+    @Override
+    public int doWork() {
+      failure.check();
+      return work.getAsInt();
+    }
+  }
+
+  private record LoggedLiveness(EventLog log, String notice) implements LivenessListener {
+    @Override
+    public void onMissing(String why) {
+      log.event("noLifeline", "why", why);
+      // Delay the notice, because the connection is also down during a normal restart of the
+      // watchdog.
+      log.notices()
+          .raise(
+              NoticeCode.LIVENESS_CONNECTION_DOWN,
+              notice,
+              "This node has no liveness connection to the watchdog: "
+                  + why
+                  + ". If this process crashes, the watchdog detects that only by"
+                  + " timeout, so failover is slower.",
+              Notices.SETTLING_NS);
+    }
+
+    @Override
+    public void onHeld() {
+      log.event("lifelineHeld");
+      log.notices().clear(notice);
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package io.hotpair.engine.internal.launch;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.config.WarmUpMode;
+import io.hotpair.engine.internal.host.HeartbeatInterval;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.OutOfMemory;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
+
+/** A replica's settings, which are read and validated once, before anything is started. */
+public final class ReplicaSettings {
+  private static final int PENDING_CAPACITY = 1 << 21;
+  private static final long SEND_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /**
+   * The number of duty cycle stages that must fit into one heartbeat interval. This limits the
+   * duration of each stage, because several stages run between two heartbeats.
+   */
+  private static final int STAGES_IN_HEARTBEAT = 2;
+
+  private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /**
+   * The minimum heartbeat interval of an observer. It is long because nothing waits for an
+   * observer, and every node has to process the observer's heartbeats.
+   */
+  private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /**
+   * The off-heap memory that a replica needs in addition to its ring buffer, for example for the
+   * media driver and the journal.
+   */
+  private static final long REST_MIB = 256;
+
+  private static final int LEAST_SLOTS = 64;
+
+  /** The raw settings, for values that only one component reads. */
+  public final Settings all;
+
+  public final Host host;
+  public final int nodeId;
+  public final String clusterName;
+  public final Path directory;
+
+  /** Whether this node is an observer, which is never a member (P12). */
+  public final boolean isObserver;
+
+  public final WarmUpMode warmUp;
+  public final PipelineSettings pipeline;
+  public final SnapshotSettings snapshots;
+  public final int sequencingCore;
+  public final int applyCore;
+  public final long heartbeatIntervalNs;
+
+  /**
+   * The record count and the delay that trigger a background fsync. A value of 0 disables that
+   * trigger.
+   */
+  public final long forceRecords;
+
+  public final long forceIntervalNs;
+
+  /**
+   * The chunk size in which the journal is written back to disk in the background, or 0 for no
+   * write-back. This value applies only if no setting enables fsyncs.
+   */
+  public final long writeBehindBytes;
+
+  public ReplicaSettings(Settings settings, Host host) {
+    all = settings;
+    this.host = host;
+    pipeline = readPipeline();
+    if (ringBytes() > maxDirectMemory()) {
+      throw refuseRing();
+    }
+    snapshots = SnapshotSettings.of(settings);
+    nodeId = settings.getInt(Setting.NODE_ID);
+    isObserver = host.topology().observerIds().contains(nodeId);
+    if (!host.topology().nodeIds().contains(nodeId) && !isObserver) {
+      throw settings.refuse(
+          Setting.NODE_ID, "must be one of " + host.topology().nodeIds() + " (hotpair.nodes)");
+    }
+    sequencingCore = settings.getInt(Setting.CPU_SEQUENCER);
+    applyCore = settings.getInt(Setting.CPU_APPLY);
+    long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
+    heartbeatIntervalNs = isObserver ? Math.max(intervalNs, OBSERVER_HEARTBEAT_NS) : intervalNs;
+    forceRecords = readForce(Setting.FORCE_RECORDS);
+    forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
+    writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;
+    WarmUpMode mode = WarmUpMode.of(settings);
+    warmUp = isObserver ? WarmUpMode.OFF : mode;
+    clusterName = settings.get(Setting.CLUSTER);
+    directory = Path.of(settings.get(Setting.DIR));
+  }
+
+  private PipelineSettings readPipeline() {
+    int maxLength = all.getInt(Setting.OPERATION_MAX_LENGTH);
+    return new PipelineSettings(
+        readRingSize(maxLength),
+        Math.max(PENDING_CAPACITY, 16 * BitUtil.findNextPositivePowerOfTwo(maxLength)),
+        new ClusterConfiguration(
+            maxLength, all.getInt(Setting.SESSION_WINDOW), all.getLong(Setting.DIGEST_INTERVAL)),
+        all.getInt(Setting.CLIENTS_MAX),
+        all.getDuration(Setting.SESSION_TIMEOUT_MS).toNanos(),
+        all.getEnum(Setting.DURABILITY, Durability.class),
+        new PipelineSettings.Waits(
+            SEND_TIMEOUT_NS,
+            all.getDuration(Setting.ACK_HOLD_US).toNanos(),
+            all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
+            Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT)));
+  }
+
+  /**
+   * Returns the ring size. Unless the size is set explicitly, the ring uses at most half of the
+   * off-heap memory.
+   */
+  private int readRingSize(int maxLength) {
+    int slots = all.getInt(Setting.RING_SIZE);
+    if (!all.isGiven(Setting.RING_SIZE)) {
+      while (slots > LEAST_SLOTS && (long) slots * maxLength > maxDirectMemory() / 2) {
+        slots /= 2;
+      }
+    }
+    return slots;
+  }
+
+  private long readForce(Setting setting) {
+    long value = all.getLong(setting);
+    if (value > 0 && pipeline.durability() == Durability.FORCED) {
+      throw all.refuse(
+          setting,
+          "must be 0, because hotpair.durability = forced fsyncs every record before its answer");
+    }
+    return value;
+  }
+
+  /**
+   * Creates the error for a ring buffer that does not fit into off-heap memory. The message names
+   * both settings that determine the buffer's size.
+   */
+  private SettingsException refuseRing() {
+    long needed = (ringBytes() >> 20) + 1;
+    return all.refuse(
+        Setting.OPERATION_MAX_LENGTH,
+        Setting.RING_SIZE.key()
+            + " = "
+            + pipeline.ringSize()
+            + " slots of this length need "
+            + needed
+            + " MiB off the heap, but this JVM may use only "
+            + (maxDirectMemory() >> 20)
+            + " MiB. Lower one of the two settings, or start Java with -XX:MaxDirectMemorySize="
+            + (needed + REST_MIB)
+            + "m");
+  }
+
+  /**
+   * Explains why a launch ran out of memory. The ring is mentioned only if direct memory ran out.
+   */
+  public RuntimeException outOfMemory(OutOfMemoryError error) {
+    String message = "node " + nodeId + " cannot start: " + OutOfMemory.describe(error);
+    if (OutOfMemory.of(error) != OutOfMemory.DIRECT) {
+      return new IllegalStateException(message, error);
+    }
+    return new SettingsException(
+        message
+            + ", or shrink the ring, which takes "
+            + ((ringBytes() >> 20) + 1)
+            + " MiB ("
+            + Setting.RING_SIZE.key()
+            + " times "
+            + Setting.OPERATION_MAX_LENGTH.key()
+            + ")");
+  }
+
+  private long ringBytes() {
+    return (long) pipeline.ringSize() * pipeline.configuration().operationMaxLength();
+  }
+
+  private static long maxDirectMemory() {
+    HotSpotDiagnosticMXBean options =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    long given =
+        options == null ? 0 : Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
+    return given > 0 ? given : Runtime.getRuntime().maxMemory();
+  }
+
+  /** Returns the options for a journal of this node in the given directory. */
+  public ChronicleJournal.Context journalIn(Path place) {
+    return new ChronicleJournal.Context()
+        .directory(place)
+        .clusterName(clusterName)
+        .nodeId(nodeId)
+        .segmentTargetBytes(snapshots.segmentBytes());
+  }
+}

@@ -1,0 +1,79 @@
+package io.hotpair.engine.internal.launch;
+
+import io.hotpair.engine.config.RetentionPolicy;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The validated settings for snapshots and journal retention.
+ *
+ * @param schedule when snapshots are due on a hot standby.
+ * @param primaryFactor the factor by which the primary stretches the schedule, or 0 if the primary
+ *     takes no snapshots.
+ * @param cpuPercent the share of one core that taking a snapshot may use.
+ * @param keep the number of snapshots to keep.
+ * @param policy what happens to old journal segments.
+ * @param archive the directory for archived segments, or null.
+ * @param holdRecords the maximum number of records that are kept for a joining replica.
+ * @param diskLowBytes the free disk space below which intake is paused.
+ */
+public record SnapshotSettings(
+    SnapshotSchedule schedule,
+    int primaryFactor,
+    int cpuPercent,
+    int keep,
+    RetentionPolicy policy,
+    Path archive,
+    long holdRecords,
+    long diskLowBytes) {
+  private static final long MIN_SEGMENT_BYTES = 16 << 20;
+  private static final long MAX_SEGMENT_BYTES = 1 << 30;
+
+  /**
+   * How far a joining replica must be behind to get a snapshot instead of records, as a multiple of
+   * {@code hotpair.snapshot.replay.records}. At about this distance, both ways of catching up take
+   * the same time.
+   */
+  private static final int RECORDS_TO_REPLAY = 5;
+
+  /**
+   * Returns how many records a joining replica must be behind to get a snapshot instead of the
+   * records. If old journal segments are kept or archived, returns 0, which disables this shortcut.
+   * The shortcut would leave a permanent gap in the replica's journal.
+   */
+  public long shortcutRecords() {
+    return policy == RetentionPolicy.DELETE ? RECORDS_TO_REPLAY * schedule.replayRecords() : 0;
+  }
+
+  /** Returns the target size of a journal segment. The journal is pruned only in whole segments. */
+  long segmentBytes() {
+    long quarter = schedule.bytes() == 0 ? MAX_SEGMENT_BYTES : schedule.bytes() / 4;
+    return Math.max(MIN_SEGMENT_BYTES, Math.min(quarter, MAX_SEGMENT_BYTES));
+  }
+
+  static SnapshotSettings of(Settings settings) {
+    RetentionPolicy policy = settings.getEnum(Setting.RETENTION, RetentionPolicy.class);
+    String archive = settings.get(Setting.RETENTION_ARCHIVE_DIR);
+    if (policy == RetentionPolicy.ARCHIVE && archive.isEmpty()) {
+      throw settings.refuse(Setting.RETENTION_ARCHIVE_DIR, "must be set to archive segments");
+    }
+    long operations = settings.getLong(Setting.SNAPSHOT_OPERATIONS);
+    long bytes = settings.getLong(Setting.SNAPSHOT_BYTES);
+    long seconds = settings.getLong(Setting.SNAPSHOT_INTERVAL_S);
+    boolean isOff = operations == 0 && bytes == 0 && seconds == 0;
+    long replayRecords = settings.getLong(Setting.SNAPSHOT_REPLAY_RECORDS);
+    return new SnapshotSettings(
+        new SnapshotSchedule(
+            operations, bytes, TimeUnit.SECONDS.toNanos(seconds), isOff ? 0 : replayRecords),
+        settings.getInt(Setting.SNAPSHOT_PRIMARY_FACTOR),
+        settings.getInt(Setting.SNAPSHOT_CPU_PERCENT),
+        settings.getInt(Setting.SNAPSHOT_KEEP),
+        policy,
+        policy == RetentionPolicy.ARCHIVE ? Path.of(archive) : null,
+        settings.getLong(Setting.RETENTION_HOLD_RECORDS),
+        settings.getLong(Setting.DISK_LOW_BYTES));
+  }
+}

@@ -1,0 +1,96 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.snapshot.SnapshotDivergenceException;
+import io.hotpair.engine.internal.snapshot.SnapshotEvents;
+import io.hotpair.engine.internal.snapshot.Snapshotter;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/** Writes a node's snapshot events to its event log. */
+record LoggedSnapshotEvents(EventLog log, StorageHealth health) implements SnapshotEvents {
+  /**
+   * The key of the notice about an unusable snapshot. The notice about a failed snapshot has the
+   * same key, so each notice replaces the other. The next successful snapshot clears either notice.
+   */
+  private static final String NOTICE = StorageHealth.SNAPSHOT_NOTICE;
+
+  @Override
+  public void onTaken(Snapshotter.Taken taken) {
+    health.onSnapshotTaken();
+    log.event(
+        "snapshot",
+        "sequence",
+        taken.sequence(),
+        "epoch",
+        taken.epoch(),
+        "bytes",
+        taken.bytes(),
+        "replayed",
+        taken.replayed(),
+        "replayMs",
+        TimeUnit.NANOSECONDS.toMillis(taken.replayNs()),
+        "writeMs",
+        TimeUnit.NANOSECONDS.toMillis(taken.writeNs()));
+  }
+
+  @Override
+  public void onNotTaken(long sequence, String why) {
+    log.event("snapshotFailed", "sequence", sequence, "message", why);
+    health.onSnapshotFailed(why);
+  }
+
+  @Override
+  public void onDivergence(SnapshotDivergenceException divergence) {
+    log.event(
+        "divergence",
+        "sequence",
+        divergence.sequence(),
+        "ownDigest",
+        Long.toHexString(divergence.liveDigest()),
+        "replayedDigest",
+        Long.toHexString(divergence.replayedDigest()),
+        "message",
+        divergence.getMessage());
+    health.onSnapshotFailed(divergence.getMessage());
+  }
+
+  @Override
+  public void onSkipped(Path path, String why) {
+    log.event("snapshotSkipped", "path", path.toString(), "message", why);
+    log.notices()
+        .raise(
+            NoticeCode.SNAPSHOT_UNUSABLE,
+            NOTICE,
+            "The snapshot "
+                + path
+                + " cannot be used, so the node falls back on an older snapshot or its journal. Cause: "
+                + why);
+  }
+
+  @Override
+  public void onReceiving(long sequence, long bytes, long totalBytes) {
+    log.event("snapshotReceiving", "sequence", sequence, "bytes", bytes, "of", totalBytes);
+  }
+
+  @Override
+  public void onReceived(long sequence, long totalBytes) {
+    log.event("snapshotReceived", "sequence", sequence, "bytes", totalBytes);
+  }
+
+  @Override
+  public void onPruned(long firstSequence) {
+    log.event("pruned", "firstSequence", firstSequence);
+  }
+
+  @Override
+  public void onRetentionFailed(String why) {
+    health.onFailed(StorageHealth.Task.JOURNAL_RETENTION, why);
+  }
+
+  @Override
+  public void onRetentionRecovered() {
+    health.onSucceeded(StorageHealth.Task.JOURNAL_RETENTION);
+  }
+}

@@ -1,0 +1,240 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.config.RetentionPolicy;
+import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
+import io.hotpair.engine.internal.snapshot.HeapGuard;
+import io.hotpair.engine.internal.snapshot.JournalSource;
+import io.hotpair.engine.internal.snapshot.OutputRebuilder;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.Retention;
+import io.hotpair.engine.internal.snapshot.SnapshotEvents;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.snapshot.Snapshotter;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Combines everything that a replica needs to take, store and transfer snapshots. One step on the
+ * snapshot thread can take minutes if the state is large.
+ */
+public final class NodeSnapshots implements AutoCloseable {
+  private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final ReplicaPlan plan;
+  private final ChronicleJournal journal;
+  private final SnapshotSettings settings;
+  private final String cluster;
+  private final CheckedServiceFactory factory;
+  private final SnapshotStore store;
+  private final SnapshotEvents events;
+  private final Pacer pacer;
+  private final FileSnapshotTransfers transfers;
+  private final HeapGuard heap;
+
+  /** Null if the node takes no snapshots. */
+  private SnapshotManager keeper;
+
+  private volatile Snapshotter snapshotter;
+  private volatile long installed;
+  private long nextNs = System.nanoTime();
+
+  NodeSnapshots(ReplicaPlan plan, ChronicleJournal journal, StorageHealth health) {
+    this.plan = plan;
+    this.journal = journal;
+    settings = plan.settings().snapshots;
+    cluster = plan.settings().clusterName;
+    store = new SnapshotStore(plan.settings().directory);
+    store.prepare();
+    events = new LoggedSnapshotEvents(plan.log(), health);
+    pacer = new Pacer(settings.cpuPercent(), SystemNanoClock.INSTANCE);
+    transfers =
+        new FileSnapshotTransfers(
+            store,
+            cluster,
+            plan.application().service().name(),
+            settings.shortcutRecords(),
+            pacer,
+            events);
+    factory = plan.application().factory();
+    heap = new HeapGuard(factory == null ? 0 : factory.initialBytes());
+    if (factory != null && factory.probeFailure() != null) {
+      events.onNotTaken(
+          0, "the service factory threw " + SnapshotException.describe(factory.probeFailure()));
+    }
+  }
+
+  public SnapshotTransfers transfers() {
+    return transfers;
+  }
+
+  /** Returns the snapshot to start from, or null. */
+  SnapshotFile base() {
+    SnapshotFile base =
+        store.baseOf(
+            journal.firstSequence(),
+            journal.epochs(),
+            cluster,
+            plan.application().service().name(),
+            events::onSkipped);
+    store.onStart(base);
+    return base;
+  }
+
+  /**
+   * Recreates the outputs between the end of the log and a snapshot.
+   *
+   * @throws SnapshotException if that is impossible. The log is then unchanged.
+   */
+  void rebuildOutputs(Journal log, SnapshotFile base) {
+    if (factory == null) {
+      throw new SnapshotException("the replica has no service factory");
+    }
+    long last = log.lastSequence();
+    int window = plan.settings().pipeline.configuration().sessionWindow();
+    new OutputRebuilder(journal, store, log).rebuild(base, factory, window);
+    plan.log().event("outputsRebuilt", "from", last + 1, "to", log.lastSequence());
+  }
+
+  /** Returns why the node could not restart from its snapshots, or null. Thread-safe. */
+  RuntimeException corruption() {
+    return snapshotter == null ? null : snapshotter.corruption();
+  }
+
+  /** Returns the sequence number of the newest snapshot, or 0 if there is none. Thread-safe. */
+  long newest() {
+    return store.newest().sequence();
+  }
+
+  /**
+   * Enables snapshots, if the service has a factory. Call this before the snapshot thread starts.
+   */
+  public void enableFor(Node node) {
+    if (factory == null) {
+      return;
+    }
+    ClusterConfiguration configuration = plan.settings().pipeline.configuration();
+    JournalSource source = new LiveJournal(journal, node);
+    snapshotter =
+        new Snapshotter(
+            store,
+            source,
+            factory,
+            cluster,
+            configuration.sessionWindow(),
+            pacer,
+            heap,
+            SystemNanoClock.INSTANCE);
+    keeper =
+        new SnapshotManager(
+            snapshotter,
+            new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
+            settings.schedule(),
+            configuration.digestInterval(),
+            () -> factor(node.sharedRole().role()),
+            events,
+            SystemNanoClock.INSTANCE);
+  }
+
+  private long heldFrom(Node node) {
+    if (settings.policy() == RetentionPolicy.KEEP) {
+      return Retention.KEEP_ALL;
+    }
+    return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
+  }
+
+  private int factor(NodeRole role) {
+    return switch (role) {
+      case HOT, OBSERVER -> 1;
+      case PRIMARY -> settings.primaryFactor();
+      case RECOVERING, CATCHING_UP -> 0;
+    };
+  }
+
+  /** Records that a snapshot from the primary has been installed. Thread-safe. */
+  public void onInstalled(long sequence) {
+    installed = sequence;
+  }
+
+  /** Runs one duty cycle of the snapshot thread. */
+  public int doWork() {
+    int work = transfers.work();
+    if (keeper == null || System.nanoTime() - nextNs < 0) {
+      return work;
+    }
+    long sequence = installed;
+    if (sequence > 0) {
+      installed = 0;
+      keeper.onInstalled(sequence);
+    }
+    work += keeper.work();
+    nextNs = System.nanoTime() + (work > 0 ? 0 : INTERVAL_NS);
+    return work;
+  }
+
+  /**
+   * Takes a snapshot of the live state, if the next start would otherwise need a long replay. Call
+   * this only in a clean shutdown, when the state is consistent and no other thread uses it.
+   */
+  public void takeLast(Node node) {
+    long sequence = node.applied();
+    boolean isDue =
+        factory != null && settings.schedule().isReplayLong(sequence - newest(), store.newest());
+    if (!isDue) {
+      return;
+    }
+    // A thread that shuts things down is often interrupted, and Java closes a file channel that an
+    // interrupted thread uses.
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      long startNs = System.nanoTime();
+      journal.forceUpTo(sequence);
+      node.outputs().force();
+      SnapshotHeader header = node.snapshotHeader(cluster);
+      long bytes = store.write(header, node.replicated(), Pacer.none());
+      long writeNs = System.nanoTime() - startNs;
+      events.onTaken(new Snapshotter.Taken(sequence, header.epoch(), bytes, 0, 0, writeNs));
+    } catch (Throwable e) { // whatever the service throws, the shutdown must continue
+      events.onNotTaken(sequence, SnapshotException.describe(e));
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    transfers.close();
+  }
+
+  private record LiveJournal(Journal journal, Node node) implements JournalSource {
+    @Override
+    public long committed() {
+      return node.applied();
+    }
+
+    @Override
+    public long digest(long sequence) {
+      return node.digests().digest(sequence);
+    }
+
+    @Override
+    public void forceUpTo(long sequence) {
+      journal.forceUpTo(sequence);
+      node.outputs().force();
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Reports failures of background storage work that do not stop the node. A failure shows as an
+ * event, a notice and a counter. Thread-safe.
+ */
+final class StorageHealth {
+  static final String SNAPSHOT_NOTICE = "snapshot";
+  private static final String CORRUPTION_NOTICE = "corrupt";
+
+  /** Background work other than snapshots. */
+  enum Task {
+    JOURNAL_RETENTION(
+        NoticeCode.RETENTION_FAILED,
+        "retention",
+        "Old snapshots or journal segments could not be deleted or archived",
+        "The node keeps serving and retries, but its disk fills up. Check hotpair.dir and"
+            + " hotpair.retention.archive.dir."),
+    OUTPUT_RETENTION(
+        NoticeCode.RETENTION_FAILED,
+        "retention.outputs",
+        "Old outputs could not be deleted",
+        "The node keeps serving and retries, but its disk fills up. Check hotpair.dir."),
+    JOURNAL_PREALLOCATION(
+        NoticeCode.PREALLOCATION_FAILED,
+        "preallocation",
+        "The journal's next segment could not be created",
+        Task.PREALLOCATION_ADVICE),
+    OUTPUT_PREALLOCATION(
+        NoticeCode.PREALLOCATION_FAILED,
+        "preallocation.outputs",
+        "The output log's next segment could not be created",
+        Task.PREALLOCATION_ADVICE);
+
+    private static final String PREALLOCATION_ADVICE =
+        "The node keeps serving and retries. It stops if this still fails when the current segment"
+            + " is full. Check hotpair.dir and the limit on open files.";
+
+    private final NoticeCode code;
+    private final String notice;
+    private final String state;
+    private final String advice;
+
+    Task(NoticeCode code, String notice, String state, String advice) {
+      this.code = code;
+      this.notice = notice;
+      this.state = state;
+      this.advice = advice;
+    }
+  }
+
+  private final EventLog log;
+  private final Set<Task> failing = ConcurrentHashMap.newKeySet();
+  private final AtomicLong snapshotFailures = new AtomicLong();
+  private volatile boolean isSnapshotFailing;
+
+  StorageHealth(EventLog log) {
+    this.log = log;
+  }
+
+  void onSnapshotFailed(String why) {
+    snapshotFailures.incrementAndGet();
+    isSnapshotFailing = true;
+    log.notices()
+        .raise(
+            NoticeCode.SNAPSHOT_FAILED,
+            SNAPSHOT_NOTICE,
+            "No snapshot could be taken: "
+                + why
+                + ". The node keeps serving and retries. Its journal grows until a"
+                + " snapshot succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
+  }
+
+  void onSnapshotTaken() {
+    isSnapshotFailing = false;
+    log.notices().clear(SNAPSHOT_NOTICE);
+  }
+
+  /**
+   * Reports a failed task. Repeated failures are reported only once, because some tasks run ten
+   * times a second.
+   */
+  void onFailed(Task task, String why) {
+    if (failing.add(task)) {
+      log.event("storageTaskFailed", "task", task.notice, "message", why);
+      log.notices().raise(task.code, task.notice, task.state + ": " + why + ". " + task.advice);
+    }
+  }
+
+  void onSucceeded(Task task) {
+    if (failing.remove(task)) {
+      log.notices().clear(task.notice);
+    }
+  }
+
+  /** Runs a journal's maintenance, and reports whether its next segment could be created. */
+  void maintain(ChronicleJournal journal, Task preallocation) {
+    journal.maintain();
+    Exception failure = journal.preallocationFailure();
+    if (failure == null) {
+      onSucceeded(preallocation);
+    } else {
+      onFailed(preallocation, failure.toString());
+    }
+  }
+
+  /**
+   * Raises the notice about a corrupt file, for a node that can keep serving without that file.
+   *
+   * @param corruption the error that was found, or null to clear the notice.
+   */
+  void onCorruption(RuntimeException corruption) {
+    if (corruption == null) {
+      log.notices().clear(CORRUPTION_NOTICE);
+      return;
+    }
+    log.notices()
+        .raise(
+            NoticeCode.STORAGE_CORRUPT,
+            CORRUPTION_NOTICE,
+            "A file of this node is corrupt, and a restart may fail. The node keeps serving until"
+                + " another node can take over, and then stops for repair. Make sure that the"
+                + " other node is running. Cause: "
+                + corruption.getMessage());
+  }
+
+  /** Publishes the counters. Allocates nothing. */
+  void show(NodeCounters counters) {
+    counters.storageFailures(snapshotFailures.get(), isSnapshotFailing, failing.size());
+  }
+}

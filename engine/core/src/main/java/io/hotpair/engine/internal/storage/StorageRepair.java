@@ -1,0 +1,207 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.internal.launch.ReplicaResources;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.repair.RepairTrigger;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.kernel.node.DivergentHistoryException;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.directory.SetAside;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Replaces a node's corrupt files with another node's data (B3). The corrupt files are moved aside
+ * only during a launch, and only after {@link PeerSearch} has confirmed that the cluster is serving
+ * without this node. If a running node finds corruption, it writes the file {@value #REQUEST_NAME},
+ * which makes the next launch do the repair.
+ */
+public final class StorageRepair {
+  static final String REQUEST_NAME = "REPAIR";
+
+  /** The first line of a repair request file if the node cannot run without the corrupt data. */
+  private static final String FATAL = "fatal\n";
+
+  private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final String NOTICE = "repaired";
+
+  private final ReplicaPlan plan;
+  private final ReplicaSettings settings;
+  private final EventLog log;
+  private final Path request;
+
+  public StorageRepair(ReplicaPlan plan) {
+    this.plan = plan;
+    settings = plan.settings();
+    log = plan.log();
+    request = settings.directory.resolve(REQUEST_NAME);
+  }
+
+  /**
+   * Opens the node's files. If the files are corrupt and another node is serving, moves them aside
+   * and opens new, empty files.
+   *
+   * @throws JournalException if the files are corrupt and may be the only copy of the data.
+   */
+  public NodeStorage open(ReplicaResources resources) {
+    readRequest().ifPresent(this::serveRequest);
+    try {
+      return new NodeStorage(plan, resources);
+    } catch (RuntimeException e) {
+      if (!isCorruption(e)) {
+        throw e;
+      }
+      if (!setAside(e.getMessage())) {
+        throw onlyCopy(e.getMessage(), e);
+      }
+    }
+    return new NodeStorage(plan, resources);
+  }
+
+  /** Returns the rule that stops the running node when its files need a repair. */
+  public static RepairTrigger trigger(Node node, NodeStorage files) {
+    return new RepairTrigger(node.protocol(), files::corruption, MAX_SILENCE_NS, PRIMARY_DELAY_NS);
+  }
+
+  /** Returns the failure to report. If it is corruption, asks the next launch for a repair. */
+  public Throwable onFailure(Throwable error) {
+    try {
+      setAsideOtherHistory(error);
+    } catch (RuntimeException e) {
+      error.addSuppressed(e);
+    }
+    Throwable failure = isCorruption(error) ? new RepairNeededException(error, true) : error;
+    if (failure instanceof RepairNeededException needed) {
+      String cause = needed.getCause().getMessage();
+      log.event("repairNeeded", "message", cause);
+      try {
+        // Not fsynced: if the request is lost, the corruption is found again.
+        Files.writeString(request, (needed.isFatal() ? FATAL : "") + cause);
+      } catch (IOException e) {
+        // Reported as an ordinary failure: a relaunch without the request would only fail again.
+        return new JournalException(cause + ". Also, " + request + " cannot be written: " + e, e);
+      }
+    }
+    return failure;
+  }
+
+  /**
+   * Handles a node whose history differs from the primary's. The node re-initializes itself at its
+   * next launch. Its old files are kept, because they may be the only record of acknowledged
+   * operations.
+   */
+  private void setAsideOtherHistory(Throwable error) {
+    if (error instanceof DivergentHistoryException other) {
+      // Outputs that differ because of a skip have the same epochs, so catch-up could keep them.
+      Path kept =
+          SetAside.order(
+              settings.directory,
+              other.isOfSkip()
+                  ? List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME)
+                  : List.of(SnapshotStore.DIRECTORY_NAME));
+      log.event(
+          "historyGivenUp",
+          "sharedTo",
+          other.sharedTo(),
+          "appliedTo",
+          other.appliedTo(),
+          "keptIn",
+          kept.toString());
+      log.notices()
+          .raise(
+              NoticeCode.HISTORY_DISCARDED,
+              "historyGivenUp",
+              "Operations may be LOST: this node had "
+                  + (other.isOfSkip()
+                      ? "other skips than the primary"
+                      : "records that the primary does not have")
+                  + ". It re-initializes itself from the primary, and keeps its old files in "
+                  + kept
+                  + ". To list the lost operations, run 'hotpair journal diff' on that directory"
+                  + " and the primary's journal.");
+    }
+  }
+
+  private static boolean isCorruption(Throwable error) {
+    return error instanceof CorruptSnapshotException
+        || (error instanceof JournalException journal && journal.isCorruption());
+  }
+
+  private Optional<String> readRequest() {
+    if (!Files.exists(request)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(new String(Files.readAllBytes(request), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new JournalException(request + " cannot be read: " + e, e);
+    }
+  }
+
+  /**
+   * Handles the repair request that the node's previous run left. The request is deleted even if no
+   * repair is possible, so that the node starts normally once an operator has restored its files.
+   */
+  private void serveRequest(String text) {
+    boolean isFatal = text.startsWith(FATAL);
+    String cause = isFatal ? text.substring(FATAL.length()) : text;
+    boolean isSetAside = setAside(cause);
+    try {
+      Files.deleteIfExists(request);
+    } catch (IOException e) {
+      throw new JournalException(request + " cannot be deleted: " + e, e);
+    }
+    if (isFatal && !isSetAside) {
+      throw onlyCopy(cause, null);
+    }
+  }
+
+  private boolean setAside(String cause) {
+    Optional<Path> kept =
+        SetAside.orderIf(
+            settings.directory,
+            settings.clusterName,
+            settings.nodeId,
+            List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME),
+            new PeerSearch(plan)::isPeerServing);
+    kept.ifPresent(
+        path -> {
+          log.event("repairing", "keptIn", path.toString(), "message", cause);
+          log.notices()
+              .report(
+                  NoticeCode.STORAGE_REPAIRED,
+                  NOTICE,
+                  "This node's files were corrupt, so it copies the primary's data. Nothing is"
+                      + " lost. Check its disk. The old files are in "
+                      + path
+                      + ". Cause: "
+                      + cause);
+        });
+    return kept.isPresent();
+  }
+
+  private JournalException onlyCopy(String cause, Throwable source) {
+    return new JournalException(
+        NoticeCode.STORAGE_CORRUPT.message(
+            "The files in "
+                + settings.directory
+                + " are corrupt, and may be the only copy of committed operations: no other node"
+                + " was found serving. This node has stopped, and no data was changed. Start the"
+                + " watchdog and the other node. When that node serves, start this node again and"
+                + " it repairs itself. Cause: "
+                + cause),
+        source);
+  }
+}

@@ -1,0 +1,124 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.operator.RulesRequests;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Periodic maintenance that must run every 100 ms, even during a snapshot that takes minutes. It
+ * checks the free disk space, preallocates the journal's next segment, and serves operator
+ * requests.
+ */
+public final class Upkeep {
+  private static final String NOTICE = "disk";
+
+  private final Path directory;
+  private final FileStore disk;
+  private final long lowBytes;
+  private final RulesRequests rulesRequests;
+  private final ChronicleJournal journal;
+  private final NodeSnapshots snapshots;
+  private final Node node;
+  private final EventLog log;
+  private final StorageHealth health;
+  private volatile boolean isDiskLow;
+  private volatile long freeBytes;
+
+  public Upkeep(ReplicaSettings settings, NodeStorage files, Node node, EventLog log) {
+    health = files.health;
+    snapshots = files.snapshots();
+    directory = settings.directory;
+    lowBytes = settings.snapshots.diskLowBytes();
+    rulesRequests = new RulesRequests(directory);
+    journal = files.journal();
+    this.node = node;
+    this.log = log;
+    try {
+      disk = Files.getFileStore(directory);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot find the disk of " + directory + ": " + e, e);
+    }
+    checkDiskSpace();
+  }
+
+  public int doWork() {
+    checkDiskSpace();
+    health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);
+    rulesRequests.serve(this::raiseRules, log);
+    return 0;
+  }
+
+  /**
+   * Pauses intake while the disk is nearly full, so that operations in flight can still be
+   * committed.
+   */
+  private void checkDiskSpace() {
+    try {
+      freeBytes = disk.getUsableSpace();
+    } catch (IOException e) {
+      return; // the journal will hit the same error and report it
+    }
+    boolean isLow = freeBytes < lowBytes;
+    if (isLow == isDiskLow) {
+      return;
+    }
+    isDiskLow = isLow;
+    String why =
+        "Only "
+            + (freeBytes >> 20)
+            + " MiB are free on the disk of "
+            + directory
+            + ", and "
+            + (lowBytes >> 20)
+            + " MiB are required (hotpair.disk.low.bytes). Intake is paused. Free disk"
+            + " space to resume it";
+    node.sharedRole().stopIntake(isLow ? why : null);
+    log.event(
+        isLow ? "diskLow" : "diskEnough",
+        "directory",
+        directory.toString(),
+        "freeBytes",
+        freeBytes,
+        "lowBytes",
+        lowBytes,
+        "message",
+        isLow ? "intake is paused until disk space is freed" : "");
+    if (isLow) {
+      log.notices().raise(NoticeCode.DISK_LOW, NOTICE, why);
+    } else {
+      log.notices().clear(NOTICE);
+    }
+  }
+
+  /**
+   * Handles an operator's order to activate a newer rules version without waiting for nodes that
+   * are permanently lost.
+   */
+  private String raiseRules(RuleVersions next, long without) {
+    if (node.sharedRole().role() != NodeRole.PRIMARY) {
+      return "not raised: this node is not the primary. Run the command on the primary's host";
+    }
+    if (!next.equals(node.applicable())) {
+      return "not raised: this build supports rules version " + node.applicable() + ", not " + next;
+    }
+    node.protocol().peers().giveUp(next, without);
+    log.event("rulesWithout", "rules", next, "nodes", Long.toBinaryString(without));
+    return "the upgrade to rules version " + next + " no longer waits for the nodes that you named";
+  }
+
+  /** Publishes the storage counters. Call this on the sequencing thread. */
+  public void show(NodeCounters counters) {
+    counters.storage(journal.firstSequence(), snapshots.newest(), freeBytes, isDiskLow);
+    health.show(counters);
+  }
+}

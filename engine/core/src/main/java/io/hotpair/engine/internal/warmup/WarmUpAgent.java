@@ -1,0 +1,162 @@
+package io.hotpair.engine.internal.warmup;
+
+import io.hotpair.engine.config.WarmUpMode;
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.adapter.PeerAdapter;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.FollowedRegister;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.ViewEncoder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Runs the warm-up, which loads and compiles first the failover code and then the data path. The
+ * first real failover and the first real burst would otherwise run uncompiled code.
+ *
+ * <p>The warm-up starts only after the node has its role, so that it does not delay waiting
+ * clients. If the warm-up fails, the node keeps serving.
+ */
+public final class WarmUpAgent implements Agent {
+  private static final int CPU_PERCENT = 25;
+
+  private final Path directory;
+  private final EpochNanoClock epochClock;
+  private final SharedRole sharedRole;
+  private final EventLog log;
+  private final WarmUpMode mode;
+  private final Supplier<DataPathWarmUp.Result> dataPath;
+  private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+  private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
+
+  /** The agent owns the directory, and deletes it when the warm-up ends. */
+  public WarmUpAgent(
+      Path directory,
+      EpochNanoClock epochClock,
+      SharedRole sharedRole,
+      EventLog log,
+      WarmUpMode mode,
+      Supplier<DataPathWarmUp.Result> dataPath) {
+    this.directory = directory;
+    this.epochClock = epochClock;
+    this.sharedRole = sharedRole;
+    this.log = log;
+    this.mode = mode;
+    this.dataPath = dataPath;
+    if (mode == WarmUpMode.OFF) {
+      onWarm(DataPathWarmUp.Result.skipped("off"), System.nanoTime());
+    }
+  }
+
+  /** Deletes the files of a process that was killed during its warm-up. */
+  @Override
+  public void onStart() {
+    IoUtil.delete(directory.toFile(), true);
+  }
+
+  @Override
+  public int doWork() {
+    if (mode == WarmUpMode.OFF) {
+      throw new AgentTerminationException("there is no warm-up");
+    }
+    if (!sharedRole.isAnswering()) {
+      return 0;
+    }
+    try {
+      long fromNs = System.nanoTime();
+      rehearse();
+      DataPathWarmUp.Result result =
+          mode == WarmUpMode.FAILOVER
+              ? DataPathWarmUp.Result.skipped("failover only")
+              : dataPath.get();
+      onWarm(result, fromNs);
+    } catch (IOException | RuntimeException | Error e) {
+      // Stopping the node cancels the warm-up, which is not a failure.
+      if (!Thread.currentThread().isInterrupted() && !sharedRole.isStopped()) {
+        log.event("notRehearsed", "why", String.valueOf(e.getMessage()));
+        new IsolatedFaults(log).onTaskFailed(roleName(), e);
+      }
+    }
+    throw new AgentTerminationException("the warm-up has finished or failed");
+  }
+
+  private void onWarm(DataPathWarmUp.Result result, long fromNs) {
+    long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
+    log.event(
+        "warm",
+        "operations",
+        result.operations(),
+        "tookMs",
+        tookMs,
+        "why",
+        result.why(),
+        "service",
+        result.service());
+    sharedRole.onWarm();
+  }
+
+  private void rehearse() throws IOException {
+    long fromNs = System.nanoTime();
+    try (EventLog rehearsedLog = EventLog.open(directory.resolve("events"), "rehearsal")) {
+      LoggedNodeEvents events =
+          new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
+      Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
+      try (NodeWarmUp rehearsal =
+          new NodeWarmUp(
+              directory.resolve("nodes"), epochClock, events, this::deliverView, pacer)) {
+        long answered = rehearsal.rehearse();
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
+        log.event("rehearsed", "operations", answered, "tookMs", tookMs);
+      }
+    } finally {
+      IoUtil.delete(directory.toFile(), true);
+    }
+  }
+
+  /** Delivers a view as an encoded frame, as it would arrive from the watchdog. */
+  private void deliverView(Node node, Member member, View view) {
+    if (sharedRole.isStopped()) {
+      throw new CancellationException(); // or close() would wait for the whole warm-up
+    }
+    StoredView kept = StoredView.NONE.with(view);
+    ViewEncoder encoder =
+        new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
+    ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
+    new PeerAdapter(
+            member.nodeId(),
+            node,
+            new FollowedRegister(0),
+            welcome -> {},
+            (primaryId, sequence) -> {},
+            clocks,
+            SystemNanoClock.INSTANCE)
+        .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-rehearsal";
+  }
+}

@@ -1,0 +1,322 @@
+package io.hotpair.engine.internal.wiring;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.adapter.AdapterParts;
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.MembershipKeeper;
+import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.PeerAdapter;
+import io.hotpair.engine.internal.adapter.TransportPeerOutput;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.duty.ApplyAgent;
+import io.hotpair.engine.internal.duty.FailureLatch;
+import io.hotpair.engine.internal.duty.NodeMonitor;
+import io.hotpair.engine.internal.duty.ReplicaAgent;
+import io.hotpair.engine.internal.duty.ReplicaThreads;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.internal.host.OtherClusters;
+import io.hotpair.engine.internal.host.OtherVersions;
+import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.internal.launch.ReplicaResources;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.status.DiskProbe;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.storage.NodeDirectory;
+import io.hotpair.engine.internal.storage.NodeOutputs;
+import io.hotpair.engine.internal.storage.NodeSnapshots;
+import io.hotpair.engine.internal.storage.NodeStorage;
+import io.hotpair.engine.internal.storage.StorageRepair;
+import io.hotpair.engine.internal.storage.StoredViewFile;
+import io.hotpair.engine.internal.storage.Upkeep;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.NodeSettings;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.session.SessionName;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.streams.NodeHandlers;
+import io.hotpair.transport.streams.NodeTransport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Wires a replica together: its storage, the media driver, the node, the network and the threads.
+ * Everything is added to the replica's resources, which are closed in reverse order, so the order
+ * of the steps matters.
+ */
+public final class ReplicaWiring {
+  private final ReplicaPlan plan;
+  private final ReplicaSettings settings;
+  private final HostProcess process;
+  private final EventLog log;
+  private final FailureLatch failure;
+  private final ReplicaResources resources;
+  private final NodeStorage files;
+  private final ChronicleJournal journal;
+  private final NodeSnapshots snapshots;
+  private final MediaDriverLauncher driver;
+  private final TransportPeerOutput output;
+  private final HostClocks clocks;
+  private final EpochNanoClock epochClock;
+  private final Node node;
+
+  /**
+   * Opens the storage and the media driver, and creates the node. The service is then started, but
+   * has no state yet.
+   *
+   * @param roles receives each installed view on the sequencing thread, or is null.
+   */
+  public ReplicaWiring(
+      ReplicaPlan plan,
+      ReplicaResources resources,
+      FailureLatch failure,
+      BiConsumer<NodeRole, View> roles) {
+    this.plan = plan;
+    this.resources = resources;
+    this.failure = failure;
+    settings = plan.settings();
+    process = plan.threading().process();
+    log = plan.log();
+    files = new StorageRepair(plan).open(resources);
+    journal = files.journal();
+    snapshots = files.snapshots();
+    log.event(
+        "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
+    driver = openDriver();
+    output = new TransportPeerOutput(settings.nodeId, driver::invoke);
+    clocks = new HostClocks(settings.nodeId);
+    epochClock =
+        plan.application().clock() == null
+            ? clocks
+            : new GuardedClock(plan.application().clock(), new IsolatedFaults(log));
+    node = opened(newNode(roles));
+  }
+
+  public Node node() {
+    return node;
+  }
+
+  public MediaDriverLauncher driver() {
+    return driver;
+  }
+
+  public ChronicleJournal journal() {
+    return journal;
+  }
+
+  public EpochNanoClock epochClock() {
+    return epochClock;
+  }
+
+  public InProcessIngress ingress(InProcessAnswers answers) {
+    return node.inProcessIngress(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
+    return node.namedIngress(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  private static long newSessionId() {
+    return ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
+  }
+
+  private MediaDriverLauncher openDriver() {
+    if (process == null) {
+      return opened(plan.profile().driver().apply(settings, failure::onError));
+    }
+    opened(process.listen(failure::onError));
+    return process.driver();
+  }
+
+  private Node newNode(BiConsumer<NodeRole, View> roles) {
+    StageObserver stages = plan.application().stages();
+    return new Node(
+        new NodeSettings(settings.nodeId, plan.profile().protocol(), settings.pipeline),
+        plan.application().service(),
+        new NodePorts(
+            journal,
+            snapshots.transfers(),
+            output,
+            new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
+            new NodeClocks(epochClock, SystemNanoClock.INSTANCE)));
+  }
+
+  /** Restores the node's snapshot, opens the network and starts the threads. */
+  public ReplicaThreads start(PeerAdapter.DivergenceHandler onDivergence) {
+    if (settings.isObserver) {
+      node.observe();
+    }
+    NodeOutputs outputs = new NodeOutputs(plan, files, node, driver::wake);
+    files.restore(node, log);
+    Topology topology = settings.host.topology();
+    NodeDirectory directory = new NodeDirectory(settings.directory, journal);
+    MembershipKeeper keeper = new MembershipKeeper(directory, node);
+    ClusterId cluster = new ClusterId(new OtherClusters(log));
+    NodeAdapters adapters = opened(newAdapters(directory, keeper, cluster, onDivergence));
+    NodeTransport transport = connect(adapters.handlers(), cluster);
+    int nodes = topology.nodeIds().size();
+    NodeCounters counters =
+        openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
+    node.protocol().peers().expect(topology.nodeIds());
+    Upkeep upkeep = new Upkeep(settings, files, node, log);
+    NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep);
+    Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
+    // These three run at close, after the threads have stopped and before the earlier resources are
+    // closed.
+    opened(this::logStop);
+    opened(this::takeLastSnapshot);
+    opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
+    ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
+    threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
+    if (!settings.isObserver) {
+      threads.startLivenessConnections(cluster, node.sharedRole());
+    }
+    startStorageTasks(threads, outputs, directory, keeper, upkeep);
+    Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
+    threads.startIsolated(probe, DiskProbe.IDLE_NS);
+    return threads;
+  }
+
+  /** Writes the file through which the operator's commands find this replica. */
+  public void showToTools() {
+    opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
+  }
+
+  private NodeAdapters newAdapters(
+      NodeDirectory directory,
+      MembershipKeeper keeper,
+      ClusterId cluster,
+      PeerAdapter.DivergenceHandler onDivergence) {
+    StoredViewFile file = StoredViewFile.open(settings.directory);
+    node.keep(new StoredRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
+    return new NodeAdapters(
+        new AdapterSettings(
+            settings.clusterName,
+            settings.host.topology().nodeIds(),
+            settings.heartbeatIntervalNs,
+            plan.profile().registration()),
+        directory.registrationRequest(settings, plan.profile().systemRoot()),
+        new AdapterParts(
+            node,
+            journal,
+            keeper,
+            output,
+            cluster,
+            clocks,
+            SystemNanoClock.INSTANCE,
+            AdapterLog.of(log)),
+        onDivergence);
+  }
+
+  private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {
+    NodeTransport transport =
+        openOnDriver(
+            () ->
+                NodeTransport.launch(
+                    driver.aeron(),
+                    settings.host.topology(),
+                    settings.nodeId,
+                    handlers,
+                    new FrameRejections(new OtherVersions(log.notices())),
+                    cluster,
+                    driver.speakers()));
+    transport.limitAnswers(driver);
+    output.open(transport, node.protocol());
+    node.sharedRole().limitClients(driver::lackForClients);
+    if (!settings.isObserver) {
+      for (ReplicaPlan.Link link : plan.application().links()) {
+        node.linkTo(
+            link.component() + "." + link.stream(),
+            openOnDriver(() -> new LinkSubscriber(link, settings.clusterName, driver.aeron())));
+      }
+    }
+    return transport;
+  }
+
+  /** Starts the background tasks, each on its own thread. */
+  private void startStorageTasks(
+      ReplicaThreads threads,
+      NodeOutputs outputs,
+      NodeDirectory directory,
+      MembershipKeeper keeper,
+      Upkeep upkeep) {
+    threads.repeat(
+        "hotpair-membership",
+        () -> {
+          keeper.flush();
+          directory.forceIfDue();
+          return 0;
+        },
+        ReplicaThreads.UPKEEP_IDLE_NS);
+    threads.repeatIsolated("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
+    snapshots.enableFor(node);
+    threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
+    threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
+    threads.startJournalTasks(journal);
+  }
+
+  /** Opens the file that publishes wait times. If that fails, the node serves without the file. */
+  private LongConsumer waitTimes() {
+    try {
+      return opened(WaitTimes.create(Path.of(driver.directory()), name(), group()))::add;
+    } catch (IOException e) {
+      log.event("notShown", "file", e.getMessage());
+      return ns -> {};
+    }
+  }
+
+  private String name() {
+    return "node-" + settings.nodeId;
+  }
+
+  /**
+   * Returns the label that distinguishes this node's counters when several replicas share a driver.
+   */
+  private String group() {
+    return process == null ? "" : settings.clusterName;
+  }
+
+  private void takeLastSnapshot() {
+    // The service may have called System.exit in the middle of an operation.
+    if (!failure.hasFailed() && !node.replicated().isInDoubt()) {
+      snapshots.takeLast(node);
+    }
+  }
+
+  private void logStop() {
+    String digest = Long.toHexString(node.replicated().digest());
+    log.event("stopped", "applied", node.applied(), "digest", digest);
+  }
+
+  /** Opens a resource through the Aeron client, which other replicas in this process may share. */
+  private <T extends AutoCloseable> T openOnDriver(Supplier<T> opening) {
+    return opened(process == null ? opening.get() : process.call(opening::get));
+  }
+
+  private <T extends AutoCloseable> T opened(T resource) {
+    return resources.add(resource);
+  }
+}

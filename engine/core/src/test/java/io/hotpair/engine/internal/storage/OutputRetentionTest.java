@@ -1,0 +1,128 @@
+package io.hotpair.engine.internal.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentUsage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OutputRetentionTest {
+  private static final long LIMIT = 4 << 20;
+  private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+  private static final long NO_HOLD = Long.MAX_VALUE;
+
+  @TempDir private Path directory;
+  private final UnsafeBuffer record = new UnsafeBuffer(new byte[128 << 10]);
+  private final RecordWriter writer = new RecordWriter();
+  private final Settings settings = Settings.defaults().with(Setting.OUTPUT_LOG_BYTES, LIMIT);
+  private OutputRetention retention;
+  private ChronicleJournal log;
+  private long nowMs = 1_000 * HOUR_MS;
+
+  @BeforeEach
+  void open() {
+    retention = new OutputRetention(settings);
+    log =
+        ChronicleJournal.open(
+            retention.configure(
+                new ChronicleJournal.Context().directory(directory).clusterName("test").nodeId(0)));
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  private void append(int length, long heldFrom) {
+    long position = log.lastSequence() + 1;
+    int total = writer.encode(record, 0, RecordKind.OUTPUT, -1, position, length);
+    writer.stamp(1, position, TimeUnit.MILLISECONDS.toNanos(nowMs)).seal();
+    log.append(record, 0, total);
+    upkeep(heldFrom);
+  }
+
+  private void upkeep(long heldFrom) {
+    log.maintain();
+    if (retention.isDue(log, nowMs)) {
+      retention.run(log, heldFrom, nowMs);
+    }
+  }
+
+  private long bytes() {
+    return log.usage().stream().mapToLong(SegmentUsage::bytes).sum();
+  }
+
+  /** Returns the deleted log files that this process still has mapped or open. */
+  private List<String> deletedButHeld() throws IOException {
+    List<String> held = new ArrayList<>(Files.readAllLines(Path.of("/proc/self/maps")));
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+      for (Path descriptor : descriptors.toList()) {
+        try {
+          held.add(Files.readSymbolicLink(descriptor).toString());
+        } catch (NoSuchFileException e) {
+          // closed since it was listed
+        }
+      }
+    }
+    String prefix = directory.toRealPath().toString();
+    return held.stream().filter(f -> f.contains(prefix) && f.endsWith("(deleted)")).toList();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldStayWithinTheLimitWithTheLongestOutputsAndReleaseDeletedFiles() throws IOException {
+    for (int i = 0; i < 80; i++) {
+      append(64 << 10, NO_HOLD);
+      assertTrue(bytes() <= LIMIT, bytes() + " bytes after output " + log.lastSequence());
+      if (i == 1) {
+        try (JournalCursor subscriber = log.cursor(1)) {
+          assertTrue(subscriber.next());
+        }
+      }
+    }
+    assertTrue(log.firstSequence() > 1);
+    assertTrue(bytes() > LIMIT / 2, "pruned too much: " + log.usage());
+    log.maintain();
+    assertEquals(List.of(), deletedButHeld());
+  }
+
+  @Test
+  void shouldKeepWhatALinkNeedsAndThenCatchUpInOneRun() {
+    for (int i = 0; i < 56; i++) {
+      append(64 << 10, 1);
+    }
+    assertEquals(1, log.firstSequence());
+    assertTrue(bytes() > LIMIT);
+    retention.run(log, NO_HOLD, nowMs);
+    assertTrue(bytes() <= LIMIT, log.usage().toString());
+  }
+
+  @Test
+  void shouldExpireTheOutputsOfAServiceThatHasFew() {
+    for (int hour = 0; hour < 36; hour += 2) {
+      append(64, NO_HOLD);
+      nowMs += 2 * HOUR_MS;
+    }
+    long keptHours = 2 * (log.lastSequence() + 1 - log.firstSequence());
+    assertTrue(keptHours >= 24 && keptHours <= 34, keptHours + " hours: " + log.usage());
+  }
+}
