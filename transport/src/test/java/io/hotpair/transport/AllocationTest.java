@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.message.CatchUpHandler;
@@ -46,7 +47,12 @@ class AllocationTest {
       MediaDriverLauncher driver = group.driver("client");
       ClientTransport client =
           ClientTransport.launch(
-              driver.aeron(), group.topology, "127.0.0.1", counting, group.rejections);
+              driver.aeron(),
+              group.topology,
+              "127.0.0.1",
+              counting,
+              group.rejections,
+              ClusterId.common());
       AnswerPublisher answers = a.openAnswers(client.responseChannel(), client.responseStreamId());
       group.await("answers connect", () -> answers.state() == AnswerPublisher.State.OPEN);
       long allocated = Long.MAX_VALUE;
@@ -92,7 +98,8 @@ class AllocationTest {
     IngressHandler ingress = nodeId == 1 ? counting : new Counting();
     NodeHandlers handlers = new NodeHandlers(counting, counting, counting, ingress);
     MediaDriverLauncher driver = group.driver("node");
-    return NodeTransport.launch(driver.aeron(), group.topology, nodeId, handlers, group.rejections);
+    return new NodeTransport(
+        driver, group.topology, nodeId, handlers, group.rejections, ClusterId.common());
   }
 
   private static final class Counting

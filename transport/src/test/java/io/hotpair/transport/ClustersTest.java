@@ -208,7 +208,7 @@ class ClustersTest {
     Watchdog(Group group, long clusterId) {
       this.clusterId = clusterId;
       transport =
-          WatchdogTransport.launch(
+          new WatchdogTransport(
               group.driver("watchdog").aeron(),
               group.topology,
               this,

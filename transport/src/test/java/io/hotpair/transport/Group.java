@@ -126,7 +126,7 @@ public final class Group implements AutoCloseable {
     if (memory != null) {
       context.baseDirectory(memory).bufferNeed(need);
     }
-    context.driverAdjustment = adjustment;
+    context.driverAdjustment(adjustment);
     MediaDriverLauncher driver = MediaDriverLauncher.launch(context);
     drivers.add(driver);
     return driver;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSamples;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.CatchUpPublisher;
@@ -42,7 +43,8 @@ class LoopbackTest {
       MediaDriverLauncher driver = group.driver("watchdog");
       TestNodeLog log = new TestNodeLog();
       WatchdogTransport watchdog =
-          WatchdogTransport.launch(driver.aeron(), group.topology, log, group.rejections);
+          new WatchdogTransport(
+              driver.aeron(), group.topology, log, group.rejections, ClusterId.common());
       group.onTurn(() -> watchdog.poll(10));
       group.await("a is heard by b", () -> a.beat(77) && b.heard(HEARTBEAT));
       ControlPublisher control = a.transport.control();

@@ -12,6 +12,7 @@ import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.channel.TopologyBuilder;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.streams.AnswerPublisher;
 import io.hotpair.transport.streams.NodeHandlers;
@@ -84,8 +85,12 @@ class RefusalTest {
           assertThrows(
               TransportException.class,
               () ->
-                  WatchdogTransport.launch(
-                      driver.aeron(), topology, new ControlHandler() {}, group.rejections));
+                  new WatchdogTransport(
+                      driver.aeron(),
+                      topology,
+                      new ControlHandler() {},
+                      group.rejections,
+                      ClusterId.common()));
       assertMessage(e, "203.0.113.7", "hotpair.interface");
     }
   }
@@ -100,7 +105,9 @@ class RefusalTest {
       TransportException e =
           assertThrows(
               TransportException.class,
-              () -> NodeTransport.launch(driver.aeron(), topology, 0, none, group.rejections));
+              () ->
+                  new NodeTransport(
+                      driver, topology, 0, none, group.rejections, ClusterId.common()));
       assertMessage(e, "203.0.113.7", "correct the host");
     }
   }
@@ -185,8 +192,12 @@ class RefusalTest {
       try (MediaDriverLauncher external = MediaDriverLauncher.launch(shared)) {
         context.externalDirectory(Path.of(external.directory()));
         try (MediaDriverLauncher user = MediaDriverLauncher.launch(context)) {
-          WatchdogTransport.launch(
-              user.aeron(), group.topology, new ControlHandler() {}, group.rejections);
+          new WatchdogTransport(
+              user.aeron(),
+              group.topology,
+              new ControlHandler() {},
+              group.rejections,
+              ClusterId.common());
         }
       }
       assertTrue(group.errors.isEmpty(), group.errors::toString);

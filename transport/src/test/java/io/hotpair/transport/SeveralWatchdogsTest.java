@@ -3,6 +3,7 @@ package io.hotpair.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.streams.NodeHandlers;
@@ -51,12 +52,13 @@ class SeveralWatchdogsTest {
     Acks second = new Acks();
     try (Group group = new Group(mode, 2);
         NodeTransport node =
-            NodeTransport.launch(
-                group.driver("node").aeron(),
+            new NodeTransport(
+                group.driver("node"),
                 topology(mode, 0),
                 0,
                 new NodeHandlers(new Acks(), null, null, null),
-                rejections);
+                rejections,
+                ClusterId.common());
         WatchdogTransport one = launch(group, mode, 0, first);
         WatchdogTransport other = launch(group, mode, 1, second)) {
       group.onTurn(() -> one.poll(10));
@@ -72,7 +74,11 @@ class SeveralWatchdogsTest {
   }
 
   private WatchdogTransport launch(Group group, Topology.Mode mode, int id, ControlHandler heard) {
-    return WatchdogTransport.launch(
-        group.driver("watchdog").aeron(), topology(mode, id), heard, rejections);
+    return new WatchdogTransport(
+        group.driver("watchdog").aeron(),
+        topology(mode, id),
+        heard,
+        rejections,
+        ClusterId.common());
   }
 }

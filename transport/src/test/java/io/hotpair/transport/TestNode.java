@@ -48,15 +48,7 @@ public final class TestNode
     driver = group.driver("node-" + nodeId);
     NodeHandlers handlers = new NodeHandlers(this, this, this, this);
     transport =
-        NodeTransport.launch(
-            driver.aeron(),
-            group.topology,
-            nodeId,
-            handlers,
-            group.rejections,
-            cluster,
-            driver.speakers());
-    transport.limitAnswers(driver);
+        new NodeTransport(driver, group.topology, nodeId, handlers, group.rejections, cluster);
     group.onTurn(poll);
   }
 

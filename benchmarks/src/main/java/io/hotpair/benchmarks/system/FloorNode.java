@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.streams.NodeHandlers;
 import io.hotpair.transport.streams.NodeTransport;
@@ -61,12 +62,13 @@ public final class FloorNode {
         MediaDriverLauncher driver = host.driver().forOther("floor-" + nodeId, lifetime::fail)) {
       FloorRelay relay = new FloorRelay(nodeId, hops, journal);
       try (NodeTransport transport =
-          NodeTransport.launch(
-              driver.aeron(),
+          new NodeTransport(
+              driver,
               host.topology(),
               nodeId,
               new NodeHandlers(relay, relay, relay, relay),
-              new FrameRejections())) {
+              new FrameRejections(),
+              ClusterId.common())) {
         relay.transport(transport);
         IdleStrategy idle = host.threads().idle().newStrategy(driver);
         boolean isShared = host.threads().isShared();

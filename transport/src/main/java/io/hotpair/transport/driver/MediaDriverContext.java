@@ -9,6 +9,9 @@ import io.hotpair.transport.channel.HostLookup;
 import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.keys.WireKey;
 import io.hotpair.transport.memory.BufferNeed;
+import io.hotpair.transport.memory.ClientCapacity;
+import io.hotpair.transport.memory.SharedMemory;
+import io.hotpair.transport.memory.StreamBudget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +50,7 @@ public final class MediaDriverContext {
   /** Tests replace the host name resolver. */
   HostLookup hostLookup = HostLookup.SYSTEM;
 
-  /** Is applied last to the embedded driver's settings. Tests use it to inject packet loss. */
-  public UnaryOperator<MediaDriver.Context> driverAdjustment = UnaryOperator.identity();
+  UnaryOperator<MediaDriver.Context> driverAdjustment = UnaryOperator.identity();
 
   /** Is applied last to the Aeron client's settings. Tests use it to shorten timeouts. */
   UnaryOperator<Aeron.Context> clientAdjustment = UnaryOperator.identity();
@@ -182,5 +184,22 @@ public final class MediaDriverContext {
   public MediaDriverContext knownClients(Supplier<List<KnownClient>> value) {
     knownClients = value;
     return this;
+  }
+
+  /** Sets a last change to the embedded driver's settings. Tests use it to inject packet loss. */
+  public MediaDriverContext driverAdjustment(UnaryOperator<MediaDriver.Context> value) {
+    driverAdjustment = value;
+    return this;
+  }
+
+  void checkMemory(Path directory) {
+    if (bufferNeed != null) {
+      bufferNeed.check(directory, errorHandler);
+    }
+  }
+
+  /** Returns null if this process serves no clients. */
+  ClientCapacity newCapacity(EpochClock clock, SharedMemory memory, StreamBudget budget) {
+    return clients == 0 ? null : new ClientCapacity(clock, memory, budget, errorHandler);
   }
 }

@@ -1,39 +1,19 @@
 package io.hotpair.transport.driver;
 
 import io.aeron.Aeron;
-import io.aeron.CncFileDescriptor;
-import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.exceptions.AeronException;
 import io.hotpair.transport.TransportException;
-import io.hotpair.transport.channel.DriverSettings;
-import io.hotpair.transport.channel.HostNames;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.keys.KeyRing;
 import io.hotpair.transport.keys.KnownClient;
-import io.hotpair.transport.memory.BufferNeed;
-import io.hotpair.transport.memory.ClientCapacity;
-import io.hotpair.transport.memory.SharedMemory;
 import io.hotpair.transport.memory.StreamBudget;
-import io.hotpair.transport.socket.Gate;
-import io.hotpair.transport.socket.IdleSignals;
-import io.hotpair.transport.socket.ImageAdmission;
 import io.hotpair.transport.socket.ReadySockets;
-import io.hotpair.transport.socket.ReceiveEndpoint;
-import io.hotpair.transport.socket.SendEndpoint;
 import io.hotpair.transport.socket.SocketIdleStrategy;
 import io.hotpair.transport.socket.Speakers;
-import io.hotpair.transport.socket.WatchedReceiveEndpoint;
-import io.hotpair.transport.socket.WatchedSendEndpoint;
 import java.nio.channels.SelectableChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -44,51 +24,36 @@ public final class MediaDriverLauncher implements AutoCloseable {
   private static final int ROW_LIMIT = 16;
   private static final long ROW_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
-  private final DriverDirectory ownDirectory;
-  private final MediaDriver driver;
-  private final Aeron aeron;
+  private final DriverKeys keys;
+
+  /** Null for an external driver. */
+  private final EmbeddedDriver embedded;
+
   private final AgentInvoker driverInvoker;
 
   /** Null unless the driver is embedded and in invoker mode. */
   private final ReadySockets sockets;
 
-  private final AeronClientInvoker client;
+  private final AeronClient client;
   private final boolean isClientInvoked;
-  private final ClientThread clientThread;
 
-  /** Null if this process serves no clients. */
-  private final ClientCapacity room;
-
-  /** Null unless this is the embedded driver of a node or watchdog. */
-  private final StreamBudget budget;
-
-  /** Null for an external driver. */
-  private final DriverKeys keys;
-
-  private MediaDriverLauncher(
-      MediaDriverContext context,
-      DriverDirectory ownDirectory,
-      ReadySockets sockets,
-      MediaDriver driver,
-      Aeron aeron,
-      ExternalDriverLink link,
-      ClientCapacity room,
-      StreamBudget budget,
-      DriverKeys keys) {
-    this.budget = budget;
-    this.keys = keys;
-    this.ownDirectory = ownDirectory;
-    this.sockets = sockets;
-    this.driver = driver;
-    this.aeron = aeron;
-    driverInvoker = driver == null ? null : driver.sharedAgentInvoker();
-    client = new AeronClientInvoker(aeron, context.name, link);
+  private MediaDriverLauncher(MediaDriverContext context) {
+    boolean isEmbedded = context.externalDirectory == null;
     isClientInvoked = context.clientInvoker;
-    this.room = room;
-    if (room != null) {
-      room.open(aeron);
+    try {
+      keys = DriverKeys.open(context);
+      sockets =
+          isEmbedded && context.threadingMode == ThreadingMode.INVOKER ? new ReadySockets() : null;
+      embedded = isEmbedded ? new EmbeddedDriver(context, keys, sockets) : null;
+      driverInvoker = isEmbedded ? embedded.invoker() : null;
+      client = isEmbedded ? embedded.connect(context) : AeronClient.ofExternalDriver(context);
+    } catch (RuntimeException e) {
+      close();
+      if (Thread.currentThread().isInterrupted()) {
+        throw new TransportException("the thread was interrupted while it opened the network", e);
+      }
+      throw e;
     }
-    clientThread = isClientInvoked ? null : ClientThread.start(client, room, context.errorHandler);
   }
 
   /**
@@ -100,62 +65,26 @@ public final class MediaDriverLauncher implements AutoCloseable {
     if (context.errorHandler == null) {
       throw new TransportException("no error handler is set; set MediaDriverContext.errorHandler");
     }
-    if (context.externalDirectory != null) {
-      if (context.keys != null) {
-        throw new TransportException(
-            "an external media driver does not check keys. Use the embedded driver, or no keys");
-      }
-      requireDriverFile(context.externalDirectory);
-      checkMemory(context, context.externalDirectory);
-      String directory = context.externalDirectory.toString();
-      ExternalDriverLink link = new ExternalDriverLink(context.systemClock);
-      ClientCapacity room = roomOf(context, context.systemClock, null, null);
-      Aeron aeron = connect(context, directory, null, link);
-      return new MediaDriverLauncher(context, null, null, null, aeron, link, room, null, null);
+    if (context.externalDirectory != null && context.keys != null) {
+      throw new TransportException(
+          "an external media driver does not check keys. Use the embedded driver, or no keys");
     }
-    DriverDirectory directory = DriverDirectory.claim(context.baseDirectory, context.name);
-    ReadySockets sockets =
-        context.threadingMode == ThreadingMode.INVOKER ? new ReadySockets() : null;
-    MediaDriver driver = null;
-    Aeron aeron = null;
-    DriverKeys keys = null;
-    try {
-      checkMemory(context, directory.path().getParent());
-      keys = DriverKeys.open(context);
-      EpochClock clock = new SteadyEpochClock(context.systemClock.time());
-      int counters = DriverSettings.countersLength(context.clients, directory.path().getParent());
-      SharedMemory memory = new SharedMemory(directory.path());
-      StreamBudget budget = budgetOf(context.bufferNeed, counters, memory);
-      ClientCapacity room = roomOf(context, clock, memory, budget);
-      driver =
-          launchEmbedded(context, directory.path(), sockets, clock, counters, room, budget, keys);
-      if (budget != null) {
-        budget.sample();
-      } else if (context.bufferNeed != null) {
-        memory.claim(context.bufferNeed.bytes());
-      }
-      aeron = connect(context, driver.aeronDirectoryName(), driver.sharedAgentInvoker(), clock);
-      return new MediaDriverLauncher(
-          context, directory, sockets, driver, aeron, null, room, budget, keys);
-    } catch (RuntimeException e) {
-      CloseHelper.quietCloseAll(aeron, driver, keys, sockets, directory);
-      failIfInterrupted(e);
-      throw e;
-    }
+    return new MediaDriverLauncher(context);
   }
 
   /** Returns the Aeron client, which stays open until this launcher is closed. */
   public Aeron aeron() {
-    return aeron;
+    return client.aeron();
   }
 
+  /** Returns null unless this is the embedded driver of a node or watchdog. */
   public StreamBudget budget() {
-    return budget;
+    return embedded == null ? null : embedded.budget();
   }
 
   /** Returns the driver's directory, which contains its counters. */
   public String directory() {
-    return aeron.context().aeronDirectoryName();
+    return aeron().context().aeronDirectoryName();
   }
 
   /**
@@ -195,7 +124,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @return the reason and its remedy, or null if the process can accept a client.
    */
   public String lackForClients() {
-    return room == null ? null : room.lack();
+    return client.lackForClients();
   }
 
   /**
@@ -203,7 +132,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * keys.
    */
   public KeyRing keys() {
-    return keys == null ? null : keys.ring();
+    return keys.ring();
   }
 
   /**
@@ -211,17 +140,15 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * keys.
    */
   public Speakers speakers() {
-    return keys == null ? null : keys.speakers();
+    return keys.speakers();
   }
 
   /**
-   * Returns live counts of the datagrams that the embedded driver's sockets have rejected.
-   * Thread-safe.
-   *
-   * @return the counts, or null for an external driver, which does not validate datagrams.
+   * Returns live counts of the datagrams that the embedded driver's sockets have rejected. An
+   * external driver does not validate datagrams. Thread-safe.
    */
   public FrameRejections rejectedDatagrams() {
-    return keys == null ? null : keys.rejectedDatagrams();
+    return keys.rejectedDatagrams();
   }
 
   /**
@@ -239,7 +166,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @return the problem and its remedy, or null if there has been no such sender recently.
    */
   public String unheard() {
-    return keys == null ? null : keys.unheard();
+    return keys.unheard();
   }
 
   /**
@@ -357,162 +284,6 @@ public final class MediaDriverLauncher implements AutoCloseable {
   /** Closes the Aeron client. Also closes an embedded driver and deletes its directory. */
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(clientThread, aeron, driver, keys, sockets, ownDirectory);
-  }
-
-  private static void checkMemory(MediaDriverContext context, Path directory) {
-    if (context.bufferNeed != null) {
-      context.bufferNeed.check(directory, context.errorHandler);
-    }
-  }
-
-  /**
-   * Fails fast if the external driver was never started. Connecting would otherwise wait for the
-   * driver.
-   */
-  private static void requireDriverFile(Path directory) {
-    Path file = directory.resolve(CncFileDescriptor.CNC_FILE);
-    if (!Files.exists(file)) {
-      throw new TransportException(
-          "no media driver runs in "
-              + directory
-              + " (there is no "
-              + CncFileDescriptor.CNC_FILE
-              + "); start it, correct the directory, or use the embedded driver");
-    }
-  }
-
-  private static MediaDriver launchEmbedded(
-      MediaDriverContext context,
-      Path directory,
-      ReadySockets sockets,
-      EpochClock clock,
-      int countersLength,
-      ClientCapacity room,
-      StreamBudget budget,
-      DriverKeys keys) {
-    ImageAdmission images = budget == null ? null : new ImageAdmission(budget);
-    Gate senders = keys.newGate();
-    Gate receivers = keys.newGate();
-    Speakers speakers = keys.speakers();
-    MediaDriver.Context driverContext =
-        DriverSettings.apply(new MediaDriver.Context())
-            .aeronDirectoryName(directory.toString())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
-            .warnIfDirectoryExists(false)
-            .epochClock(clock)
-            .counterValuesBufferLength(countersLength)
-            .congestControlSupplier(images)
-            .errorHandler(error -> report(context.errorHandler, error))
-            .nameResolver(
-                new HostNames(
-                    context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler))
-            .threadingMode(context.threadingMode)
-            .conductorIdleStrategy(context.idleStrategy.get())
-            .senderIdleStrategy(context.idleStrategy.get())
-            .receiverIdleStrategy(context.idleStrategy.get())
-            .sharedIdleStrategy(context.idleStrategy.get())
-            .sharedNetworkIdleStrategy(context.idleStrategy.get())
-            // By default, Aeron starts an extra thread even in invoker mode.
-            .asyncExecutorEnabled(context.threadingMode == ThreadingMode.DEDICATED);
-    if (sockets == null) {
-      driverContext
-          .receiveChannelEndpointSupplier(
-              (channel, dispatcher, status, driver) ->
-                  new ReceiveEndpoint(
-                      channel, dispatcher, status, driver, room, images, receivers, speakers))
-          .sendChannelEndpointSupplier(
-              (channel, status, driver) -> new SendEndpoint(channel, status, driver, senders));
-    } else {
-      driverContext
-          .receiveChannelEndpointSupplier(
-              (channel, dispatcher, status, driver) ->
-                  new WatchedReceiveEndpoint(
-                      channel,
-                      dispatcher,
-                      status,
-                      driver,
-                      room,
-                      images,
-                      receivers,
-                      speakers,
-                      sockets))
-          .sendChannelEndpointSupplier(
-              (channel, status, driver) ->
-                  new WatchedSendEndpoint(channel, status, driver, senders, sockets));
-    }
-    try {
-      return MediaDriver.launch(
-          IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
-    } catch (Exception e) { // Aeron throws checked exceptions without declaring them
-      throw new TransportException(
-          "cannot start the media driver in "
-              + directory
-              + ": "
-              + e.getMessage()
-              + "; check that the directory can be written and has room",
-          e);
-    }
-  }
-
-  private static StreamBudget budgetOf(BufferNeed need, int countersLength, SharedMemory memory) {
-    BufferNeed.Reserves reserves = need == null ? null : need.reserves(countersLength);
-    return reserves == null ? null : new StreamBudget(reserves, memory, System::nanoTime);
-  }
-
-  private static ClientCapacity roomOf(
-      MediaDriverContext context, EpochClock clock, SharedMemory memory, StreamBudget budget) {
-    return context.clients == 0
-        ? null
-        : new ClientCapacity(clock, memory, budget, context.errorHandler);
-  }
-
-  /**
-   * Forwards an error from the driver or the Aeron client. An exception from outside Aeron affects
-   * only one stream, and is reported as such. JVM errors, such as running out of memory, affect the
-   * whole process and are forwarded unchanged.
-   */
-  private static void report(ErrorHandler handler, Throwable error) {
-    boolean isOfStream =
-        error instanceof Exception cause
-            && !(cause instanceof AeronException)
-            && !(cause instanceof AgentTerminationException);
-    if (isOfStream) {
-      handler.onError(new StreamTrouble((Exception) error));
-    } else if (!HostNames.isRepetition(error)) {
-      handler.onError(error);
-    }
-  }
-
-  private static Aeron connect(
-      MediaDriverContext context, String directory, AgentInvoker driverInvoker, EpochClock clock) {
-    Aeron.Context clientContext =
-        DriverSettings.apply(new Aeron.Context(), context.externalDirectory == null)
-            .aeronDirectoryName(directory)
-            .clientName(context.name)
-            .epochClock(clock)
-            .errorHandler(error -> report(context.errorHandler, error))
-            .subscriberErrorHandler(context.errorHandler)
-            .useConductorAgentInvoker(true)
-            .driverAgentInvoker(driverInvoker);
-    try {
-      return Aeron.connect(context.clientAdjustment.apply(clientContext));
-    } catch (Exception e) {
-      failIfInterrupted(e);
-      throw new TransportException(
-          "no media driver answers in "
-              + directory
-              + ": "
-              + e.getMessage()
-              + "; start it, or use the embedded one",
-          e);
-    }
-  }
-
-  private static void failIfInterrupted(Exception cause) {
-    if (Thread.currentThread().isInterrupted()) {
-      throw new TransportException("the thread was interrupted while it opened the network", cause);
-    }
+    CloseHelper.quietCloseAll(client, embedded, keys, sockets);
   }
 }

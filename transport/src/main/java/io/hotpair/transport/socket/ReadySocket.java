@@ -17,6 +17,7 @@ final class ReadySocket {
   /**
    * Creates the state for one socket.
    *
+   * @param sockets null if the driver has its own threads. The socket then always counts as ready.
    * @param isQuiet true if the socket's datagrams are never urgent.
    */
   ReadySocket(ReadySockets sockets, boolean isQuiet) {
@@ -26,6 +27,9 @@ final class ReadySocket {
 
   /** Registers the socket with the selectors after the driver has opened it. */
   void onOpen(DatagramChannel channel) {
+    if (sockets == null) {
+      return;
+    }
     port = channel.socket().getLocalPort();
     urgentKey = sockets.watchUrgent(channel, this);
     quietKey = sockets.watchQuiet(channel, this);
@@ -81,6 +85,6 @@ final class ReadySocket {
   }
 
   boolean isReady() {
-    return isReady;
+    return isReady || sockets == null;
   }
 }

@@ -37,23 +37,27 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>With or without keys, the driver gets only datagrams that pass {@link DatagramCheck} and fit
  * their {@link InboundStream}. All other datagrams are counted and dropped.
  */
-public class ReceiveEndpoint extends ReceiveChannelEndpoint {
+public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private static final int MAX_BATCH = 64;
   private static final long HINT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Null if the number of clients is not limited. */
-  private final ClientCapacity room;
-
-  /** Null unless this process is a node or watchdog. */
-  private final ImageAdmission images;
+  /**
+   * Decides which datagrams and streams a driver accepts.
+   *
+   * @param speakers null unless clients have their own keys.
+   * @param room null if the number of clients is not limited.
+   * @param images null unless this process is a node or watchdog.
+   */
+  public record Policy(Gate gate, Speakers speakers, ClientCapacity room, ImageAdmission images) {}
 
   private final Gate gate;
+  private final Speakers speakers;
+  private final ClientCapacity room;
+  private final ImageAdmission images;
+  private final ReadySocket socket;
 
   /** Null without keys. */
   private final PendingStreams pendingStreams;
-
-  /** Null unless clients have their own keys. */
-  private final Speakers speakers;
 
   private final IdleSignals signals;
   private final InboundStreams streams;
@@ -81,19 +85,30 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint {
       DataPacketDispatcher dispatcher,
       AtomicCounter status,
       MediaDriver.Context context,
-      ClientCapacity room,
-      ImageAdmission images,
-      Gate gate,
-      Speakers speakers) {
+      Policy policy,
+      ReadySockets sockets) {
     super(channel, dispatcher, status, context);
-    this.room = room;
-    this.images = images;
-    this.gate = gate;
+    gate = policy.gate();
+    speakers = policy.speakers();
+    room = policy.room();
+    images = policy.images();
+    socket = new ReadySocket(sockets, false);
     signals = new IdleSignals(context.receiverCachedNanoClock());
-    this.speakers = speakers;
     pendingStreams = gate.hasKeys() ? new PendingStreams() : null;
     streams = new InboundStreams(context.receiverCachedNanoClock());
     overruns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
+  }
+
+  @Override
+  public void openDatagramChannel(AtomicCounter status) {
+    super.openDatagramChannel(status);
+    socket.onOpen(receiveDatagramChannel());
+  }
+
+  @Override
+  public void close() {
+    socket.onClose();
+    super.close();
   }
 
   @Override
@@ -106,6 +121,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public InetSocketAddress receive(ByteBuffer buffer) {
+    return socket.isReady() ? socket.onRead(receiveForDriver(buffer)) : null;
+  }
+
+  private InetSocketAddress receiveForDriver(ByteBuffer buffer) {
     datagram = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {

@@ -26,7 +26,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * A media driver's socket for outbound streams. With keys, it signs outgoing datagrams and responds
  * to the liveness challenges of receivers.
  */
-public class SendEndpoint extends SendChannelEndpoint {
+public final class SendEndpoint extends SendChannelEndpoint {
   private static final int MAX_BATCH = 64;
 
   /**
@@ -36,6 +36,7 @@ public class SendEndpoint extends SendChannelEndpoint {
   private static final int REPORTS_OF_STREAM = 2;
 
   private final Gate gate;
+  private final ReadySocket socket;
 
   /** The client that this socket sends to, if that client has its own key. Otherwise null. */
   private final String clientName;
@@ -64,13 +65,31 @@ public class SendEndpoint extends SendChannelEndpoint {
   private boolean isReadingBatch;
 
   public SendEndpoint(
-      UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
+      UdpChannel channel,
+      AtomicCounter status,
+      MediaDriver.Context context,
+      Gate gate,
+      ReadySockets sockets) {
     super(channel, status, context);
     this.gate = gate;
+    // Status messages are never urgent, because a sender may run a whole window ahead of them.
+    socket = new ReadySocket(sockets, true);
     clock = context.senderCachedNanoClock();
     signals = new IdleSignals(clock);
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
     destinations = new NamedDestinations(context.nameResolver(), this::resolutionChange);
+  }
+
+  @Override
+  public void openDatagramChannel(AtomicCounter status) {
+    super.openDatagramChannel(status);
+    socket.onOpen(receiveDatagramChannel());
+  }
+
+  @Override
+  public void close() {
+    socket.onClose();
+    super.close();
   }
 
   @Override
@@ -139,6 +158,10 @@ public class SendEndpoint extends SendChannelEndpoint {
    */
   @Override
   public InetSocketAddress receive(ByteBuffer buffer) {
+    return socket.isReady() ? socket.onRead(receiveForDriver(buffer)) : null;
+  }
+
+  private InetSocketAddress receiveForDriver(ByteBuffer buffer) {
     report = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {

@@ -34,28 +34,31 @@ public final class ClientTransport implements AutoCloseable {
       Aeron aeron,
       Topology topology,
       String responseHost,
-      AnswerHandler handler,
-      FrameRejections rejections,
+      AnswerAdapter adapter,
       ClusterId cluster,
-      boolean isOffering,
-      Opener opener) {
-    this.opener = opener;
+      boolean isOffering) {
+    opener = new Opener(aeron);
     this.cluster = cluster;
     channels = new Channels(topology);
-    adapter = new AnswerAdapter(handler, rejections, cluster);
-    Subscription subscription =
-        opener.subscription(
-            channels.answerSubscription(responseHost, aeron.nextCorrelationId()),
-            adapter.reassembly());
-    answers = new SubscriptionGroup(subscription);
-    responseStreamId = subscription.streamId();
-    responseChannel =
-        topology.mode() == Topology.Mode.IPC
-            ? "aeron:ipc"
-            : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
-    ChannelSpec spec = channels.ingressPublication();
-    ingressSpec = isOffering ? spec : spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH);
-    ingress = new IngressPublisher(opener.publication(ingressSpec), cluster);
+    this.adapter = adapter;
+    try {
+      Subscription subscription =
+          opener.subscription(
+              channels.answerSubscription(responseHost, aeron.nextCorrelationId()),
+              adapter.reassembly());
+      answers = new SubscriptionGroup(subscription);
+      responseStreamId = subscription.streamId();
+      responseChannel =
+          topology.mode() == Topology.Mode.IPC
+              ? "aeron:ipc"
+              : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
+      ChannelSpec spec = channels.ingressPublication();
+      ingressSpec = isOffering ? spec : spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH);
+      ingress = new IngressPublisher(opener.publication(ingressSpec), cluster);
+    } catch (RuntimeException e) {
+      opener.closeAll();
+      throw e;
+    }
   }
 
   /**
@@ -69,24 +72,6 @@ public final class ClientTransport implements AutoCloseable {
       ingress.close();
       ingress = new IngressPublisher(opener.publication(ingressSpec.carrying(length)), cluster);
     }
-  }
-
-  /**
-   * Opens a client's streams to a cluster whose nodes were launched without a cluster id. Blocks
-   * briefly.
-   *
-   * @param responseHost a local address to which the nodes can send answers.
-   * @param rejections counts the invalid frames.
-   * @throws TransportException if a channel cannot be opened. The message names the channel and the
-   *     remedy.
-   */
-  public static ClientTransport launch(
-      Aeron aeron,
-      Topology topology,
-      String responseHost,
-      AnswerHandler handler,
-      FrameRejections rejections) {
-    return launch(aeron, topology, responseHost, handler, rejections, ClusterId.common());
   }
 
   /**
@@ -106,7 +91,8 @@ public final class ClientTransport implements AutoCloseable {
       AnswerHandler handler,
       FrameRejections rejections,
       ClusterId cluster) {
-    return launch(aeron, topology, responseHost, handler, rejections, cluster, true);
+    AnswerAdapter adapter = new AnswerAdapter(handler, rejections, cluster);
+    return new ClientTransport(aeron, topology, responseHost, adapter, cluster, true);
   }
 
   /**
@@ -127,25 +113,8 @@ public final class ClientTransport implements AutoCloseable {
       AnswerHandler handler,
       FrameRejections rejections,
       ClusterId cluster) {
-    return launch(aeron, topology, responseHost, handler, rejections, cluster, false);
-  }
-
-  private static ClientTransport launch(
-      Aeron aeron,
-      Topology topology,
-      String responseHost,
-      AnswerHandler handler,
-      FrameRejections rejections,
-      ClusterId cluster,
-      boolean isOffering) {
-    Opener opener = new Opener(aeron);
-    try {
-      return new ClientTransport(
-          aeron, topology, responseHost, handler, rejections, cluster, isOffering, opener);
-    } catch (RuntimeException e) {
-      opener.closeAll();
-      throw e;
-    }
+    AnswerAdapter adapter = new AnswerAdapter(handler, rejections, cluster);
+    return new ClientTransport(aeron, topology, responseHost, adapter, cluster, false);
   }
 
   /** Returns the publisher that sends to all nodes. */

@@ -1,6 +1,7 @@
 package io.hotpair.transport.streams;
 
 import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
@@ -17,7 +18,6 @@ import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.RecordAdapter;
 import io.hotpair.transport.message.RecordPublisher;
-import io.hotpair.transport.socket.Speakers;
 
 /**
  * Owns the publications and subscriptions of a node. The streams for both the primary and the
@@ -49,75 +49,8 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   private final SubscriptionGroup catchUpFeeds;
   private final IngressSubscription ingress;
 
-  /** Null unless {@link #limitAnswers} has found one. */
-  private volatile StreamBudget budget;
-
-  private NodeTransport(
-      Aeron aeron,
-      Topology topology,
-      int nodeId,
-      NodeHandlers handlers,
-      FrameRejections rejections,
-      ClusterId cluster,
-      Speakers speakers,
-      Opener opener) {
-    this.aeron = aeron;
-    this.cluster = cluster;
-    this.nodeId = nodeId;
-    ingressPort = topology.ingressPort(nodeId);
-    peerPorts = topology.peerPorts(nodeId);
-    observerPorts = topology.observerPorts(nodeId);
-    this.opener = opener;
-    channels = new Channels(topology);
-    controlAdapter = new ControlAdapter(handlers.control(), rejections, cluster);
-    recordAdapter = new RecordAdapter(handlers.records(), rejections, cluster);
-    catchUpAdapter = new CatchUpAdapter(handlers.catchUp(), rejections, cluster);
-    ingressAdapter = new IngressAdapter(handlers.ingress(), rejections, cluster, speakers);
-    controlFeeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, nodeId));
-    recordFeeds =
-        opener.subscriptions(
-            channels.subscriptions(StreamKind.RECORDS, nodeId), recordAdapter.reassembly());
-    catchUpFeeds =
-        opener.subscriptions(
-            channels.subscriptions(StreamKind.CATCH_UP, nodeId), catchUpAdapter.reassembly());
-    ChannelSpec clients = channels.ingressSubscription(nodeId);
-    ingress =
-        new IngressSubscription(
-            aeron,
-            clients,
-            ingressAdapter.reassembly(),
-            opener.subscription(clients, ingressAdapter.reassembly()));
-    control =
-        new ControlPublisher(
-            opener.publication(channels.publication(StreamKind.CONTROL, nodeId)), cluster);
-    acks =
-        new ControlPublisher(
-            opener.publication(channels.publication(StreamKind.CONTROL, nodeId)), cluster);
-    records =
-        new RecordPublisher(
-            opener.publication(channels.publication(StreamKind.RECORDS, nodeId)), cluster);
-    catchUps =
-        new CatchUpPublisher(
-            opener.publication(channels.publication(StreamKind.CATCH_UP, nodeId)), cluster);
-  }
-
-  /**
-   * Opens a node's streams, in a cluster whose processes are all launched without a cluster id.
-   * Peers connect whenever they start.
-   *
-   * @param nodeId this node's id, which must be in the topology.
-   * @param rejections counts the invalid frames.
-   * @throws TransportException if a channel cannot be opened. The message names the channel and the
-   *     remedy.
-   */
-  public static NodeTransport launch(
-      Aeron aeron,
-      Topology topology,
-      int nodeId,
-      NodeHandlers handlers,
-      FrameRejections rejections) {
-    return launch(aeron, topology, nodeId, handlers, rejections, ClusterId.common());
-  }
+  /** Makes answer streams wait for shared memory. Null if the driver has no budget. */
+  private final StreamBudget budget;
 
   /**
    * Opens a node's streams. Peers connect whenever they start.
@@ -129,45 +62,54 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    * @throws TransportException if a channel cannot be opened. The message names the channel and the
    *     remedy.
    */
-  public static NodeTransport launch(
-      Aeron aeron,
+  public NodeTransport(
+      MediaDriverLauncher driver,
       Topology topology,
       int nodeId,
       NodeHandlers handlers,
       FrameRejections rejections,
       ClusterId cluster) {
-    return launch(aeron, topology, nodeId, handlers, rejections, cluster, null);
-  }
-
-  /**
-   * Opens a node's streams, in a cluster whose clients may have their own keys. Peers connect
-   * whenever they start.
-   *
-   * @param nodeId this node's id, which must be in the topology.
-   * @param rejections counts the invalid frames.
-   * @param cluster the node's cluster id. Until the id is known, the node receives only the
-   *     messages needed to learn it, such as Welcome.
-   * @param speakers the result of {@link MediaDriverLauncher#speakers} for the node's driver.
-   * @throws TransportException if a channel cannot be opened. The message names the channel and the
-   *     remedy.
-   */
-  public static NodeTransport launch(
-      Aeron aeron,
-      Topology topology,
-      int nodeId,
-      NodeHandlers handlers,
-      FrameRejections rejections,
-      ClusterId cluster,
-      Speakers speakers) {
     topology.requireNode(nodeId);
-    Opener opener = new Opener(aeron);
+    aeron = driver.aeron();
+    budget = driver.budget();
+    this.cluster = cluster;
+    this.nodeId = nodeId;
+    ingressPort = topology.ingressPort(nodeId);
+    peerPorts = topology.peerPorts(nodeId);
+    observerPorts = topology.observerPorts(nodeId);
+    opener = new Opener(aeron);
+    channels = new Channels(topology);
+    controlAdapter = new ControlAdapter(handlers.control(), rejections, cluster);
+    recordAdapter = new RecordAdapter(handlers.records(), rejections, cluster);
+    catchUpAdapter = new CatchUpAdapter(handlers.catchUp(), rejections, cluster);
+    ingressAdapter = new IngressAdapter(handlers.ingress(), rejections, cluster, driver.speakers());
     try {
-      return new NodeTransport(
-          aeron, topology, nodeId, handlers, rejections, cluster, speakers, opener);
+      controlFeeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, nodeId));
+      recordFeeds =
+          opener.subscriptions(
+              channels.subscriptions(StreamKind.RECORDS, nodeId), recordAdapter.reassembly());
+      catchUpFeeds =
+          opener.subscriptions(
+              channels.subscriptions(StreamKind.CATCH_UP, nodeId), catchUpAdapter.reassembly());
+      ChannelSpec clients = channels.ingressSubscription(nodeId);
+      ingress =
+          new IngressSubscription(
+              aeron,
+              clients,
+              ingressAdapter.reassembly(),
+              opener.subscription(clients, ingressAdapter.reassembly()));
+      control = new ControlPublisher(publication(StreamKind.CONTROL), cluster);
+      acks = new ControlPublisher(publication(StreamKind.CONTROL), cluster);
+      records = new RecordPublisher(publication(StreamKind.RECORDS), cluster);
+      catchUps = new CatchUpPublisher(publication(StreamKind.CATCH_UP), cluster);
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;
     }
+  }
+
+  private ExclusivePublication publication(StreamKind kind) {
+    return opener.publication(channels.publication(kind, nodeId));
   }
 
   /** Returns the publisher for control messages. */
@@ -195,11 +137,6 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   @Override
   public CatchUpPublisher catchUps() {
     return catchUps;
-  }
-
-  /** Makes later answer streams wait until the node's driver has shared memory for them. */
-  public void limitAnswers(MediaDriverLauncher driver) {
-    budget = driver.budget();
   }
 
   /**

@@ -18,36 +18,6 @@ public final class WatchdogTransport implements AutoCloseable {
   private final ControlPublisher control;
   private final int[] ports;
 
-  private WatchdogTransport(
-      Topology topology,
-      ControlHandler handler,
-      FrameRejections rejections,
-      ClusterId cluster,
-      Opener opener) {
-    this.opener = opener;
-    Channels channels = new Channels(topology);
-    int self = Topology.WATCHDOG_ID;
-    ports = topology.peerPorts(self);
-    adapter = new ControlAdapter(handler, rejections, cluster);
-    feeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, self));
-    control =
-        new ControlPublisher(
-            opener.publication(channels.publication(StreamKind.CONTROL, self)), cluster);
-  }
-
-  /**
-   * Opens a watchdog's streams, for nodes that are launched without a cluster id. Nodes connect
-   * whenever they start.
-   *
-   * @param rejections counts the invalid frames.
-   * @throws io.hotpair.transport.TransportException if a channel cannot be opened. The message
-   *     names the channel and the remedy.
-   */
-  public static WatchdogTransport launch(
-      Aeron aeron, Topology topology, ControlHandler handler, FrameRejections rejections) {
-    return launch(aeron, topology, handler, rejections, ClusterId.common());
-  }
-
   /**
    * Opens a watchdog's streams. Nodes connect whenever they start.
    *
@@ -56,15 +26,22 @@ public final class WatchdogTransport implements AutoCloseable {
    * @throws io.hotpair.transport.TransportException if a channel cannot be opened. The message
    *     names the channel and the remedy.
    */
-  public static WatchdogTransport launch(
+  public WatchdogTransport(
       Aeron aeron,
       Topology topology,
       ControlHandler handler,
       FrameRejections rejections,
       ClusterId cluster) {
-    Opener opener = new Opener(aeron);
+    opener = new Opener(aeron);
+    Channels channels = new Channels(topology);
+    int self = Topology.WATCHDOG_ID;
+    ports = topology.peerPorts(self);
+    adapter = new ControlAdapter(handler, rejections, cluster);
     try {
-      return new WatchdogTransport(topology, handler, rejections, cluster, opener);
+      feeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, self));
+      control =
+          new ControlPublisher(
+              opener.publication(channels.publication(StreamKind.CONTROL, self)), cluster);
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;

@@ -72,9 +72,9 @@ class ClockStepTest {
   @Test
   void shouldKeepRunningWithTheEmbeddedDriver() {
     MediaDriverContext context = context();
-    context.driverAdjustment =
+    context.driverAdjustment(
         driver ->
-            driver.epochClock(driver.epochClock() == null ? systemClock : driver.epochClock());
+            driver.epochClock(driver.epochClock() == null ? systemClock : driver.epochClock()));
     context.clientAdjustment =
         client ->
             client.epochClock(client.epochClock() == null ? systemClock : client.epochClock());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.driver.ThreadingMode;
 import io.hotpair.transport.Group;
 import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.streams.NodeHandlers;
@@ -50,8 +51,7 @@ class MovedHostTest {
             new InetAddress[] {
               InetAddress.getByAddress(host, new byte[] {127, 0, 0, (byte) lastNumber.get()})
             };
-    context.driverAdjustment =
-        driver -> driver.nanoClock(() -> System.nanoTime() + skippedNs.get());
+    context.driverAdjustment(driver -> driver.nanoClock(() -> System.nanoTime() + skippedNs.get()));
     return MediaDriverLauncher.launch(context);
   }
 
@@ -60,12 +60,13 @@ class MovedHostTest {
     FrameRejections rejections = new FrameRejections();
     try (MediaDriverLauncher driver = driver("a");
         NodeTransport a =
-            NodeTransport.launch(
-                driver.aeron(),
+            new NodeTransport(
+                driver,
                 topology(HOST),
                 0,
                 new NodeHandlers(null, null, null, null),
-                rejections)) {
+                rejections,
+                ClusterId.common())) {
       hearAt("127.0.0.1", driver, a);
       lastNumber.set(7);
       skippedNs.addAndGet(SILENCE_NS);
@@ -87,8 +88,13 @@ class MovedHostTest {
     NodeHandlers handlers = new NodeHandlers(handler, null, null, null);
     try (MediaDriverLauncher otherDriver = driver("b");
         NodeTransport b =
-            NodeTransport.launch(
-                otherDriver.aeron(), topology(address), 1, handlers, new FrameRejections())) {
+            new NodeTransport(
+                otherDriver,
+                topology(address),
+                1,
+                handlers,
+                new FrameRejections(),
+                ClusterId.common())) {
       long startNs = System.nanoTime();
       for (int turn = 0; heard.get() == 0; turn++) {
         driver.invokeInARow();

@@ -18,6 +18,7 @@ import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.keys.WireKey;
@@ -257,8 +258,12 @@ class BufferNeedTest {
       TestNode node = new TestNode(group, 0);
       TestNode peer = new TestNode(group, 1);
       MediaDriverLauncher watchdog = group.driver("watchdog");
-      WatchdogTransport.launch(
-          watchdog.aeron(), group.topology, new ControlHandler() {}, group.rejections);
+      new WatchdogTransport(
+          watchdog.aeron(),
+          group.topology,
+          new ControlHandler() {},
+          group.rejections,
+          ClusterId.common());
       TestClient client = new TestClient(group);
       int stream = client.transport.responseStreamId();
       String channel = client.transport.responseChannel();

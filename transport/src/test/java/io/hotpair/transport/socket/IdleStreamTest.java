@@ -130,7 +130,7 @@ class IdleStreamTest {
             .name(name)
             .threadingMode(ThreadingMode.INVOKER)
             .errorHandler(Throwable::printStackTrace);
-    context.driverAdjustment =
+    context.driverAdjustment(
         driver -> {
           if (isPlain) {
             driver
@@ -138,7 +138,7 @@ class IdleStreamTest {
                 .receiveChannelEndpointSupplier(new DefaultReceiveChannelEndpointSupplier());
           }
           return driver.nanoClock(() -> nowNs);
-        };
+        });
     return MediaDriverLauncher.launch(context);
   }
 

@@ -88,7 +88,7 @@ class MalformedStreamTest {
             .keys(isSigned ? () -> List.of(KEY) : null)
             .errorHandler(error -> group.errors.add(error.toString()));
     // This test's sender sends no heartbeats.
-    context.driverAdjustment = driver -> driver.imageLivenessTimeoutNs(TimeUnit.HOURS.toNanos(1));
+    context.driverAdjustment(driver -> driver.imageLivenessTimeoutNs(TimeUnit.HOURS.toNanos(1)));
     return MediaDriverLauncher.launch(context);
   }
 

@@ -175,8 +175,8 @@ class TwoPairsTest implements AnswerListener {
       cluster.set(clusterId);
       CatchUpHandler noCatchUp = (a, b, c, d, buffer, offset, length) -> true;
       transport =
-          NodeTransport.launch(
-              driver.aeron(),
+          new NodeTransport(
+              driver,
               Host.of(settings).topology(),
               0,
               new NodeHandlers(

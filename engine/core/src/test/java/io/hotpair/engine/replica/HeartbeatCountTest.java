@@ -60,7 +60,7 @@ class HeartbeatCountTest implements ControlHandler {
             new PairHarness(directory, "multicast", 2, TallyService::new).startAll();
         MediaDriverLauncher driver = MediaDriverLauncher.launch(context);
         WatchdogTransport listener =
-            WatchdogTransport.launch(
+            new WatchdogTransport(
                 driver.aeron(),
                 Host.of(pair.settings(0)).topology(),
                 this,

@@ -111,7 +111,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
             clocks,
             SystemNanoClock.INSTANCE);
     transport =
-        WatchdogTransport.launch(
+        new WatchdogTransport(
             driver.aeron(),
             topology,
             inbox,

@@ -235,15 +235,13 @@ public final class ReplicaWiring {
     NodeTransport transport =
         openOnDriver(
             () ->
-                NodeTransport.launch(
-                    driver.aeron(),
+                new NodeTransport(
+                    driver,
                     settings.host.topology(),
                     settings.nodeId,
                     handlers,
                     new FrameRejections(new OtherVersions(log.notices())),
-                    cluster,
-                    driver.speakers()));
-    transport.limitAnswers(driver);
+                    cluster));
     output.open(transport, node.protocol());
     node.sharedRole().limitClients(driver::lackForClients);
     if (!settings.isObserver) {

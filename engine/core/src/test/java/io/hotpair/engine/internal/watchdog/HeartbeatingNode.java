@@ -1,12 +1,12 @@
 package io.hotpair.engine.internal.watchdog;
 
-import io.aeron.Aeron;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.message.CatchUpHandler;
@@ -34,7 +34,8 @@ final class HeartbeatingNode implements ControlHandler, AutoCloseable {
   /** The applied position reported in the next heartbeats. */
   long applied;
 
-  HeartbeatingNode(Aeron aeron, Topology topology, long clusterId, int id, long incarnation) {
+  HeartbeatingNode(
+      MediaDriverLauncher driver, Topology topology, long clusterId, int id, long incarnation) {
     ClusterId cluster = new ClusterId((other, source) -> {});
     cluster.set(clusterId);
     this.id = id;
@@ -45,7 +46,7 @@ final class HeartbeatingNode implements ControlHandler, AutoCloseable {
             unused(RecordHandler.class),
             unused(CatchUpHandler.class),
             unused(IngressHandler.class));
-    transport = NodeTransport.launch(aeron, topology, id, handlers, new FrameRejections(), cluster);
+    transport = new NodeTransport(driver, topology, id, handlers, new FrameRejections(), cluster);
   }
 
   private static <T> T unused(Class<T> type) {

@@ -71,7 +71,7 @@ class WatchdogBacklogTest {
 
   private static HeartbeatingNode startNode(MediaDriverLauncher driver, WatchdogRig rig, int id) {
     return new HeartbeatingNode(
-        driver.aeron(), Host.of(SETTINGS).topology(), rig.watchdog.clusterId(), id, 5 + id);
+        driver, Host.of(SETTINGS).topology(), rig.watchdog.clusterId(), id, 5 + id);
   }
 
   /** Waits until the next duty cycle will update the counters, which happens once a millisecond. */

@@ -58,8 +58,7 @@ class WatchdogTest {
 
   private HeartbeatingNode startNode(int id, long incarnation) {
     HeartbeatingNode node =
-        new HeartbeatingNode(
-            rig.driver.aeron(), TOPOLOGY, rig.watchdog.clusterId(), id, incarnation);
+        new HeartbeatingNode(rig.driver, TOPOLOGY, rig.watchdog.clusterId(), id, incarnation);
     nodes.add(node);
     return node;
   }

@@ -1,0 +1,177 @@
+package io.hotpair.transport.driver;
+
+import io.aeron.Aeron;
+import io.aeron.CncFileDescriptor;
+import io.aeron.Counter;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.memory.ClientCapacity;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * Connects an Aeron client, and runs its duty cycle for as long as its driver is alive.
+ *
+ * <p>A client that has lost its driver closes itself in its next duty cycle. That would unmap
+ * counters and buffers that other threads are still writing, and crash the process with SIGSEGV.
+ * This class therefore stops invoking the client. The memory stays mapped until the client is
+ * closed, after those threads have ended.
+ */
+final class AeronClient implements Agent, AutoCloseable {
+  private static final int TYPE_ID = 1_999;
+
+  /**
+   * The sleep between duty cycles (Aeron: 16 ms). It delays nothing urgent, because a node opens
+   * its urgent streams in advance.
+   */
+  private static final long IDLE_MS = 10;
+
+  private final Aeron aeron;
+  private final AgentInvoker invoker;
+
+  /**
+   * Aeron closes this counter as soon as it detects the loss of the driver. No other indication
+   * comes early enough.
+   */
+  private final Counter livenessCounter;
+
+  /** Null for an embedded driver, which shares the client's clock. */
+  private final ExternalDriverLink link;
+
+  /** Null if this process serves no clients. */
+  private final ClientCapacity room;
+
+  /** Null if the launcher's caller invokes the client. */
+  private final AgentRunner runner;
+
+  AeronClient(
+      MediaDriverContext context,
+      Path directory,
+      AgentInvoker driverInvoker,
+      EpochClock clock,
+      ClientCapacity room) {
+    this.room = room;
+    link = clock instanceof ExternalDriverLink external ? external : null;
+    aeron = connect(context, directory.toString(), driverInvoker, clock);
+    try {
+      invoker = aeron.conductorAgentInvoker();
+      livenessCounter = aeron.addCounter(TYPE_ID, "client of " + context.name);
+      if (link != null) {
+        link.open(aeron);
+      }
+      if (room != null) {
+        room.open(aeron);
+      }
+      runner = context.clientInvoker ? null : startThread(context.errorHandler);
+    } catch (RuntimeException e) {
+      CloseHelper.quietClose(aeron);
+      throw e;
+    }
+  }
+
+  /**
+   * Connects to an external driver. Fails at once if that driver was never started, whereas Aeron
+   * would wait for it.
+   */
+  static AeronClient ofExternalDriver(MediaDriverContext context) {
+    Path directory = context.externalDirectory;
+    Path file = directory.resolve(CncFileDescriptor.CNC_FILE);
+    if (!Files.exists(file)) {
+      throw new TransportException(
+          "no media driver runs in "
+              + directory
+              + " (there is no "
+              + CncFileDescriptor.CNC_FILE
+              + "); start it, correct the directory, or use the embedded driver");
+    }
+    context.checkMemory(directory);
+    ClientCapacity room = context.newCapacity(context.systemClock, null, null);
+    return new AeronClient(
+        context, directory, null, new ExternalDriverLink(context.systemClock), room);
+  }
+
+  private static Aeron connect(
+      MediaDriverContext context, String directory, AgentInvoker driverInvoker, EpochClock clock) {
+    Aeron.Context clientContext =
+        DriverSettings.apply(new Aeron.Context(), context.externalDirectory == null)
+            .aeronDirectoryName(directory)
+            .clientName(context.name)
+            .epochClock(clock)
+            .errorHandler(error -> StreamTrouble.report(context.errorHandler, error))
+            .subscriberErrorHandler(context.errorHandler)
+            .useConductorAgentInvoker(true)
+            .driverAgentInvoker(driverInvoker);
+    try {
+      return Aeron.connect(context.clientAdjustment.apply(clientContext));
+    } catch (Exception e) {
+      throw new TransportException(
+          "no media driver answers in "
+              + directory
+              + ": "
+              + e.getMessage()
+              + "; start it, or use the embedded one",
+          e);
+    }
+  }
+
+  /**
+   * Aeron refuses to start its own client thread when the driver is in invoker mode. The client's
+   * lock allows other threads to call the client concurrently.
+   */
+  private AgentRunner startThread(ErrorHandler onError) {
+    var started = new AgentRunner(new SleepingMillisIdleStrategy(IDLE_MS), onError, null, this);
+    Thread thread = new Thread(started, roleName());
+    thread.setDaemon(true);
+    thread.start();
+    return started;
+  }
+
+  Aeron aeron() {
+    return aeron;
+  }
+
+  String lackForClients() {
+    return room == null ? null : room.lack();
+  }
+
+  /** Returns whether the driver is gone. Thread-safe. */
+  boolean isLost() {
+    return livenessCounter.isClosed();
+  }
+
+  /** Runs one duty cycle of the client, unless the driver is gone. */
+  int invoke() {
+    int work = isLost() ? 0 : invoker.invoke();
+    if (link != null && !isLost()) {
+      link.beat();
+    }
+    return work;
+  }
+
+  @Override
+  public int doWork() {
+    int work = invoke();
+    if (room != null && !isLost()) {
+      room.sample();
+    }
+    return work;
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-aeron";
+  }
+
+  /** Waits for the client's thread to end, and closes the client. */
+  @Override
+  public void close() {
+    CloseHelper.quietCloseAll(runner, aeron);
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotpair.transport.driver;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.channel.HostNames;
+import io.hotpair.transport.memory.BufferNeed;
+import io.hotpair.transport.memory.ClientCapacity;
+import io.hotpair.transport.memory.SharedMemory;
+import io.hotpair.transport.memory.StreamBudget;
+import io.hotpair.transport.socket.Gate;
+import io.hotpair.transport.socket.IdleSignals;
+import io.hotpair.transport.socket.ImageAdmission;
+import io.hotpair.transport.socket.ReadySockets;
+import io.hotpair.transport.socket.ReceiveEndpoint;
+import io.hotpair.transport.socket.SendEndpoint;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.EpochClock;
+
+/** A media driver in this process, with its directory and its limits on shared memory. */
+final class EmbeddedDriver implements AutoCloseable {
+  private final DriverDirectory directory;
+  private final EpochClock clock;
+  private final StreamBudget budget;
+  private final ClientCapacity room;
+  private final MediaDriver driver;
+
+  /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
+  EmbeddedDriver(MediaDriverContext context, DriverKeys keys, ReadySockets sockets) {
+    directory = DriverDirectory.claim(context.baseDirectory, context.name);
+    try {
+      context.checkMemory(directory.path().getParent());
+      clock = new SteadyEpochClock(context.systemClock.time());
+      int counters = DriverSettings.countersLength(context.clients, directory.path().getParent());
+      SharedMemory memory = new SharedMemory(directory.path());
+      BufferNeed need = context.bufferNeed;
+      BufferNeed.Reserves reserves = need == null ? null : need.reserves(counters);
+      budget = reserves == null ? null : new StreamBudget(reserves, memory, System::nanoTime);
+      room = context.newCapacity(clock, memory, budget);
+      driver = launch(context, counters, keys, sockets);
+      if (budget != null) {
+        budget.sample();
+      } else if (need != null) {
+        memory.claim(need.bytes());
+      }
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private MediaDriver launch(
+      MediaDriverContext context, int countersLength, DriverKeys keys, ReadySockets sockets) {
+    ImageAdmission images = budget == null ? null : new ImageAdmission(budget);
+    Gate senders = keys.newGate();
+    var policy = new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images);
+    MediaDriver.Context driverContext =
+        DriverSettings.apply(new MediaDriver.Context())
+            .aeronDirectoryName(directory.path().toString())
+            .dirDeleteOnStart(true)
+            .dirDeleteOnShutdown(true)
+            .warnIfDirectoryExists(false)
+            .epochClock(clock)
+            .counterValuesBufferLength(countersLength)
+            .congestControlSupplier(images)
+            .errorHandler(error -> StreamTrouble.report(context.errorHandler, error))
+            .nameResolver(
+                new HostNames(
+                    context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler))
+            .receiveChannelEndpointSupplier(
+                (channel, dispatcher, status, settings) ->
+                    new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
+            .sendChannelEndpointSupplier(
+                (channel, status, settings) ->
+                    new SendEndpoint(channel, status, settings, senders, sockets))
+            .threadingMode(context.threadingMode)
+            .conductorIdleStrategy(context.idleStrategy.get())
+            .senderIdleStrategy(context.idleStrategy.get())
+            .receiverIdleStrategy(context.idleStrategy.get())
+            .sharedIdleStrategy(context.idleStrategy.get())
+            .sharedNetworkIdleStrategy(context.idleStrategy.get())
+            // By default, Aeron starts an extra thread even in invoker mode.
+            .asyncExecutorEnabled(context.threadingMode == ThreadingMode.DEDICATED);
+    try {
+      return MediaDriver.launch(
+          IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
+    } catch (Exception e) { // Aeron throws checked exceptions without declaring them
+      throw new TransportException(
+          "cannot start the media driver in "
+              + directory.path()
+              + ": "
+              + e.getMessage()
+              + "; check that the directory can be written and has room",
+          e);
+    }
+  }
+
+  AeronClient connect(MediaDriverContext context) {
+    return new AeronClient(context, directory.path(), invoker(), clock, room);
+  }
+
+  /** Returns null if the driver has its own threads. */
+  AgentInvoker invoker() {
+    return driver.sharedAgentInvoker();
+  }
+
+  StreamBudget budget() {
+    return budget;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietCloseAll(driver, directory);
+  }
+}
