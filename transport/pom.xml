@@ -69,6 +69,24 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The tests of all other modules use the helpers in io.hotpair.testing. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <includes>
+                <include>io/hotpair/testing/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

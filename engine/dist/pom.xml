@@ -210,5 +210,23 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- The jars with the test fixtures exist only if tests are built. -->
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-transport</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

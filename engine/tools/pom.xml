@@ -72,6 +72,13 @@
       <dependencies>
         <dependency>
           <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-transport</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.hotpair</groupId>
           <artifactId>hotpair-core</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

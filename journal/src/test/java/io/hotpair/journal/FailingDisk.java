@@ -1,7 +1,8 @@
 package io.hotpair.journal;
 
+import static io.hotpair.testing.Program.succeeds;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A disk that fails writes to new blocks on demand. It is a file system in a sparse file on a
@@ -33,21 +33,15 @@ public final class FailingDisk implements AutoCloseable {
   /** Mounts a disk. Returns empty if that is not possible, because it requires Linux and root. */
   public static Optional<FailingDisk> mount(Path memory) throws IOException {
     Files.createDirectories(memory);
-    if (!isDone(
-        "mount",
-        "-t",
-        "tmpfs",
-        "-o",
-        "huge=never,size=" + MEMORY_BYTES,
-        "test",
-        memory.toString())) {
+    if (!succeeds(
+        "mount", "-t", "tmpfs", "-o", "huge=never,size=" + MEMORY_BYTES, "test", memory)) {
       return Optional.empty();
     }
     FailingDisk disk = new FailingDisk(memory);
     if (disk.format() && disk.mountImage()) {
       return Optional.of(disk);
     }
-    isDone("umount", memory.toString());
+    succeeds("umount", memory);
     return Optional.empty();
   }
 
@@ -58,13 +52,12 @@ public final class FailingDisk implements AutoCloseable {
       file.write(ByteBuffer.allocate(1), DISK_BYTES - 1);
     }
     // Disable the ext4 journal. Its writes would fail too, and break the file system permanently.
-    return isDone("mkfs.ext4", "-q", "-F", "-O", "^has_journal", image.toString());
+    return succeeds("mkfs.ext4", "-q", "-F", "-O", "^has_journal", image);
   }
 
   private boolean mountImage() {
     // Without dioread_lock, some kernels fail reads of the affected range until the next mount.
-    return isDone(
-        "mount", "-o", "loop,errors=continue,dioread_lock", image.toString(), directory.toString());
+    return succeeds("mount", "-o", "loop,errors=continue,dioread_lock", image, directory);
   }
 
   public Path directory() {
@@ -97,12 +90,12 @@ public final class FailingDisk implements AutoCloseable {
    * does.
    */
   public void write() {
-    isDone("sync", "-f", directory.toString());
+    succeeds("sync", "-f", directory);
   }
 
   /** Simulates a reboot, so that later reads return what the disk holds. */
   public void restart() {
-    if (!isDone("umount", directory.toString()) || !mountImage()) {
+    if (!succeeds("umount", directory) || !mountImage()) {
       throw new IllegalStateException(directory + " cannot be mounted again");
     }
   }
@@ -110,24 +103,8 @@ public final class FailingDisk implements AutoCloseable {
   @Override
   public void close() {
     // Unmount lazily, because a failed test may have left files open.
-    if (!isDone("umount", "-l", directory.toString())
-        || !isDone("umount", "-l", memory.toString())) {
+    if (!succeeds("umount", "-l", directory) || !succeeds("umount", "-l", memory)) {
       throw new IllegalStateException(memory + " cannot be unmounted");
-    }
-  }
-
-  private static boolean isDone(String... command) {
-    try {
-      Process process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return process.waitFor(30, TimeUnit.SECONDS) && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false; // the command is not installed
-    } catch (InterruptedException e) {
-      throw new UncheckedIOException(new IOException("interrupted", e));
     }
   }
 }

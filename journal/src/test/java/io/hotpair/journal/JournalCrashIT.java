@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,18 +21,7 @@ class JournalCrashIT {
   @TempDir Path directory;
 
   private Process start(long epoch, long haltAt) throws IOException {
-    Path home = Path.of(System.getProperty("hotpair.home", "."));
-    return new ProcessBuilder(
-            System.getProperty("hotpair.java", "java"),
-            "@" + home.resolve(".mvn/java-options"),
-            "-cp",
-            System.getProperty("java.class.path"),
-            AppendingProcess.class.getName(),
-            directory.toString(),
-            Long.toString(epoch),
-            Long.toString(haltAt))
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start();
+    return Program.java(List.of(), AppendingProcess.class, directory, epoch, haltAt).start();
   }
 
   private static long readTo(BufferedReader output, int lines) throws IOException {

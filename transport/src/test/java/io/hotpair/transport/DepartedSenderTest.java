@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Subscription;
 import io.aeron.driver.ThreadingMode;
+import io.hotpair.testing.Await;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -44,21 +43,22 @@ class DepartedSenderTest {
     hearing = launch("hearing", false);
     sending = launch("sending", true);
     Subscription heard = hearing.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM);
-    awaitTrue("bound", () -> invokeBoth() && heard.resolvedEndpoint() != null);
+    Await.BUSY.until("bound", () -> invokeBoth() && heard.resolvedEndpoint() != null);
     sending
         .aeron()
         .addExclusivePublication(
             "aeron:udp?term-length=64k|endpoint=" + heard.resolvedEndpoint(), STREAM);
-    awaitTrue("heard", () -> invokeBoth() && heard.imageCount() == 1);
+    Await.BUSY.until("heard", () -> invokeBoth() && heard.imageCount() == 1);
     assertEquals(2, mappings().size(), "the driver's and the client's");
 
     CloseHelper.close(sending);
-    awaitTrue("gone", () -> invoke(hearing) && heard.hasNoImages());
-    awaitTrue("deleted", () -> invoke(hearing) && mappings().stream().allMatch(this::isDeleted));
+    Await.BUSY.until("gone", () -> invoke(hearing) && heard.hasNoImages());
+    Await.BUSY.until(
+        "deleted", () -> invoke(hearing) && mappings().stream().allMatch(this::isDeleted));
     assertTrue(mappings().size() <= 1, "the driver's is gone: " + mappings());
     // No driver is invoked from here on. The client's mapping still exists, unless the steps above
     // took 3 s.
-    awaitTrue("unmapped", () -> mappings().isEmpty());
+    Await.BUSY.until("unmapped", () -> mappings().isEmpty());
   }
 
   private MediaDriverLauncher launch(String name, boolean isClientInvoked) {
@@ -91,13 +91,5 @@ class DepartedSenderTest {
 
   private boolean isDeleted(String mapping) {
     return mapping.endsWith("(deleted)");
-  }
-
-  private static void awaitTrue(String what, BooleanSupplier condition) {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() - deadlineNs < 0, "not " + what + " within 30 s");
-      Thread.yield();
-    }
   }
 }

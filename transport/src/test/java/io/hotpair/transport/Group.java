@@ -1,11 +1,10 @@
 package io.hotpair.transport;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.ext.DebugReceiveChannelEndpoint;
 import io.aeron.driver.ext.LossGenerator;
+import io.hotpair.testing.Await;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.channel.TopologyBuilder;
 import io.hotpair.transport.driver.MediaDriverContext;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,7 +32,7 @@ import org.agrona.concurrent.IdleStrategy;
  * that all share one driver in IPC mode. The test's thread runs all drivers.
  */
 public final class Group implements AutoCloseable {
-  private static final long TIMEOUT_NS = 60_000_000_000L;
+  private static final Await WAIT = Await.BUSY.within(Duration.ofMinutes(1));
   private static final int PORTS = 92;
 
   public final List<String> errors = new CopyOnWriteArrayList<>();
@@ -82,7 +82,7 @@ public final class Group implements AutoCloseable {
     adjustment =
         context ->
             context
-                .imageLivenessTimeoutNs(TIMEOUT_NS)
+                .imageLivenessTimeoutNs(WAIT.timeout().toNanos())
                 .receiveChannelEndpointSupplier(
                     (channel, dispatcher, status, driver) ->
                         new DebugReceiveChannelEndpoint(
@@ -170,13 +170,10 @@ public final class Group implements AutoCloseable {
   }
 
   public void await(String what, BooleanSupplier condition) {
-    long startNs = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      turn();
-      if (System.nanoTime() - startNs > TIMEOUT_NS) {
-        fail("waited in vain until " + what + "; errors: " + errors + "; " + rejections);
-      }
-    }
+    WAIT.until(
+        () -> what + "; errors: " + errors + "; " + rejections,
+        this::turn,
+        condition::getAsBoolean);
   }
 
   /** Runs all processes for the given duration. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -106,7 +107,6 @@ class CheckoutIT {
   }
 
   private void shell(String command) throws IOException {
-    Process bash = new ProcessBuilder("bash", "-c", command).directory(home.toFile()).start();
-    assertEquals(0, bash.onExit().join().exitValue(), command);
+    Program.of("bash", "-c", command).in(home).expect(0);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.system;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -58,8 +59,7 @@ final class NodeThreadsAllocationTest {
                     settings -> settings.with(Setting.THREADS, "dedicated"))
                 .startAll();
         HotpairClient client = connect(pair, nodesOfClient)) {
-      PairHarness.await(
-          "the pair is fully redundant", client, () -> pair.isWhole() && client.isOpen());
+      await("the pair is fully redundant", client::poll, () -> pair.isWhole() && client.isOpen());
       double least = Double.MAX_VALUE;
       // Repeat until a window is undisturbed. Uncompiled code may allocate, and so do the catch-up
       // requests of a standby that had no core for a while.
@@ -69,7 +69,7 @@ final class NodeThreadsAllocationTest {
         least = Math.min(least, (allocated() - before) / (double) WINDOW / NODES);
         assertEquals((long) i * WINDOW, answers);
       }
-      PairHarness.await("every output", client, () -> outputs == answers);
+      await("every output", client::poll, () -> outputs == answers);
       assertTrue(
           least < MOST_BYTES_PER_OPERATION, "bytes per operation on the nodes' threads: " + least);
     }
@@ -88,9 +88,9 @@ final class NodeThreadsAllocationTest {
     long expected = answers + count;
     for (int i = 0; i < count; i++) {
       int length = workload.next(operation, 0);
-      PairHarness.await("room", client, () -> client.offer(operation, 0, length) > 0);
+      await("room", client::poll, () -> client.offer(operation, 0, length) > 0);
     }
-    PairHarness.await("every answer", client, () -> answers == expected);
+    await("every answer", client::poll, () -> answers == expected);
   }
 
   private static long allocated() {

@@ -1,10 +1,11 @@
 package io.hotpair.engine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.hotpair.testing.Program.JAVA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.replica.ReplicaContext;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.URI;
@@ -22,13 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JvmOptionsTest {
-  private static final String JAVA =
-      Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
   /** An application that tries to launch a replica. */
-  static final class Program {
-    private Program() {}
+  static final class Application {
+    private Application() {}
 
     public static void main(String[] arguments) {
       try {
@@ -42,25 +41,21 @@ class JvmOptionsTest {
 
   @TempDir private Path directory;
 
-  private String run(String... command) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertEquals(0, process.waitFor(), output);
-    return output;
+  private String run(Object... command) throws IOException, InterruptedException {
+    return Program.of(command).in(directory).expect(0);
   }
 
   /** Follows the instructions in the error message literally. */
   @Test
   void shouldExplainHowToAddMissingJvmOptions() throws IOException, InterruptedException {
-    String refusal = run(JAVA, "-cp", CLASS_PATH, Program.class.getName());
+    String refusal = run(JAVA, "-cp", CLASS_PATH, Application.class.getName());
     Matcher way =
         Pattern.compile("java (-cp .* >java-options)\\. .*: java (@\\S+)").matcher(refusal);
     assertTrue(way.find(), refusal);
     run("sh", "-c", "'" + JAVA + "' " + way.group(1));
     assertEquals(
         List.of("starts"),
-        run(JAVA, way.group(2), "-cp", CLASS_PATH, Program.class.getName()).lines().toList());
+        run(JAVA, way.group(2), "-cp", CLASS_PATH, Application.class.getName()).lines().toList());
   }
 
   @Test
@@ -71,7 +66,7 @@ class JvmOptionsTest {
       String remedy = JvmOptions.remedy(new CodeSource(nested.toURL(), (CodeSigner[]) null));
       Files.writeString(directory.resolve("pasted"), remedy.substring(remedy.indexOf(": ") + 2));
     }
-    assertEquals("starts\n", run(JAVA, "@pasted", "-cp", CLASS_PATH, Program.class.getName()));
+    assertEquals("starts\n", run(JAVA, "@pasted", "-cp", CLASS_PATH, Application.class.getName()));
   }
 
   /** Java 24 and later warn about this program by default. */

@@ -1,5 +1,6 @@
 package io.hotpair.samples;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.AnswerListener;
@@ -45,7 +46,7 @@ class AuctionServiceTest implements AnswerListener {
     bid.putLong(0, bidder);
     bid.putLong(Long.BYTES, price);
     client.offer(bid, 0, bid.capacity());
-    PairHarness.await("the answer", client, () -> client.unanswered() == 0);
+    await("the answer", client::poll, () -> client.unanswered() == 0);
   }
 
   @Test
@@ -59,17 +60,17 @@ class AuctionServiceTest implements AnswerListener {
         HotpairClient two = connect(pair.settings(0), 2, this, new ArrayList<>())) {
       one.awaitOpen(10_000);
       two.awaitOpen(10_000);
-      PairHarness.await("both are members", pair::isWhole);
+      await("both are members", pair::isWhole);
       try (StreamFollower follower = follow(pair.settings(0), position, prices)) {
         bid(one, 1, 100);
         bid(two, 2, 90);
         bid(two, 2, 110);
-        PairHarness.await("who was outbid is told", one, () -> !outbidBy.isEmpty());
-        PairHarness.await("prices", () -> follower.poll() >= 0 && prices.size() == 2);
+        await("who was outbid is told", one::poll, () -> !outbidBy.isEmpty());
+        await("prices", () -> follower.poll() >= 0 && prices.size() == 2);
       }
       bid(one, 1, 120);
       try (StreamFollower follower = follow(pair.settings(0), position, prices)) {
-        PairHarness.await("the next price", () -> follower.poll() >= 0 && prices.size() == 3);
+        await("the next price", () -> follower.poll() >= 0 && prices.size() == 3);
       }
     }
     assertEquals(List.of(110L), outbidBy);

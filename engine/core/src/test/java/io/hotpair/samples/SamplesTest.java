@@ -1,5 +1,6 @@
 package io.hotpair.samples;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.replica.PairHarness;
@@ -16,7 +17,7 @@ class SamplesTest {
     GatewaySwitch gateway = new GatewaySwitch();
     try (PairHarness pair = new PairHarness(directory, "multicast", 1, TallyService::new)) {
       pair.start(0, gateway);
-      PairHarness.await("the gateway is open", gateway::isOpen);
+      await("the gateway is open", gateway::isOpen);
       assertEquals(0, pair.primary());
     }
   }

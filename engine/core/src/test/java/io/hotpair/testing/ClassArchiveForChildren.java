@@ -1,9 +1,7 @@
 package io.hotpair.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.File;
 import java.io.IOException;
@@ -42,22 +40,12 @@ public final class ClassArchiveForChildren implements BeforeAllCallback {
       if (entries.stream()
           .map(File::new)
           .anyMatch(jar -> jar.isFile() && jar.lastModified() > createdMs)) {
-        create(classPath);
+        Program.bareJava(COMMAND, "cache").expect(0);
       }
     }
   }
 
   private static String resourceOf(String className) {
     return "/" + className.replace('.', '/') + ".class";
-  }
-
-  private static void create(String classPath) throws IOException, InterruptedException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Process process =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, COMMAND, "cache")
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertEquals(0, process.waitFor(), output);
   }
 }

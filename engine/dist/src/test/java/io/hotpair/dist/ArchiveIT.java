@@ -1,11 +1,12 @@
 package io.hotpair.dist;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.hotpair.testing.Program.JAVA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.docs.LinksTest;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -27,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the unpacked archive from another directory, without Maven or a JDK. */
 class ArchiveIT {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
-  private static final Path JAVA =
-      Path.of(System.getProperty("hotpair.java", System.getProperty("java.home") + "/bin/java"));
 
   /** The only programs besides Java that the script may require. */
   private static final List<String> TOOLS =
@@ -56,7 +55,7 @@ class ArchiveIT {
   private static Path unpackInto(String name) throws IOException, InterruptedException {
     Path unpacked = Files.createDirectory(directory.resolve(name));
     Path target = HOME.resolve("engine/dist/target");
-    run(new ProcessBuilder("tar", "-xzf", only(target, "*.tar.gz") + "", "-C", unpacked + ""));
+    run(Program.of("tar", "-xzf", only(target, "*.tar.gz"), "-C", unpacked));
     return only(unpacked, "*");
   }
 
@@ -106,22 +105,14 @@ class ArchiveIT {
   }
 
   /** Runs a command that must succeed, and returns its standard output and error. */
-  private static String run(ProcessBuilder command) throws IOException, InterruptedException {
-    Process process = command.directory(directory.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertEquals(0, process.waitFor(), output);
-    return output;
+  private static String run(Program program) throws IOException, InterruptedException {
+    return program.env("JAVA_HOME", System.getProperty("java.home")).in(directory).expect(0);
   }
 
   private static String runBare(Object program, String... arguments)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(program.toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("PATH", directory.resolve("bin").toString());
-    builder.environment().put("JAVA_HOME", JAVA.getParent().getParent().toString());
-    builder.environment().put("HOTPAIR_JAVA_OPTIONS", RUNTIME_ONLY);
-    return run(builder);
+    Program bare = Program.of(program, arguments).env("PATH", directory.resolve("bin"));
+    return run(bare.env("HOTPAIR_JAVA_OPTIONS", RUNTIME_ONLY));
   }
 
   @Test
@@ -164,10 +155,7 @@ class ArchiveIT {
 
   private static String runWith(Path own, String command, String jvmOptions)
       throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(own.resolve("hotpair").toString(), command);
-    builder.environment().put("JAVA_HOME", JAVA.getParent().getParent().toString());
-    builder.environment().put("HOTPAIR_JAVA_OPTIONS", jvmOptions);
-    return run(builder);
+    return run(Program.of(own.resolve("hotpair"), command).env("HOTPAIR_JAVA_OPTIONS", jvmOptions));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.hotpair.dist;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -31,9 +31,9 @@ class ConsoleUnitTest {
             .replace("$$", "$")
             .replace("/etc/hotpair", etc.toString())
             .replace("/opt/hotpair/hotpair", "echo");
-    Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
+
     assertEquals(
         "console --config " + settings + " --listen 127.0.0.1\n",
-        new String(shell.getInputStream().readAllBytes(), UTF_8));
+        Program.of("sh", "-c", script).expect(0));
   }
 }

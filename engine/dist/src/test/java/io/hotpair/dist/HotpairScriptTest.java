@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,16 +94,14 @@ class HotpairScriptTest {
   }
 
   private Process start(String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(home.resolve("hotpair").toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder builder = Program.of(home.resolve("hotpair"), arguments).builder();
     builder.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
     builder.environment().put("REAL_JAVA", System.getProperty("java.home") + "/bin/java");
     builder.environment().put("HOTPAIR_JAVA_OPTIONS", javaOptions);
     // The script must not appear to have been started by Maven.
     builder.environment().remove("MAVEN_CMD_LINE_ARGS");
-    return builder.start();
+    return builder.redirectErrorStream(true).start();
   }
 
   private static String end(Process process) throws IOException, InterruptedException {
@@ -117,7 +116,7 @@ class HotpairScriptTest {
   }
 
   private void runMaven() throws IOException, InterruptedException {
-    end(new ProcessBuilder(home.resolve("bin/mvn").toString()).directory(home.toFile()).start());
+    Program.of(home.resolve("bin/mvn")).in(home).expect(0);
   }
 
   private int builds() throws IOException {
@@ -130,7 +129,7 @@ class HotpairScriptTest {
     runMaven();
     assertTrue(run("--version").contains("build 1 in"));
     assertEquals(1, builds());
-    end(new ProcessBuilder("rm", "-r", home.resolve("engine/dist/target").toString()).start());
+    TestFiles.delete(home.resolve("engine/dist/target"));
     assertTrue(run("--version").contains("build 1 in"), "cleaned");
     change();
     runMaven();
@@ -152,7 +151,7 @@ class HotpairScriptTest {
   @Test
   void shouldWaitForAMavenThatBuildsHere() throws IOException, InterruptedException {
     String ofHome = "-Dmaven.multiModuleProjectDirectory=" + home;
-    Process maven = new ProcessBuilder("sh", "-c", "read end; true", ofHome).start();
+    Process maven = Program.of("sh", "-c", "read end; true", ofHome).start();
     Process waiting = start("--version");
     BufferedReader output = waiting.inputReader(UTF_8);
     assertEquals("hotpair: waiting for Maven, which builds here...", output.readLine());

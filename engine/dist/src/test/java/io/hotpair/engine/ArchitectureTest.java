@@ -8,11 +8,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-@AnalyzeClasses(packages = "io.hotpair", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.hotpair", importOptions = ArchitectureTest.ProductOnly.class)
 class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> GENERATED =
       JavaClass.Predicates.resideInAPackage("..sbe..");
@@ -135,4 +136,12 @@ class ArchitectureTest {
                       call.getTarget()
                           .getFullName()
                           .startsWith("java.nio.file.Files.createDirectories")));
+
+  /** ArchUnit's own filter does not recognize the jars of test fixtures. */
+  static final class ProductOnly implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return Predefined.DO_NOT_INCLUDE_TESTS.includes(location) && !location.contains("-tests.jar");
+    }
+  }
 }

@@ -3,6 +3,7 @@ package io.hotpair.fuzz;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -87,12 +88,8 @@ class DecoderFuzzIT {
     Path memory = Path.of("/dev/shm");
     Path scratch =
         Files.createTempDirectory(Files.isWritable(memory) ? memory : results, "hotpair-fuzz");
-    Process jazzer =
-        new ProcessBuilder(command(results))
-            .directory(scratch.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+    Files.deleteIfExists(log);
+    Process jazzer = Program.of(command(results)).in(scratch).start(log);
     try {
       assertTrue(
           jazzer.waitFor(SECONDS + DEADLINE_SECONDS, TimeUnit.SECONDS),

@@ -2,6 +2,7 @@ package io.hotpair.positions;
 
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +16,8 @@ import java.util.List;
 
 /** One process of the example's fat jar, which a test can call, kill and restart. */
 final class Application implements AutoCloseable {
+  static final Await WAIT = new Await(Duration.ofMinutes(3), Duration.ofMillis(100));
+
   static final Path JAR =
       Path.of(System.getProperty("hotpair.home", "../.."), "docs/positions/target/positions.jar");
 
@@ -82,13 +85,13 @@ final class Application implements AutoCloseable {
 
   /** Waits until the response to a GET contains the text. */
   void await(String path, String text) throws Exception {
-    Await.until(
+    WAIT.until(
+        () ->
+            text + " at " + path + " of " + name + ": " + get(path) + "\n" + Files.readString(log),
         () -> {
           process.requireAlive();
           return get(path).body().contains(text);
-        },
-        () ->
-            text + " at " + path + " of " + name + ": " + get(path) + "\n" + Files.readString(log));
+        });
   }
 
   @Override

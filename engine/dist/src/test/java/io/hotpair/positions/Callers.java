@@ -75,7 +75,8 @@ final class Callers implements AutoCloseable {
     String id = account + "." + request;
     String json = "{\"account\": \"" + account + "\", \"symbol\": \"ACME\", \"quantity\": 1}";
     AtomicReference<Reply> reply = new AtomicReference<>();
-    Await.until(
+    Application.WAIT.until(
+        () -> "the fill of " + id + " from " + gateways + ": " + reply,
         () -> {
           for (Application gateway : gateways) {
             reply.set(gateway.put("/orders/" + id, json));
@@ -85,8 +86,7 @@ final class Callers implements AutoCloseable {
             assertTrue(List.of(0, 503, 504).contains(reply.get().status()), reply::toString);
           }
           return false;
-        },
-        () -> "the fill of " + id + " from " + gateways + ": " + reply);
+        });
 
     Map<String, Object> fill = JsonReader.object(reply.get().body());
     assertEquals(request, fill.get("position"), () -> id + " was not applied once: " + fill);

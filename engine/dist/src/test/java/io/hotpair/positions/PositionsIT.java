@@ -144,9 +144,9 @@ class PositionsIT {
   private static void awaitRows(Postgres database, Callers callers) throws Exception {
     List<String> expected = callers.expectedRows();
     String count = "select count(*) from fills";
-    Await.until(
-        () -> Integer.parseInt(database.query(count).get(0)) >= expected.size(),
-        () -> expected.size() + " rows; there are " + database.query(count));
+    Application.WAIT.until(
+        () -> expected.size() + " rows; there are " + database.query(count),
+        () -> Integer.parseInt(database.query(count).get(0)) >= expected.size());
     assertIterableEquals(expected, database.query("select * from fills order by number"));
   }
 }

@@ -1,9 +1,7 @@
 package io.hotpair.positions;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +26,6 @@ final class Postgres implements AutoCloseable {
   private final Path log;
   private final int port;
   private ChildProcess server;
-
-  private record Result(int exitCode, String output) {}
 
   /** The programs of a server that Debian's packages have installed. */
   static Optional<Path> find() throws IOException {
@@ -56,7 +52,8 @@ final class Postgres implements AutoCloseable {
           data,
           data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
     }
-    succeed(asOwner("initdb", "--username", USER, "--auth=trust", "--no-locale", "--no-sync"));
+    Program.of(asOwner("initdb", "--username", USER, "--auth=trust", "--no-locale", "--no-sync"))
+        .expect(0);
   }
 
   private List<String> asOwner(String program, String... arguments) {
@@ -71,7 +68,8 @@ final class Postgres implements AutoCloseable {
 
   /** Starts the server, and waits until it has recovered. */
   void start() throws Exception {
-    Await.until(
+    Application.WAIT.until(
+        () -> "PostgreSQL to start:\n" + Files.readString(log),
         () -> {
           // After a kill, a new server exits until the old one's last process has gone.
           if (server == null || !server.isAlive()) {
@@ -79,9 +77,8 @@ final class Postgres implements AutoCloseable {
                 asOwner("postgres", "-h", "127.0.0.1", "-p", Integer.toString(port), "-k", "");
             server = ChildProcess.start("postgres", command, log);
           }
-          return run(psql("select 1")).exitCode() == 0;
-        },
-        () -> "PostgreSQL to start:\n" + Files.readString(log));
+          return Program.succeeds(psql("select 1"));
+        });
   }
 
   /** Sends SIGKILL to the server and to all its processes, as if its host had died. */
@@ -99,24 +96,12 @@ final class Postgres implements AutoCloseable {
 
   /** Returns one line for each row, with spaces between the columns. */
   List<String> query(String sql) throws IOException, InterruptedException {
-    return succeed(psql(sql)).lines().toList();
+    return Program.of(psql(sql)).expect(0).lines().toList();
   }
 
   private List<String> psql(String sql) {
     String database = "host=127.0.0.1 port=" + port + " dbname=postgres user=" + USER;
     return List.of(bin.resolve("psql").toString(), "-XAt", "-F", " ", "-c", sql, database);
-  }
-
-  private static String succeed(List<String> command) throws IOException, InterruptedException {
-    Result result = run(command);
-    assertEquals(0, result.exitCode(), () -> command + "\n" + result.output());
-    return result.output();
-  }
-
-  private static Result run(List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    return new Result(process.waitFor(), output);
   }
 
   @Override

@@ -20,11 +20,11 @@ import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.watchdog.Watchdog;
 import io.hotpair.engine.watchdog.WatchdogContext;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReleasedProgramsTest {
   private static final int OPERATIONS = 5_000;
-  private static final long TIMEOUT_NS = 30_000_000_000L;
 
   @TempDir Path directory;
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -83,14 +82,6 @@ class ReleasedProgramsTest {
         in(settings, "node-" + nodeId), nodeId, services, events, failures::add);
   }
 
-  private static void await(String what, BooleanSupplier condition) {
-    long startNs = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, "not within 30 s: " + what);
-      Thread.yield();
-    }
-  }
-
   @Test
   void shouldEmbedANodeThatAnswersItsOwnProcess() {
     Settings settings = settings("0=127.0.0.1");
@@ -107,13 +98,13 @@ class ReleasedProgramsTest {
     try (Watchdog watchdog = watchdog(settings);
         Replica first = node(settings, 0, TallyService::new);
         Replica second = node(settings, 1, TallyService::new)) {
-      await("one node is the primary, the other one hot", () -> isPair(first, second));
+      Await.BUSY.until("one node is the primary, the other one hot", () -> isPair(first, second));
       assertEquals(OPERATIONS, ClientSample.run(settings, OPERATIONS));
-      await(
+      Await.BUSY.until(
           "both have applied all",
           () -> first.applied() == second.held() && second.applied() == first.held());
       int hot = first.role() == ReplicaRole.HOT ? 0 : 1;
-      await("the hot node has a snapshot", () -> hasSnapshot(hot));
+      Await.BUSY.until("the hot node has a snapshot", () -> hasSnapshot(hot));
       last = first.applied();
       assertEquals(
           NodeSample.digestAt(journal(hot), last, new TallyService()),
@@ -178,9 +169,9 @@ class ReleasedProgramsTest {
       client.awaitOpen(10_000);
       for (long price : prices) {
         int length = commands.newOrder(bytes, 0, 0, price, Side.BUY, OrderType.LIMIT, price, 7);
-        await("room", () -> client.poll() >= 0 && client.offer(bytes, 0, length) > 0);
+        Await.BUSY.until("room", () -> client.poll() >= 0 && client.offer(bytes, 0, length) > 0);
       }
-      await("every answer", () -> client.poll() >= 0 && client.unanswered() == 0);
+      Await.BUSY.until("every answer", () -> client.poll() >= 0 && client.unanswered() == 0);
     }
   }
 }

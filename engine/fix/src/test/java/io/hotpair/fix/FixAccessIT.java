@@ -1,16 +1,18 @@
 package io.hotpair.fix;
 
+import static io.hotpair.fix.FixGatewayIT.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,22 +24,10 @@ class FixAccessIT {
   @TempDir private Path directory;
 
   private void makePassword(Path file, String compId) throws IOException, InterruptedException {
-    Process maker =
-        new ProcessBuilder(
-                System.getProperty("hotpair.java", "java"),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                FixPassword.class.getName(),
-                compId,
-                "alice")
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try (OutputStream in = maker.getOutputStream()) {
-      in.write((PASSWORD + "\n").getBytes(StandardCharsets.US_ASCII));
-    }
-    assertEquals(0, maker.waitFor());
+    Program maker = Program.bareJava(FixPassword.class.getName(), compId, "alice");
+    Program.Result made = maker.input(PASSWORD + "\n").run();
+    assertEquals(0, made.exitCode(), made.err());
+    Files.writeString(file, made.out(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
   /**
@@ -80,16 +70,16 @@ class FixAccessIT {
             Counterparty.encrypted("AUDIT", pair.port, directory, keystore, "a guess");
         Counterparty alice =
             Counterparty.encrypted("ALICE", pair.port, directory, keystore, PASSWORD)) {
-      FixGatewayIT.await("alice is logged on", alice::isLoggedOn);
+      WAIT.until("alice is logged on", alice::isLoggedOn);
       alice.order(1, true);
       alice.order(2, false);
-      FixGatewayIT.await("her orders trade", () -> alice.executions.size() == 4);
+      WAIT.until("her orders trade", () -> alice.executions.size() == 4);
       assertEquals(List.of(), alice.surprises);
-      FixGatewayIT.await("the other one is refused", () -> pair.hasLogged("AUDIT is disconnected"));
+      WAIT.until("the other one is refused", () -> pair.hasLogged("AUDIT is disconnected"));
       assertTrue(pair.hasLogged("Username or Password is wrong, from 127.0.0.1"));
       assertFalse(audit.isLoggedOn());
       alice.changePassword(PASSWORD, "the next password");
-      FixGatewayIT.await("her UserRequest is journaled", () -> isInTheJournal("35=BE"));
+      WAIT.until("her UserRequest is journaled", () -> isInTheJournal("35=BE"));
       assertTrue(isInTheJournal("553=alice"));
       assertFalse(isInTheJournal("925="), "a new password is");
       assertFalse(isInTheJournal("554="), "a password is");

@@ -3,15 +3,14 @@ package io.hotpair.fix;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FixGatewayIT {
   private static final int ORDERS = Integer.getInteger("fix.orders", 10_000);
 
-  private static final long TIMEOUT_S = 180;
+  static final Await WAIT = Await.PROCESSES.within(Duration.ofSeconds(180));
 
   /**
    * A short heartbeat interval, because only the next heartbeat reveals that the last orders were
@@ -50,21 +49,13 @@ class FixGatewayIT {
     }
   }
 
-  static void await(String what, BooleanSupplier condition) {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadlineNs, "not within " + TIMEOUT_S + " s: " + what);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-    }
-  }
-
   @Test
   void shouldExecuteEachOrderOnceWhicheverProcessDies() throws Exception {
     try (Counterparty alice =
             new Counterparty("ALICE", pair.port, directory.resolve("alice"), HEARTBEAT_S);
         Counterparty audit =
             new Counterparty("AUDIT", pair.port, directory.resolve("audit"), HEARTBEAT_S)) {
-      await("both are logged on", () -> alice.isLoggedOn() && audit.isLoggedOn());
+      WAIT.until("both are logged on", () -> alice.isLoggedOn() && audit.isLoggedOn());
       for (int order = 1; order <= ORDERS; order++) {
         alice.order(order, order % 2 == 0);
         if (order == ORDERS / 4 || order == 3 * ORDERS / 4) {
@@ -75,7 +66,7 @@ class FixGatewayIT {
         }
       }
       int executions = 2 * ORDERS;
-      await(
+      WAIT.until(
           "all is told",
           () -> alice.executions.size() == executions && audit.executions.size() == executions);
       for (Counterparty one : List.of(alice, audit)) {
@@ -90,7 +81,7 @@ class FixGatewayIT {
 
   private static Socket connect(String compId, String fields) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port);
-    socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(TIMEOUT_S));
+    socket.setSoTimeout((int) WAIT.timeout().toMillis());
     String logon = "35=A|49=" + compId + "|56=HOTPAIR|52=x|98=0|" + fields;
     socket.getOutputStream().write(FixText.framed(logon));
     return socket;
@@ -128,7 +119,7 @@ class FixGatewayIT {
   @Test
   void shouldKeepAConnectionWhenASecondLogonIsRefused() throws Exception {
     try (Counterparty bob = new Counterparty("BOB", pair.port, directory.resolve("bob"))) {
-      await("he is logged on", bob::isLoggedOn);
+      WAIT.until("he is logged on", bob::isLoggedOn);
       String reset = logOn("34=1|108=30|141=Y|");
       assertTrue(reset.contains("|35=5|"), reset);
       assertTrue(reset.contains("|58=ResetSeqNumFlag: numbers go on here"), reset);
@@ -136,7 +127,7 @@ class FixGatewayIT {
       assertTrue(low.contains("|58=MsgSeqNum too low, expecting "), low);
       bob.order(1, true);
       bob.order(2, false);
-      await("his orders trade", () -> bob.executions.size() == 4);
+      WAIT.until("his orders trade", () -> bob.executions.size() == 4);
       assertTrue(bob.isLoggedOn());
       assertEquals(List.of(), bob.surprises);
     }

@@ -1,16 +1,16 @@
 package io.hotpair.fix;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,11 +27,14 @@ class FixGatewayTest {
     GatewayOptions options =
         new GatewayOptions("127.0.0.1", 0, "HOTPAIR", Set.of("ALICE"), Set.of());
     try (FixGateway gateway = FixGateway.launch(settings, options)) {
-      long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-      while (!said.toString(StandardCharsets.UTF_8).contains("wait: no cluster opens a session")) {
-        assertTrue(System.nanoTime() < deadlineNs, () -> "it says: " + said);
-        gateway.poll();
-      }
+      Await.BUSY
+          .within(Duration.ofMinutes(1))
+          .until(
+              () -> "it says: " + said,
+              gateway::poll,
+              () ->
+                  said.toString(StandardCharsets.UTF_8)
+                      .contains("wait: no cluster opens a session"));
       assertFalse(gateway.isOpen());
     } finally {
       System.setErr(standardError);

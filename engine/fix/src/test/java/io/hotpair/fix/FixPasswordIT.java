@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,19 +26,10 @@ class FixPasswordIT {
     assertTrue(stty.toFile().setExecutable(true));
     Path passwords = directory.resolve("passwords");
     ProcessBuilder builder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                FixPassword.class.getName(),
-                "ALICE",
-                "alice")
-            .directory(directory.toFile())
-            .redirectOutput(passwords.toFile());
+        Program.bareJava(FixPassword.class.getName(), "ALICE", "alice").in(directory).builder();
     builder.environment().clear();
     builder.environment().put("PATH", directory.toString());
-    Process process = builder.start();
+    Process process = builder.redirectOutput(passwords.toFile()).start();
     try (OutputStream keyboard = process.getOutputStream()) {
       assertEquals("Password: ", new String(process.getErrorStream().readNBytes(10), US_ASCII));
       assertEquals(List.of("-echo"), Files.readAllLines(directory.resolve("calls")));

@@ -5,18 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.fix.PendingConnection.Authenticated;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,12 +68,8 @@ class LogonAcceptorTest {
   }
 
   private void awaitAuthenticated() throws IOException {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    Authenticated connection;
-    while ((connection = acceptor.poll()) == null) {
-      assertTrue(System.nanoTime() - deadlineNs < 0, log::toString);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-    }
+    Authenticated connection =
+        Await.THREADS.within(Duration.ofMinutes(1)).state(acceptor::poll, Objects::nonNull);
     assertEquals("ALICE", connection.logon().compId());
     connection.channel().close();
   }

@@ -1,6 +1,5 @@
 package io.hotpair.kit;
 
-import static io.hotpair.kit.Conditions.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,6 +20,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaStatus;
+import io.hotpair.testing.Await;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ class AsyncClientTest {
               threads));
     }
     threads.shutdown();
-    await(done::get, count -> count >= 200);
+    Await.THREADS.state(done::get, count -> count >= 200);
     pair.kill(first);
     killed.complete(null);
 
@@ -99,13 +99,15 @@ class AsyncClientTest {
     Replica standby = pair.replica(1 - id);
     long sequence = pair.client().submit(ENTRY, TIMEOUT).join().sequence();
     ReplicaStatus before =
-        await(primary::status, status -> status.isRedundant() && status.applied() >= sequence);
+        Await.THREADS.state(
+            primary::status, status -> status.isRedundant() && status.applied() >= sequence);
     assertEquals(ReplicaRole.PRIMARY, before.role());
     assertEquals(id, before.view().primaryId());
     assertTrue(before.isWarm());
 
     pair.kill(1 - id);
-    ReplicaStatus alone = await(primary::status, status -> status.view().members().size() == 1);
+    ReplicaStatus alone =
+        Await.THREADS.state(primary::status, status -> status.view().members().size() == 1);
     assertFalse(alone.isRedundant());
     assertEquals(ReplicaRole.PRIMARY, alone.role());
     assertTrue(before.isRedundant());
@@ -121,7 +123,7 @@ class AsyncClientTest {
     pair.start();
     Replica standby = pair.replica(1 - pair.primary());
     var unused = pair.client().submit(new byte[0], TIMEOUT);
-    ReplicaStatus failed = await(standby::status, status -> status.failure() != null);
+    ReplicaStatus failed = Await.THREADS.state(standby::status, status -> status.failure() != null);
     assertFalse(failed.isRunning());
     assertFalse(failed.isRedundant());
     assertEquals(ReplicaRole.RECOVERING, failed.role());
@@ -132,17 +134,21 @@ class AsyncClientTest {
     pair.start();
     int id = pair.primary();
     AsyncClient client = pair.client();
-    await(client::status, ClientStatus::isHealthy);
+    Await.THREADS.state(client::status, ClientStatus::isHealthy);
     pair.partition(1 - id, TestPair.WATCHDOG);
     pair.partition(id, TestPair.WATCHDOG);
     pair.partition(0, 1);
 
-    assertTrue(await(client::status, s -> !s.isHealthy()).problem().startsWith("NO_PRIMARY"));
+    assertTrue(
+        Await.THREADS
+            .state(client::status, s -> !s.isHealthy())
+            .problem()
+            .startsWith("NO_PRIMARY"));
     assertFalse(pair.replica(id).status().isRedundant());
     pair.heal(0, 1);
     pair.heal(id, TestPair.WATCHDOG);
     pair.heal(1 - id, TestPair.WATCHDOG);
-    await(client::status, ClientStatus::isHealthy);
+    Await.THREADS.state(client::status, ClientStatus::isHealthy);
   }
 
   @Test
@@ -157,7 +163,7 @@ class AsyncClientTest {
     pair.kill(0);
     pair.kill(1);
     CompletableFuture<Response> during = client.submit(ENTRY, TIMEOUT);
-    await(client::status, status -> status.state() == ClientStatus.State.CONNECTING);
+    Await.THREADS.state(client::status, status -> status.state() == ClientStatus.State.CONNECTING);
     pair.restart(0);
     pair.restart(1);
     assertEquals(2, count(during));
@@ -190,7 +196,7 @@ class AsyncClientTest {
         NotAppliedException.Reason.NOT_SENT,
         whyNotApplied(later.outcome(stored[0], stored[1] + 1, TIMEOUT)));
 
-    await(earlier::status, status -> status.state() == ClientStatus.State.FENCED);
+    Await.THREADS.state(earlier::status, status -> status.state() == ClientStatus.State.FENCED);
     assertEquals(NotAppliedException.Reason.FENCED, whyNotApplied(earlier.submit(ENTRY, TIMEOUT)));
   }
 
@@ -213,10 +219,11 @@ class AsyncClientTest {
     WeakReference<AsyncClient> fenced = new WeakReference<>(replica.client(gateway));
     fenced.get().opened().join();
     replica.client(gateway);
-    await(() -> fenced.get().status(), status -> status.state() == ClientStatus.State.FENCED);
+    Await.THREADS.state(
+        () -> fenced.get().status(), status -> status.state() == ClientStatus.State.FENCED);
 
     replica.client(gateway);
-    await(
+    Await.THREADS.state(
         () -> {
           System.gc();
           return fenced.get();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.testing.Await;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,9 +43,7 @@ class BadPairTest {
    * Waits for the diverged node to leave the view, and then for it to rejoin, which never happens.
    */
   private static void awaitNotHot(TestPair pair) {
-    while (pair.isHot()) {
-      Thread.yield();
-    }
+    Await.BUSY.within(Await.THREADS.timeout()).until("a node fails", () -> !pair.isHot());
     pair.awaitHot();
   }
 

@@ -1,6 +1,5 @@
 package io.hotpair.kit;
 
-import static io.hotpair.kit.Conditions.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -15,6 +14,7 @@ import io.hotpair.engine.client.OutcomeUnknownException;
 import io.hotpair.engine.client.Response;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.session.SessionName;
+import io.hotpair.testing.Await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -55,7 +55,7 @@ class EndedSessionTest implements AnswerListener {
     try (HotpairClient client = HotpairClient.connect(context.listener(this))) {
       client.awaitOpen(TIMEOUT.toMillis());
       long pausedNs = System.nanoTime();
-      await(
+      Await.THREADS.state(
           () -> Duration.ofNanos(System.nanoTime() - pausedNs), pause -> pause.toMillis() > 1_500);
 
       assertEquals(HotpairClient.CLOSED, client.offer(new UnsafeBuffer(ENTRY), 0, 1));
@@ -75,7 +75,7 @@ class EndedSessionTest implements AnswerListener {
         new ClientContext().settings(pair.settings()).sessionName(SessionName.of("gateway"));
     try (HotpairClient client = HotpairClient.connect(context.listener(this))) {
       client.awaitOpen(TIMEOUT.toMillis());
-      await(client::poll, work -> !client.releaseName());
+      Await.THREADS.state(client::poll, work -> !client.releaseName());
     }
 
     AsyncClient reusing = pair.client(named);

@@ -15,18 +15,17 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.engine.session.SessionName;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class RelayedClientTest implements AnswerListener {
-  private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final Await WAIT = Await.THREADS.within(Duration.ofMinutes(1));
   private static final int OWNER = 7;
   private static final int OPERATIONS = 2_000;
 
@@ -109,7 +108,7 @@ class RelayedClientTest implements AnswerListener {
               .owner(OWNER, output -> outputs++)
               .listener(this);
       try (HotpairClient client = HotpairClient.connect(context)) {
-        client.awaitOpen(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS));
+        client.awaitOpen(WAIT.timeout().toMillis());
         use(client);
         await(client, "the notice", () -> events(primary).contains("CLIENT_PATH_BROKEN"));
         assertTrue(
@@ -135,14 +134,10 @@ class RelayedClientTest implements AnswerListener {
   }
 
   private void await(HotpairClient client, String what, BooleanSupplier condition) {
-    long startNs = System.nanoTime();
-    IdleStrategy idle = new SleepingMillisIdleStrategy(1);
-    while (!condition.getAsBoolean()) {
-      assertTrue(
-          System.nanoTime() - startNs < TIMEOUT_NS,
-          () -> "waiting for " + what + " after " + answered + " answers, " + outputs + " outputs");
-      idle.idle(client.poll());
-    }
+    WAIT.until(
+        () -> what + " after " + answered + " answers, " + outputs + " outputs",
+        client::poll,
+        condition::getAsBoolean);
   }
 
   private String events(int nodeId) {

@@ -1,6 +1,5 @@
 package io.hotpair.kit;
 
-import static io.hotpair.kit.Conditions.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import io.hotpair.engine.client.SubscriberContext;
 import io.hotpair.engine.client.SubscriberStatus;
 import io.hotpair.engine.client.SubscriberStatus.State;
 import io.hotpair.engine.client.TransactionalSubscriber;
+import io.hotpair.testing.Await;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,18 +55,21 @@ class TransactionalSubscriberTest {
     try (TransactionalSubscriber subscriber =
         TransactionalSubscriber.start(context().streamName(LedgerService.STREAM).driver(driver))) {
       driver.close(); // the driver stays open for the retries
-      SubscriberStatus down = await(subscriber::status, status -> status.failures() >= 2);
+      SubscriberStatus down =
+          Await.THREADS.state(subscriber::status, status -> status.failures() >= 2);
       assertEquals(State.RETRYING, down.state());
       assertTrue(down.problem().contains("connection refused"), down.problem());
       database.isDown = false;
-      await(subscriber::status, status -> status.isHealthy() && status.position().number() == 100);
+      Await.THREADS.state(
+          subscriber::status, status -> status.isHealthy() && status.position().number() == 100);
       assertEquals(subscriber.status().failures(), errors.size());
     }
     submit(client, 50);
     try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
       pair.kill(pair.primary());
       submit(client, 50);
-      await(subscriber::status, status -> status.isHealthy() && status.position().number() == 200);
+      Await.THREADS.state(
+          subscriber::status, status -> status.isHealthy() && status.position().number() == 200);
       assertEquals(0, subscriber.status().failures());
     }
     assertEquals(LongStream.rangeClosed(1, 200).boxed().toList(), database.rows);
@@ -76,7 +79,8 @@ class TransactionalSubscriberTest {
   @Test
   void shouldStopOnAStreamThatDoesNotExist() {
     try (TransactionalSubscriber subscriber = subscribe("missing")) {
-      String problem = await(subscriber::status, s -> s.state() == State.STOPPED).problem();
+      String problem =
+          Await.THREADS.state(subscriber::status, s -> s.state() == State.STOPPED).problem();
       assertTrue(problem.contains("missing"), problem);
     }
     assertEquals(1, errors.size());
@@ -88,13 +92,15 @@ class TransactionalSubscriberTest {
   void shouldStopAtAPositionFromAnUnrelatedCluster() {
     submit(pair.client(), 5);
     try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
-      await(subscriber::status, status -> status.isHealthy() && status.position().number() == 5);
+      Await.THREADS.state(
+          subscriber::status, status -> status.isHealthy() && status.position().number() == 5);
     }
     database.clusterId ^= 1L << Integer.SIZE;
     submit(pair.client(), 5);
 
     try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
-      String problem = await(subscriber::status, s -> s.state() == State.STOPPED).problem();
+      String problem =
+          Await.THREADS.state(subscriber::status, s -> s.state() == State.STOPPED).problem();
       assertTrue(problem.contains("history differs from output 1 on"), problem);
     }
     assertEquals(5, database.rows.size());
@@ -109,13 +115,16 @@ class TransactionalSubscriberTest {
     try (TransactionalSubscriber old = subscribeToOwner(ofOld);
         TransactionalSubscriber successor = subscribeToOwner(database)) {
       // Each retry of the successor replaces its own earlier subscription.
-      await(successor::status, status -> status.isHealthy() && status.position().number() == 5);
+      Await.THREADS.state(
+          successor::status, status -> status.isHealthy() && status.position().number() == 5);
       pair.kill(pair.primary());
       ofOld.isDown = false;
-      String problem = await(old::status, status -> status.state() == State.STOPPED).problem();
+      String problem =
+          Await.THREADS.state(old::status, status -> status.state() == State.STOPPED).problem();
       assertTrue(problem.contains("another client has claimed owner"), problem);
       submit(pair.client(), 5);
-      await(successor::status, status -> status.isHealthy() && status.position().number() == 10);
+      Await.THREADS.state(
+          successor::status, status -> status.isHealthy() && status.position().number() == 10);
     }
   }
 

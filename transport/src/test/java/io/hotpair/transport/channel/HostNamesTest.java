@@ -2,10 +2,11 @@ package io.hotpair.transport.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Await;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class HostNamesTest {
-  private static final long PATIENCE_NS = 10_000_000_000L;
+  private static final Await WAIT = Await.BUSY.within(Duration.ofSeconds(10));
+
   private static final String HOST = "node-b.test";
 
   private final Map<String, List<String>> addresses = new ConcurrentHashMap<>();
@@ -54,18 +56,14 @@ class HostNamesTest {
   }
 
   private void awaitAsked(int times) {
-    long startNs = System.nanoTime();
-    while (asked.get() < times) {
-      assertEquals("127.0.0.2", resolve(true));
-      assertTrue(System.nanoTime() - startNs < PATIENCE_NS, "asked only " + asked + " times");
-    }
+    WAIT.until(
+        () -> "asked only " + asked + " times",
+        () -> assertEquals("127.0.0.2", resolve(true)),
+        () -> asked.get() >= times);
   }
 
   private void awaitAgain(String expected) {
-    long startNs = System.nanoTime();
-    while (!expected.equals(resolve(true))) {
-      assertTrue(System.nanoTime() - startNs < PATIENCE_NS, "still " + resolve(true));
-    }
+    WAIT.state(() -> resolve(true), expected::equals);
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.hotpair.transport.channel;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -19,23 +19,12 @@ class UncachedHostLookupIT {
   @Test
   void shouldSeeEachChangeAtOnceAndLeaveTheJvmsCacheAlone(@TempDir Path directory)
       throws IOException {
-    Process child =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + Path.of(System.getProperty("hotpair.home"), ".mvn", "java-options"),
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Child.class.getName())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try {
-      assertEquals(
-          List.of("127.0.0.2", "unknown", "127.0.0.3", "the JVM still has 127.0.0.2"),
-          new String(child.getInputStream().readAllBytes(), UTF_8).lines().toList());
-    } finally {
-      child.destroyForcibly();
-    }
+    List<String> options = List.of("-Djdk.net.hosts.file=" + directory.resolve("hosts"));
+    Program.Result child = Program.java(options, Child.class).run();
+    assertEquals(
+        List.of("127.0.0.2", "unknown", "127.0.0.3", "the JVM still has 127.0.0.2"),
+        child.out().lines().toList(),
+        child.err());
   }
 
   static final class Child {

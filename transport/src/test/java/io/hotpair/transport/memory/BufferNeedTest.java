@@ -1,5 +1,6 @@
 package io.hotpair.transport.memory;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.StorageSpaceException;
+import io.hotpair.testing.Program;
 import io.hotpair.transport.Group;
 import io.hotpair.transport.TestClient;
 import io.hotpair.transport.TestNode;
@@ -31,8 +33,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +71,8 @@ class BufferNeedTest {
   private boolean isMounted;
 
   private void mount(int mebibytes) throws IOException, InterruptedException {
-    isMounted = run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "test", path()) == 0;
+    isMounted =
+        Program.succeeds("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "test", path());
     assumeTrue(isMounted, "skipped: memory can be mounted by root only");
   }
 
@@ -81,13 +82,7 @@ class BufferNeedTest {
 
   @AfterEach
   void unmount() throws IOException, InterruptedException {
-    assertTrue(!isMounted || run("umount", path()) == 0);
-  }
-
-  private static int run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).start();
-    assertTrue(process.waitFor(30, TimeUnit.SECONDS));
-    return process.exitValue();
+    assertTrue(!isMounted || Program.succeeds("umount", path()));
   }
 
   private MediaDriverLauncher launch(BufferNeed need) {
@@ -150,10 +145,7 @@ class BufferNeedTest {
                 "aeron:udp?term-length=4m|sparse=true|endpoint=127.0.0.1:9", stream);
       }
       assertTrue(memory.toFile().getUsableSpace() > 32 << 20, "nothing is written yet");
-      while (node.lackForClients() == null) {
-        node.invoke();
-        LockSupport.parkNanos(100_000);
-      }
+      await("a lack of memory", node::invoke, () -> node.lackForClients() != null);
       assertTrue(node.lackForClients().contains("--shm-size"), node.lackForClients());
     }
   }
@@ -202,7 +194,7 @@ class BufferNeedTest {
       assertTrue(length(node.driver) < 96 << 20);
       peer.kill();
 
-      assertEquals(0, run("mount", "-o", "remount,size=512m", path()));
+      Program.of("mount", "-o", "remount,size=512m", path()).expect(0);
       group.await(
           "all streams are accepted",
           () -> images(node.driver) == 41 && streams.stream().allMatch(Publication::isConnected));

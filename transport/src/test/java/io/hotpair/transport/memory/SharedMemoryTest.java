@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotpair.testing.Program;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,31 +42,16 @@ class SharedMemoryTest {
 
   @Test
   void shouldLeaveALivingDriverAloneWhosePidIsNotSeen() throws Exception {
-    assumeTrue(run(List.of("true")) == 0, "skipped: root only can number processes anew");
+    assumeTrue(
+        Program.succeeds(OTHER_CONTAINER, "true"), "skipped: root only can number processes anew");
     try (MediaDriverLauncher driver = launch(base)) {
-      Path home = Path.of(System.getProperty("hotpair.home", "."));
-      List<String> neighbour =
-          List.of(
-              System.getProperty("hotpair.java", "java"),
-              "@" + home.resolve(".mvn/java-options"),
-              "-cp",
-              System.getProperty("java.class.path"),
-              Neighbour.class.getName(),
-              base.toString());
-      assertEquals(0, run(neighbour));
+      List<String> neighbour = Program.java(List.of(), Neighbour.class, base).builder().command();
+      Program.of(OTHER_CONTAINER, neighbour).expect(0);
       assertTrue(Files.exists(Path.of(driver.directory()).resolve("cnc.dat")));
     }
     try (var left = Files.list(base)) {
       assertEquals(List.of(), left.toList());
     }
-  }
-
-  private static int run(List<String> command) throws IOException, InterruptedException {
-    List<String> whole = new ArrayList<>(List.of(OTHER_CONTAINER));
-    whole.addAll(command);
-    Process process = new ProcessBuilder(whole).inheritIO().start();
-    assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-    return process.exitValue();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,11 +50,6 @@ class OffSiteCopyTest extends BackupFixture {
   }
 
   private int shell(String command) throws IOException, InterruptedException {
-    return new ProcessBuilder("sh", "-c", command)
-        .directory(temp.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .start()
-        .waitFor();
+    return Program.of("sh", "-c", command).in(temp).run().exitCode();
   }
 }

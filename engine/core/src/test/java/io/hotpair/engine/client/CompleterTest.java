@@ -1,6 +1,6 @@
 package io.hotpair.engine.client;
 
-import static io.hotpair.engine.replica.PairHarness.await;
+import static io.hotpair.testing.Await.await;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.hotpair.engine.client.FakeConnection.text;
 import static io.hotpair.engine.client.Futures.assertNotApplied;
 import static io.hotpair.engine.client.Futures.failure;
 import static io.hotpair.engine.client.Futures.result;
-import static io.hotpair.engine.replica.PairHarness.await;
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -48,8 +49,7 @@ class WaitingPairTest {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.start(0);
       try (HotpairClient client = connect(pair.settings(0))) {
-        PairHarness.await(
-            "the client receives the reason", client, () -> client.standstill() != null);
+        await("the client receives the reason", client::poll, () -> client.standstill() != null);
         String why = client.standstill();
         assertTrue(why.startsWith("FIRST_START_INCOMPLETE: ") && why.contains("node 1"), why);
         IllegalStateException refusal =
@@ -70,7 +70,7 @@ class WaitingPairTest {
       FollowerContext context =
           new FollowerContext().settings(pair.settings(0)).streamName("any").listener(out -> {});
       try (StreamFollower follower = StreamFollower.follow(context)) {
-        PairHarness.await(
+        await(
             "the client receives the reason",
             () -> {
               follower.poll();
@@ -89,8 +89,7 @@ class WaitingPairTest {
       pair.startAll();
       Settings others = pair.settings(0).with(Setting.CLUSTER, "others");
       try (HotpairClient client = connect(others)) {
-        PairHarness.await(
-            "the client receives the reason", client, () -> client.standstill() != null);
+        await("the client receives the reason", client::poll, () -> client.standstill() != null);
         String name = pair.settings(0).get(Setting.CLUSTER);
         assertEquals(
             "no cluster 'others' was found, but cluster '"

@@ -4,16 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -110,9 +111,10 @@ class EventLogTest {
     Path file = directory.resolve("events.jsonl");
     try (EventLog log = EventLog.open(file, "sleeper")) {
       Thread writer = writerOf("sleeper");
-      await(() -> writer.getState() == Thread.State.TIMED_WAITING);
+      Await soon = Await.BUSY.within(Duration.ofSeconds(10));
+      soon.until("the writer sleeps", () -> writer.getState() == Thread.State.TIMED_WAITING);
       log.event("soon");
-      await(() -> Files.size(file) > 0);
+      soon.until("the event is written", () -> Files.size(file) > 0);
       assertTrue(Files.readString(file).endsWith("\"event\":\"soon\"}\n"));
     }
   }
@@ -122,13 +124,6 @@ class EventLogTest {
         .filter(thread -> thread.getName().equals("event-log-" + source))
         .findFirst()
         .orElseThrow();
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    long deadlineNs = System.nanoTime() + 10_000_000_000L;
-    while (!condition.call() && System.nanoTime() < deadlineNs) {
-      Thread.onSpinWait();
-    }
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.hotpair.engine.replica;
 
-import static io.hotpair.engine.replica.PairHarness.await;
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -17,9 +17,9 @@ import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
+import io.hotpair.testing.Program;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -150,7 +150,7 @@ class CallbacksIT {
       assertEquals(OPERATIONS, exceptionsFromPoll);
 
       CompletableFuture<Void> closing = CompletableFuture.runAsync(client::close);
-      await("a close from another thread", client, closing::isDone);
+      await("a close from another thread", client::poll, closing::isDone);
       assertEquals(HotpairClient.CLOSED, client.offer(OPERATION, 0, 1));
       assertEquals(0, client.poll());
     }
@@ -162,7 +162,7 @@ class CallbacksIT {
       client.awaitOpen(60_000);
       client.query(OPERATION, 0, 1);
       client.query(OPERATION, 0, 0);
-      await("both refusals", client, () -> client.openQueries() == 0);
+      await("both refusals", client::poll, () -> client.openQueries() == 0);
       assertEquals(2, answers.refusals);
     }
   }
@@ -238,33 +238,9 @@ class CallbacksIT {
 
   @Test
   void shouldExitFromACallbackWhileAShutdownHookCloses() throws Exception {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.startsWith("--"))
-        .forEach(command::add);
-    command.addAll(
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            ExitingProgram.class.getName(),
-            directory.toString()));
-    Path output = directory.resolve("output");
-    Process program =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      boolean hasEnded = program.waitFor(120, TimeUnit.SECONDS);
-      String printed = Files.readString(output);
-      assertTrue(hasEnded, printed);
-      assertEquals(EXIT_CODE, program.exitValue(), printed);
-      assertTrue(printed.contains("closed with [unknown 1]"), printed);
-    } finally {
-      program.destroyForcibly();
-    }
+    Program program = Program.java(List.of(), ExitingProgram.class, directory);
+    String printed = program.within(Duration.ofMinutes(2)).expect(EXIT_CODE);
+    assertTrue(printed.contains("closed with [unknown 1]"), printed);
   }
 
   /** The service exits on the duty threads of both nodes, which the hook has to close. */

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.config.Setting;
@@ -39,7 +40,7 @@ class CorrectedSettingsTest {
                 FAILURE_TIMEOUT_NS,
                 UnaryOperator.identity())
             .startAll();
-    PairHarness.await("both nodes in their places", pair::isWhole);
+    await("both nodes in their places", pair::isWhole);
     return pair;
   }
 
@@ -49,12 +50,12 @@ class CorrectedSettingsTest {
       pair.stop(1);
       Path second = directory.resolve("second");
       pair.start(1, own -> own.with(Setting.NODE_ID, 0).with(Setting.DIR, second));
-      PairHarness.await("it is refused", () -> says(second, "Node 0 is already running"));
+      await("it is refused", () -> says(second, "Node 0 is already running"));
       assertEquals(0, pair.replica(1).incarnation());
 
       pair.stop(1);
       pair.start(1, own -> own.with(Setting.DIR, second));
-      PairHarness.await("it is in its place", pair::isWhole);
+      await("it is in its place", pair::isWhole);
     }
   }
 
@@ -65,16 +66,16 @@ class CorrectedSettingsTest {
       UnaryOperator<Settings> changes = settings -> settings.with(Setting.DIGEST_INTERVAL, 100);
       pair.stop(1);
       pair.start(1, changes);
-      PairHarness.await(
+      await(
           "node 1 is refused",
           () ->
               says(pair.journal(1), "Node 1 has hotpair.digest.interval=100, but the cluster has"));
       assertEquals(0, pair.replica(1).incarnation());
-      PairHarness.await("node 0 carries on", () -> pair.primary() == 0);
+      await("node 0 carries on", () -> pair.primary() == 0);
 
       pair.stop(0);
       pair.start(0, changes);
-      PairHarness.await("both nodes have the new one", pair::isWhole);
+      await("both nodes have the new one", pair::isWhole);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.hotpair.engine.replica;
 
-import static io.hotpair.engine.replica.PairHarness.await;
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

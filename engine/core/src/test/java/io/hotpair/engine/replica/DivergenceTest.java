@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -48,7 +49,7 @@ class DivergenceTest {
     try (PairHarness pair =
         new PairHarness(directory, "unicast", 2, () -> new ClockReadingService(CLOCK_READ_AT))) {
       Replica[] replicas = {launch(pair, 0), launch(pair, 1)};
-      PairHarness.await("both in their places", () -> isWhole(replicas));
+      await("both in their places", () -> isWhole(replicas));
       int primary = primary(replicas);
       int hot = 1 - primary;
       long[] answered = new long[1];
@@ -56,9 +57,9 @@ class DivergenceTest {
         client.awaitOpen(10_000);
         UnsafeBuffer operation = new UnsafeBuffer(new byte[Long.BYTES]);
         long[] offered = new long[1];
-        PairHarness.await(
+        await(
             "the hot node has found out",
-            client,
+            client::poll,
             () -> {
               if (offered[0] < OFFERED
                   && offered[0] - answered[0] < WINDOW
@@ -69,9 +70,9 @@ class DivergenceTest {
             });
         CloseHelper.close(replicas[hot]);
         long before = offered[0];
-        PairHarness.await(
+        await(
             "the primary carries on alone",
-            client,
+            client::poll,
             () -> {
               if (offered[0] < before + WINDOW && client.offer(operation, 0, 8) > 0) {
                 offered[0]++;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,7 +50,7 @@ class DrivenReplicaTest {
         client.awaitOpen(20_000);
         load.offer(client, 1_000);
         load.awaitAnswers(client);
-        PairHarness.await("both have applied all", () -> driven.applied() > 1_000);
+        await("both have applied all", () -> driven.applied() > 1_000);
       } finally {
         isEnded = true;
         loop.join();

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,7 +41,7 @@ class EmbeddedStatusTest {
   void shouldShowAndMoveAnEmbeddedPair() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.startAll();
-      PairHarness.await(
+      await(
           "every process reports full redundancy",
           () ->
               watchdog().troubles().isEmpty()
@@ -52,7 +53,7 @@ class EmbeddedStatusTest {
       int former = pair.primary();
       String answer = new MoveRequests(directory).ask(former, MoveRequests.ANY, 20);
       assertTrue(answer.startsWith("moved: node " + (1 - former) + " is primary"), answer);
-      PairHarness.await(
+      await(
           "it is shown as primary",
           () -> node(pair, 1 - former).own().state().equals("sequencing"));
       assertEquals("primary", node(pair, 1 - former).own().role());
@@ -68,16 +69,15 @@ class EmbeddedStatusTest {
   void shouldNeverShowAStoppedProcessAsServing() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.startAll();
-      PairHarness.await("the pair is fully redundant", () -> watchdog().troubles().isEmpty());
+      await("the pair is fully redundant", () -> watchdog().troubles().isEmpty());
       int gone = pair.primary();
       pair.stop(gone);
-      PairHarness.await("the other one is primary", () -> pair.primary() == 1 - gone);
-      PairHarness.await(
+      await("the other one is primary", () -> pair.primary() == 1 - gone);
+      await(
           "the watchdog has shown that",
           () -> watchdog().nodes().get(1 - gone).role().equals("primary"));
       assertFalse(watchdog().nodes().get(gone).isServing(), watchdog().toString());
-      PairHarness.await(
-          "it is silent", () -> watchdog().nodes().get(gone).role().equals(NodeStatus.SILENT));
+      await("it is silent", () -> watchdog().nodes().get(gone).role().equals(NodeStatus.SILENT));
       String trouble = String.join("; ", watchdog().troubles());
       assertTrue(trouble.contains("node " + gone + " has sent no heartbeat for "), trouble);
       assertEquals(List.of("1 of 2 nodes are serving"), node(pair, 1 - gone).troubles());
@@ -94,8 +94,7 @@ class EmbeddedStatusTest {
                     .service(new TallyService())
                     .drivenByCaller())) {
       driven.doWork(); // no further updates, as if its thread had stopped
-      PairHarness.await(
-          "its age is seen", () -> node(pair, 0).own().role().equals(NodeStatus.SILENT));
+      await("its age is seen", () -> node(pair, 0).own().role().equals(NodeStatus.SILENT));
       String trouble = String.join("; ", node(pair, 0).troubles());
       assertTrue(trouble.contains("the process has been stalled for "), trouble);
     }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -52,10 +53,10 @@ class FailedSnapshotIT {
 
   private static void requestSnapshots(PairHarness pair, long expectedFailing) throws IOException {
     for (int nodeId : List.of(0, 1)) {
-      PairHarness.await("a record is applied", () -> pair.replica(nodeId).applied() > 0);
+      await("a record is applied", () -> pair.replica(nodeId).applied() > 0);
       Path snapshots = new SnapshotStore(pair.journal(nodeId)).directory();
       Path request = Files.createFile(snapshots.resolve(SnapshotManager.REQUEST_NAME));
-      PairHarness.await(
+      await(
           "node " + nodeId + " has 'snapshot failing' at " + expectedFailing,
           () ->
               !Files.exists(request)
@@ -68,7 +69,7 @@ class FailedSnapshotIT {
     try (PairHarness pair =
         new PairHarness(directory, "unicast", 2, Unwritable::new, TIMEOUT_NS, same -> same)) {
       pair.startAll();
-      PairHarness.await("both nodes serve", pair::isWhole);
+      await("both nodes serve", pair::isWhole);
       requestSnapshots(pair, 1);
       isBroken.set(false);
       requestSnapshots(pair, 0);

@@ -1,5 +1,7 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
+
 import io.aeron.Aeron;
 import io.aeron.driver.status.ReceiveChannelStatus;
 import io.hotpair.engine.internal.host.Host;
@@ -35,11 +37,11 @@ class HearingClientsTest {
   void shouldReceiveClientTrafficOnlyAsAMember() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.start(1);
-      PairHarness.await("a node without a place is deaf", () -> !isHearing(pair, 1));
+      await("a node without a place is deaf", () -> !isHearing(pair, 1));
       pair.start(0);
-      PairHarness.await("both nodes in their places", pair::isWhole);
-      PairHarness.await("the primary hears", () -> isHearing(pair, pair.primary()));
-      PairHarness.await("the hot node hears", () -> isHearing(pair, 1 - pair.primary()));
+      await("both nodes in their places", pair::isWhole);
+      await("the primary hears", () -> isHearing(pair, pair.primary()));
+      await("the hot node hears", () -> isHearing(pair, 1 - pair.primary()));
     }
   }
 }

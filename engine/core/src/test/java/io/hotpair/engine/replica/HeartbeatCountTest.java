@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -66,7 +67,7 @@ class HeartbeatCountTest implements ControlHandler {
                 this,
                 new FrameRejections(),
                 pair.cluster())) {
-      PairHarness.await(
+      await(
           "heartbeats of both, one after the other",
           () -> {
             driver.invoke();

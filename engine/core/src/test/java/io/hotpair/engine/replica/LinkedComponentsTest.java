@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -118,12 +119,12 @@ class LinkedComponentsTest {
         client.poll();
       }
     }
-    PairHarness.await("all is answered", client, () -> client.unanswered() == 0);
+    await("all is answered", client::poll, () -> client.unanswered() == 0);
   }
 
   private static void awaitCount(HotpairClient client, LastAnswer answer, long expected) {
     UnsafeBuffer question = new UnsafeBuffer(new byte[1]);
-    PairHarness.await(
+    await(
         "the count is " + expected,
         () -> {
           if (client.unanswered() == 0) {
@@ -146,7 +147,7 @@ class LinkedComponentsTest {
         HotpairClient counter = connect("counter", counted)) {
       cry(crier);
       awaitCount(counter, counted, OPERATIONS);
-      PairHarness.await("all are whole", () -> isWhole(watchdog));
+      await("all are whole", () -> isWhole(watchdog));
       assertEquals(List.of("crier", "counter"), carriedBy(watchdog));
 
       first.close();
@@ -154,7 +155,7 @@ class LinkedComponentsTest {
       awaitCount(counter, counted, 2 * OPERATIONS);
 
       try (Host again = new Host("a")) {
-        PairHarness.await("all are whole again", () -> isWhole(watchdog));
+        await("all are whole again", () -> isWhole(watchdog));
         // This is what the operator's command on the watchdog's host does.
         Path ofWatchdog = Path.of(system.common().get(Setting.DIR)).resolve("watchdog");
         String answer = OperatorRequests.ofDrains(ofWatchdog).ask("drained", "b", 20);
@@ -215,7 +216,7 @@ class LinkedComponentsTest {
   }
 
   private static void awaitNotice(Replica replica, String text) {
-    PairHarness.await(text, () -> replica.status().notices().toString().contains(text));
+    await(text, () -> replica.status().notices().toString().contains(text));
   }
 
   private static boolean isWhole(SystemWatchdog watchdog) {
@@ -225,7 +226,7 @@ class LinkedComponentsTest {
 
   private static List<String> carriedBy(SystemWatchdog watchdog) {
     // Both components prefer host a. Their primaries start there or move there later.
-    PairHarness.await("host a carries both", () -> watchdog.primariesOn("a").size() == 2);
+    await("host a carries both", () -> watchdog.primariesOn("a").size() == 2);
     return watchdog.primariesOn("a");
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.AnswerListener;
@@ -27,14 +28,14 @@ class LongAnswerTest implements AnswerListener {
     assertEquals(Topology.MAX_PAYLOAD_LENGTH, longest);
     try (PairHarness pair =
         new PairHarness(directory, "unicast", 2, ScriptedService::new).startAll()) {
-      PairHarness.await("both nodes in their places", pair::isWhole);
+      await("both nodes in their places", pair::isWhole);
       try (HotpairClient client = pair.connect(this)) {
         client.awaitOpen(10_000);
         for (int length : new int[] {8, longest + 1, longest, 9}) {
           UnsafeBuffer operation = ScriptedService.operation(length, 0);
           client.offer(operation, 0, operation.capacity());
         }
-        PairHarness.await("all answers", client, () -> heard.size() == 4);
+        await("all answers", client::poll, () -> heard.size() == 4);
         assertEquals(
             List.of(
                 "1: 8",
@@ -42,8 +43,7 @@ class LongAnswerTest implements AnswerListener {
                 "3: 1048576",
                 "4: 9"),
             heard);
-        PairHarness.await(
-            "both have applied it", () -> pair.replica(0).applied() == pair.replica(1).applied());
+        await("both have applied it", () -> pair.replica(0).applied() == pair.replica(1).applied());
         assertEquals(true, pair.isWhole());
       }
     }

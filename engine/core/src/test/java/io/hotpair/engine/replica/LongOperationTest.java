@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.AnswerListener;
@@ -36,7 +37,7 @@ class LongOperationTest {
             settings ->
                 settings.with(Setting.OPERATION_MAX_LENGTH, LENGTH).with(Setting.RING_SIZE, 64))) {
       pair.startAll();
-      pair.await("pair", pair::isWhole);
+      await("pair", pair::isWhole);
       AtomicLong tally = new AtomicLong();
       try (HotpairClient client =
           pair.connect(
@@ -46,12 +47,12 @@ class LongOperationTest {
         assertEquals(OPERATIONS, tally.get());
         // A node that was starved of CPU under this load may have been dropped, and may still be
         // rejoining.
-        pair.await("both are members", pair::isWhole);
+        await("both are members", pair::isWhole);
         int hot = 1 - pair.primary();
         pair.stop(hot);
         offer(client);
         pair.start(hot);
-        pair.await("pair again", pair::isWhole);
+        await("pair again", pair::isWhole);
         offer(client);
         assertEquals(3 * OPERATIONS, tally.get());
       }

@@ -1,5 +1,7 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
+
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -35,14 +37,14 @@ class LongSnapshotTest {
       load.offer(client, 2 * SEGMENT_RECORDS);
       load.awaitAnswers(client);
       Path segments = pair.journal(1 - pair.primary()).resolve("segments");
-      PairHarness.await("a segment in reserve", client, () -> hasSpare(segments));
+      await("a segment in reserve", client::poll, () -> hasSpare(segments));
     }
   }
 
   private void awaitSnapshot(PairHarness pair, HotpairClient client) {
-    PairHarness.await("both nodes in their places", client, pair::isWhole);
+    await("both nodes in their places", client::poll, pair::isWhole);
     load.offer(client, 2 * SEGMENT_RECORDS);
-    PairHarness.await("a snapshot", client, () -> begun.get() > 0);
+    await("a snapshot", client::poll, () -> begun.get() > 0);
   }
 
   private PairHarness pair() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.HotpairClient;
@@ -34,24 +35,24 @@ class LostRegisterTest {
             new PairHarness(directory, "multicast", 2, TallyService::new).startAll();
         HotpairClient client = pair.connect(load)) {
       client.awaitOpen(10_000);
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       load.offer(client, COUNT);
       load.awaitAnswers(client);
       final View before = pair.view();
 
       event.accept(pair);
-      PairHarness.await(
-          "another watchdog's view", client, () -> pair.view().version() > before.version());
+      await(
+          "another watchdog's view", client::poll, () -> pair.view().version() > before.version());
       assertEquals(before.members(), pair.view().members());
       assertEquals(before.epoch(), pair.view().epoch());
 
       int primary = pair.primary();
       pair.stop(primary);
-      PairHarness.await("the other one", client, () -> pair.primary() == 1 - primary);
+      await("the other one", client::poll, () -> pair.primary() == 1 - primary);
       load.offer(client, COUNT);
       load.awaitAnswers(client);
       pair.start(primary);
-      PairHarness.await("both nodes in their places again", client, pair::isWhole);
+      await("both nodes in their places again", client::poll, pair::isWhole);
     }
   }
 }

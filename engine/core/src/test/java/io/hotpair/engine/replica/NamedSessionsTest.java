@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import io.hotpair.engine.session.SessionName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -64,15 +66,15 @@ class NamedSessionsTest {
       end = reason;
     }
 
-    void awaitAnswers(HotpairClient client, long count) {
-      PairHarness.await(count + " answers", client, () -> counts.size() >= count);
+    void awaitAnswers(IntSupplier duty, long count) {
+      await(count + " answers", duty, () -> counts.size() >= count);
       assertEquals(LongStream.rangeClosed(1, count).boxed().toList(), counts);
     }
   }
 
   private static void offer(HotpairClient client, int count) {
     for (int i = 0; i < count; i++) {
-      PairHarness.await("room", client, () -> client.offer(OPERATION, 0, 1) > 0);
+      await("room", client::poll, () -> client.offer(OPERATION, 0, 1) > 0);
     }
   }
 
@@ -84,15 +86,15 @@ class NamedSessionsTest {
     try (PairHarness pair =
             new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll();
         HotpairClient remote = pair.connect(first, context -> context.sessionName(GATEWAY))) {
-      PairHarness.await("both are members", remote, pair::isWhole);
+      await("both are members", remote::poll, pair::isWhole);
       offer(remote, 300);
-      first.awaitAnswers(remote, 300);
+      first.awaitAnswers(remote::poll, 300);
 
       NamedIngress ingress = pair.replica(pair.primary()).ingress(GATEWAY, embedded);
-      PairHarness.await("a claim", () -> ingress.tryClaim(1) == InProcessIngress.CLAIMED);
+      await("a claim", () -> ingress.tryClaim(1) == InProcessIngress.CLAIMED);
       assertEquals(301, ingress.commit());
-      embedded.awaitAnswers(null, 301);
-      PairHarness.await("the notice of fencing", remote, () -> first.end != null);
+      embedded.awaitAnswers(() -> 0, 301);
+      await("the notice of fencing", remote::poll, () -> first.end != null);
       assertTrue(first.end.startsWith("fenced after 300: Another process has opened"), first.end);
       assertEquals(HotpairClient.CLOSED, remote.offer(OPERATION, 0, 1));
 
@@ -102,9 +104,9 @@ class NamedSessionsTest {
         assertEquals(301, next.namedSession().lastApplied());
         offer(next, 10);
         assertFalse(next.releaseName(), "an answer is outstanding");
-        last.awaitAnswers(next, 311);
+        last.awaitAnswers(next::poll, 311);
         assertTrue(next.releaseName());
-        PairHarness.await("the release", next, () -> last.end != null);
+        await("the release", next::poll, () -> last.end != null);
         assertEquals("released", last.end);
       }
     }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,20 +60,20 @@ class ObserverTest implements AnswerListener {
   private void add(HotpairClient client) {
     long before = answered;
     assertTrue(client.offer(buffer, 0, Long.BYTES) > 0);
-    PairHarness.await("an answer", client, () -> answered > before);
+    await("an answer", client::poll, () -> answered > before);
   }
 
   private void ask(HotpairClient client) {
     long before = answeredQueries;
     buffer.putByte(0, QueriedCounter.COUNT);
     assertTrue(client.query(buffer, 0, 1) > 0);
-    PairHarness.await("an answer to a question", client, () -> answeredQueries > before);
+    await("an answer to a question", client::poll, () -> answeredQueries > before);
   }
 
   private void awaitObserver(HotpairClient client) {
-    PairHarness.await(
+    await(
         "the observer answers",
-        client,
+        client::poll,
         () -> {
           ask(client);
           return answeringNode == OBSERVER;
@@ -85,7 +86,7 @@ class ObserverTest implements AnswerListener {
     try (PairHarness pair = harness(channel).startAll();
         HotpairClient client = pair.connect(this, context -> context.askObserver(OBSERVER))) {
       client.awaitOpen(20_000);
-      PairHarness.await("both are members", client, pair::isWhole);
+      await("both are members", client::poll, pair::isWhole);
       startObserver(pair);
       awaitObserver(client);
       assertEquals(ReplicaRole.CATCHING_UP, observer.role());

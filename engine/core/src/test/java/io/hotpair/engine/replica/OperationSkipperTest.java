@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -115,7 +116,7 @@ class OperationSkipperTest implements AnswerListener {
                 10_000_000_000L,
                 settings -> settings.with(Setting.SESSION_TIMEOUT_MS, 600_000))
             .startAll();
-    PairHarness.await("both are members", pair::isWhole);
+    await("both are members", pair::isWhole);
     client = pair.connect(this);
     client.awaitOpen(20_000);
     for (int i = 0; i < OPERATIONS; i++) {
@@ -132,8 +133,10 @@ class OperationSkipperTest implements AnswerListener {
   @Test
   void shouldResumeOnceEveryNodeSkipsTheOperation() throws IOException {
     offer(POISON);
-    PairHarness.await(
-        "both have stopped", client, () -> pair.failure(0) != null && pair.failure(1) != null);
+    await(
+        "both have stopped",
+        client::poll,
+        () -> pair.failure(0) != null && pair.failure(1) != null);
     pair.stop(0);
     pair.stop(1);
 
@@ -213,20 +216,20 @@ class OperationSkipperTest implements AnswerListener {
   private int applyWithFixedBuildAndStop(long... values) {
     isFixed = true;
     LongStream.of(values).forEach(this::offer);
-    PairHarness.await(
+    await(
         "both have applied all",
-        client,
+        client::poll,
         () -> client.unanswered() == 0 && pair.replica(0).applied() == pair.replica(1).applied());
     int primary = pair.primary();
     pair.stop(1 - primary);
-    PairHarness.await("the primary is alone", () -> pair.view().members().size() == 1);
+    await("the primary is alone", () -> pair.view().members().size() == 1);
     pair.stop(primary);
     isFixed = false;
     return primary;
   }
 
   private Throwable relaunch(int node) {
-    PairHarness.await("the node stops", () -> pair.failure(node) != null);
+    await("the node stops", () -> pair.failure(node) != null);
     Throwable failure = pair.failure(node);
     pair.stop(node);
     pair.start(node);
@@ -235,9 +238,9 @@ class OperationSkipperTest implements AnswerListener {
 
   /** Checks the sum and the number of outputs on both nodes, by way of one more operation. */
   private void assertContinues(long sum, long outputs) throws IOException {
-    PairHarness.await("both are members again", client, pair::isWhole);
+    await("both are members again", client::poll, pair::isWhole);
     offer(1);
-    PairHarness.await("all is answered", client, () -> client.unanswered() == 0);
+    await("all is answered", client::poll, () -> client.unanswered() == 0);
     assertEquals(sum + 1, answers.getLong(answers.size() - 1));
     pair.stopInSameState(client);
     for (int node = 0; node < 2; node++) {
@@ -254,7 +257,7 @@ class OperationSkipperTest implements AnswerListener {
 
   private void offer(long value) {
     operation.putLong(0, value);
-    PairHarness.await("room", client, () -> client.offer(operation, 0, Long.BYTES) > 0);
+    await("room", client::poll, () -> client.offer(operation, 0, Long.BYTES) > 0);
   }
 
   private Throwable skip(int node, long sequence) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -72,27 +73,26 @@ class OtherHistoryTest {
                 FAILURE_TIMEOUT_NS,
                 OtherHistoryTest::often)
             .startAll()) {
-      PairHarness.await("both nodes in their places", pair::isWhole);
+      await("both nodes in their places", pair::isWhole);
       pair.stop(FORCED);
       final long shared = JournalReader.open(pair.journal(FORCED)).lastSequence();
-      PairHarness.await("node 1 carries on", () -> pair.primary() == LATE);
+      await("node 1 carries on", () -> pair.primary() == LATE);
       offer(pair);
-      PairHarness.await(
-          "a snapshot of node 1", () -> hasSnapshotBehind(pair.journal(LATE), shared));
+      await("a snapshot of node 1", () -> hasSnapshotBehind(pair.journal(LATE), shared));
       pair.stop(LATE);
       final long had = JournalReader.open(pair.journal(LATE)).lastSequence();
 
       pair.start(FORCED);
       pair.force(FORCED);
       pair.start(LATE);
-      PairHarness.await("node 1 gives up what it had", () -> pair.failure(LATE) != null);
+      await("node 1 gives up what it had", () -> pair.failure(LATE) != null);
       assertInstanceOf(DivergentHistoryException.class, pair.failure(LATE));
       pair.stop(LATE);
       pair.start(LATE);
-      PairHarness.await("node 1 is hot again", pair::isWhole);
+      await("node 1 is hot again", pair::isWhole);
       // the first answer is 1 again, because the forced promotion lost the acknowledged operations
       offer(pair);
-      PairHarness.await(
+      await(
           "both have applied the same",
           () -> pair.replica(FORCED).applied() == pair.replica(LATE).applied());
       assertEquals(null, pair.failure(LATE));

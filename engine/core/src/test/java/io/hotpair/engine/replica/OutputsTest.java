@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,11 +68,11 @@ class OutputsTest implements AnswerListener {
         client.poll();
       }
     }
-    PairHarness.await("all is answered", client, () -> client.unanswered() == 0);
+    await("all is answered", client::poll, () -> client.unanswered() == 0);
   }
 
-  private static void await(StreamFollower follower, Taker taker, long number) {
-    PairHarness.await(
+  private static void awaitTaken(StreamFollower follower, Taker taker, long number) {
+    await(
         "output " + number,
         () -> {
           follower.poll();
@@ -97,13 +98,13 @@ class OutputsTest implements AnswerListener {
       owner.awaitOpen(10_000);
       other.awaitOpen(10_000);
       offer(other, OPERATIONS);
-      await(follower, heard, OPERATIONS);
-      PairHarness.await("the owner is told", owner, () -> told.number == OPERATIONS);
-      PairHarness.await("both are members", pair::isWhole);
+      awaitTaken(follower, heard, OPERATIONS);
+      await("the owner is told", owner::poll, () -> told.number == OPERATIONS);
+      await("both are members", pair::isWhole);
       pair.stop(pair.primary());
       offer(other, OPERATIONS);
-      await(follower, heard, 2 * OPERATIONS);
-      PairHarness.await("the owner is told", owner, () -> told.number == 2 * OPERATIONS);
+      awaitTaken(follower, heard, 2 * OPERATIONS);
+      await("the owner is told", owner::poll, () -> told.number == 2 * OPERATIONS);
     }
   }
 
@@ -128,7 +129,7 @@ class OutputsTest implements AnswerListener {
                     .listener(heard))) {
       client.awaitOpen(10_000);
       offer(client, OPERATIONS);
-      await(follower, heard, OPERATIONS);
+      awaitTaken(follower, heard, OPERATIONS);
     }
   }
 
@@ -142,7 +143,7 @@ class OutputsTest implements AnswerListener {
       try (HotpairClient owner = pair.connect(this, context -> context.owner(OWNER, first))) {
         owner.awaitOpen(10_000);
         offer(other, 10);
-        PairHarness.await("the owner is told", owner, () -> first.number == 10);
+        await("the owner is told", owner::poll, () -> first.number == 10);
       }
       offer(other, OPERATIONS);
       Taker again = new Taker(10);
@@ -150,10 +151,10 @@ class OutputsTest implements AnswerListener {
           pair.connect(
               this,
               context -> context.owner(OWNER, again).outputsAfter(first.number, first.epoch))) {
-        PairHarness.await("the rest is told", owner, () -> again.number == 10 + OPERATIONS);
+        await("the rest is told", owner::poll, () -> again.number == 10 + OPERATIONS);
         assertEquals(OPERATIONS, again.repeats.size());
         offer(other, 1);
-        PairHarness.await("one more", owner, () -> again.number == 11 + OPERATIONS);
+        await("one more", owner::poll, () -> again.number == 11 + OPERATIONS);
         assertEquals(OPERATIONS, again.repeats.size());
       }
     }
@@ -188,7 +189,7 @@ class OutputsTest implements AnswerListener {
   }
 
   private static void awaitNumber(StreamFollower follower, long number) {
-    PairHarness.await(
+    await(
         "output " + number,
         () -> {
           follower.poll(1);
@@ -203,14 +204,14 @@ class OutputsTest implements AnswerListener {
     Taker second = new Taker(0);
     try (PairHarness pair =
         new PairHarness(directory, "multicast", 2, PublishingService::new).startAll()) {
-      PairHarness.await("both are members", pair::isWhole);
+      await("both are members", pair::isWhole);
       try (StreamFollower follower =
           StreamFollower.follow(
               new FollowerContext()
                   .streamName("prices")
                   .settings(pair.settings(0))
                   .listener(nobody))) {
-        PairHarness.await(
+        await(
             "there is no such stream",
             () -> {
               follower.poll();
@@ -225,10 +226,10 @@ class OutputsTest implements AnswerListener {
         one.awaitOpen(10_000);
         other.awaitOpen(10_000);
         offer(other, 1);
-        PairHarness.await("the owner is told", one, () -> first.number == 1);
+        await("the owner is told", one::poll, () -> first.number == 1);
         try (HotpairClient two = pair.connect(this, context -> context.owner(OWNER, second))) {
-          PairHarness.await("the second is told", two, () -> second.number == 1);
-          PairHarness.await("the first is refused", one, () -> first.stopped != null);
+          await("the second is told", two::poll, () -> second.number == 1);
+          await("the first is refused", one::poll, () -> first.stopped != null);
           first.stopped = null;
           try (HotpairClient again =
               pair.connect(
@@ -238,9 +239,9 @@ class OutputsTest implements AnswerListener {
                           .owner(OWNER, first)
                           .outputsAfter(first.number, first.epoch)
                           .claim(claim))) {
-            PairHarness.await(
+            await(
                 "the first is refused after a reconnect",
-                again,
+                again::poll,
                 () -> {
                   two.poll();
                   return first.stopped != null;

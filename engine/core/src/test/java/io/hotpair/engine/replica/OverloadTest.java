@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.HotpairClient;
@@ -39,7 +40,7 @@ class OverloadTest {
                 .startAll();
         HotpairClient client =
             pair.connect(load, context -> context.sendAgainAfterNs(SEND_AGAIN_NS))) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       load.offer(client, COUNT);
       load.awaitAnswers(client);
       assertEquals(0, client.sentAgain());

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.HotpairClient;
@@ -25,17 +26,17 @@ class OwnSnapshotTest {
     try (PairHarness pair =
             PairHarness.ofPruningNodes(directory, UnaryOperator.identity()).startAll();
         HotpairClient client = pair.connect(load)) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       load.offer(client, MANY);
       load.awaitAnswers(client);
       int hot = 1 - pair.primary();
-      PairHarness.await("pruned", client, () -> pair.firstSequence(hot) > 1);
+      await("pruned", client::poll, () -> pair.firstSequence(hot) > 1);
       pair.stop(hot);
       load.offer(client, FEW);
       load.awaitAnswers(client);
       pair.start(hot);
-      PairHarness.await("whole again", client, pair::isWhole);
-      PairHarness.await("restored", client, () -> pair.hasEvent(hot, "restored"));
+      await("whole again", client::poll, pair::isWhole);
+      await("restored", client::poll, () -> pair.hasEvent(hot, "restored"));
       load.offer(client, FEW);
       load.awaitAnswers(client);
       pair.stopInSameState(client);
@@ -52,16 +53,18 @@ class OwnSnapshotTest {
                 .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 0); // no snapshots while the node serves
     try (PairHarness pair = PairHarness.ofPruningNodes(directory, changes).startAll();
         HotpairClient client = pair.connect(load)) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       load.offer(client, FEW);
       load.awaitAnswers(client);
       int primary = pair.primary();
       pair.stop(primary);
       long applied = pair.lastNumber(primary, "stopped", "applied");
       pair.start(primary);
-      PairHarness.await("whole again", client, pair::isWhole);
-      PairHarness.await(
-          "restored", client, () -> pair.lastNumber(primary, "restored", "sequence") == applied);
+      await("whole again", client::poll, pair::isWhole);
+      await(
+          "restored",
+          client::poll,
+          () -> pair.lastNumber(primary, "restored", "sequence") == applied);
       load.offer(client, FEW);
       load.awaitAnswers(client);
       pair.stopInSameState(client);
@@ -78,16 +81,18 @@ class OwnSnapshotTest {
                 .with(Setting.SNAPSHOT_REPLAY_RECORDS, 500);
     try (PairHarness pair = PairHarness.ofPruningNodes(directory, changes).startAll();
         HotpairClient client = pair.connect(load)) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       int hot = 1 - pair.primary();
       pair.stop(hot);
       load.offer(client, MANY);
       load.awaitAnswers(client);
-      PairHarness.await(
-          "a snapshot", client, () -> pair.lastNumber(1 - hot, "snapshot", "sequence") > MANY / 2);
+      await(
+          "a snapshot",
+          client::poll,
+          () -> pair.lastNumber(1 - hot, "snapshot", "sequence") > MANY / 2);
       pair.start(hot);
-      PairHarness.await("whole again", client, pair::isWhole);
-      PairHarness.await("received", client, () -> pair.hasEvent(hot, "snapshotReceived"));
+      await("whole again", client::poll, pair::isWhole);
+      await("received", client::poll, () -> pair.hasEvent(hot, "snapshotReceived"));
       assertEquals(1, pair.firstSequence(1 - hot));
       load.offer(client, FEW);
       load.awaitAnswers(client);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,8 +28,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -39,12 +38,9 @@ import org.agrona.CloseHelper;
  * its own media driver.
  */
 public final class PairHarness implements AutoCloseable {
-  private static final long TIMEOUT_NS = 120_000_000_000L;
 
   /** The failure-detection timeout: long enough that a busy machine causes no false suspicion. */
   private static final long FAILURE_TIMEOUT_NS = 1_000_000_000;
-
-  private static final long IDLE_NS = 100_000;
 
   private final Path directory;
   private final Settings settings;
@@ -216,7 +212,7 @@ public final class PairHarness implements AutoCloseable {
 
   /** Performs a switchover as soon as both nodes are members. */
   void move(HotpairClient client) {
-    await("the primary moves", client, () -> isDone(watchdog.move(-1, -1)));
+    await("the primary moves", client::poll, () -> isDone(watchdog.move(-1, -1)));
   }
 
   /** Performs a forced promotion as soon as the watchdog receives the node's heartbeats. */
@@ -287,7 +283,7 @@ public final class PairHarness implements AutoCloseable {
   void stopInSameState(HotpairClient client) throws IOException {
     await(
         "both nodes at the same record",
-        client,
+        client::poll,
         () -> isWhole() && replicas[0].applied() == replicas[1].applied());
     int primary = primary();
     long applied = replicas[primary].applied();
@@ -352,22 +348,6 @@ public final class PairHarness implements AutoCloseable {
   /** Returns the nodes' settings with a different maximum operation length. */
   Settings clientSettings(int operationMaxLength) {
     return settings.with(Setting.OPERATION_MAX_LENGTH, operationMaxLength);
-  }
-
-  public static void await(String what, BooleanSupplier condition) {
-    await(what, null, condition);
-  }
-
-  public static void await(String what, HotpairClient client, BooleanSupplier condition) {
-    long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-    while (!condition.getAsBoolean()) {
-      if (client == null || client.poll() == 0) {
-        LockSupport.parkNanos(IDLE_NS);
-      }
-      if (System.nanoTime() - deadlineNs > 0) {
-        throw new AssertionError("timed out: " + what);
-      }
-    }
   }
 
   @Override

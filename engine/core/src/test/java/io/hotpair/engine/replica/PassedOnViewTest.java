@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.HotpairClient;
@@ -31,14 +32,14 @@ class PassedOnViewTest {
       pair.launch(1, new ReplicaContext().settings(pair.settings(1)).host(host));
       try {
         client.awaitOpen(10_000);
-        PairHarness.await("both nodes in their places", client, pair::isWhole);
+        await("both nodes in their places", client::poll, pair::isWhole);
         assertEquals(0, pair.primary());
         int port = Host.of(pair.settings(1)).topology().feedPort(Topology.WATCHDOG_ID);
         host.process().call(Executors.callable(() -> host.process().driver().cut(port, true)));
 
         pair.move(client);
 
-        PairHarness.await("node 1 is primary", client, () -> pair.primary() == 1 && pair.isWhole());
+        await("node 1 is primary", client::poll, () -> pair.primary() == 1 && pair.isWhole());
         load.offer(client, 100);
         load.awaitAnswers(client);
       } finally {

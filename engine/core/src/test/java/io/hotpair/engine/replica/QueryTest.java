@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,17 +33,19 @@ class QueryTest implements AnswerListener {
 
   private void ask(HotpairClient client, byte what) {
     buffer.putByte(0, what);
-    PairHarness.await("room", client, () -> client.query(buffer, 0, 1) > 0);
+    await("room", client::poll, () -> client.query(buffer, 0, 1) > 0);
     seenWhenAsked.addLong(counted);
   }
 
   private void countAndAsk(HotpairClient client) {
     for (int i = 0; i < OPERATIONS; i++) {
-      PairHarness.await("room", client, () -> client.offer(buffer, 0, 1) > 0);
+      await("room", client::poll, () -> client.offer(buffer, 0, 1) > 0);
       ask(client, QueriedCounter.COUNT);
     }
-    PairHarness.await(
-        "all is answered", client, () -> client.unanswered() == 0 && client.openQueries() == 0);
+    await(
+        "all is answered",
+        client::poll,
+        () -> client.unanswered() == 0 && client.openQueries() == 0);
   }
 
   @Test
@@ -51,12 +54,12 @@ class QueryTest implements AnswerListener {
             new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll();
         HotpairClient client = pair.connect(this)) {
       client.awaitOpen(20_000);
-      PairHarness.await("both are members", client, pair::isWhole);
+      await("both are members", client::poll, pair::isWhole);
       countAndAsk(client);
       pair.stop(pair.primary());
       countAndAsk(client);
       ask(client, QueriedCounter.COUNT);
-      PairHarness.await("an answer", client, () -> client.openQueries() == 0);
+      await("an answer", client::poll, () -> client.openQueries() == 0);
       assertEquals(2 * OPERATIONS, seenByQuery, "the last question comes after all answers");
       assertEquals(2 * OPERATIONS + 1, answeredQueries, "each question is answered once");
     }
@@ -69,14 +72,14 @@ class QueryTest implements AnswerListener {
         HotpairClient client = pair.connect(this)) {
       client.awaitOpen(20_000);
       ask(client, QueriedCounter.THROW);
-      PairHarness.await("a refusal", client, () -> refusal != null);
+      await("a refusal", client::poll, () -> refusal != null);
       assertTrue(refusal.contains("no such thing"), refusal);
       refusal = null;
       ask(client, QueriedCounter.TOO_LONG);
-      PairHarness.await("a refusal", client, () -> refusal != null);
+      await("a refusal", client::poll, () -> refusal != null);
       assertTrue(refusal.contains("too long"), refusal);
       ask(client, QueriedCounter.COUNT);
-      PairHarness.await("an answer", client, () -> answeredQueries == 1);
+      await("an answer", client::poll, () -> answeredQueries == 1);
       assertThrows(
           IllegalArgumentException.class,
           () -> client.query(new UnsafeBuffer(new byte[2048]), 0, 2048));

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -66,7 +67,7 @@ class RepairTest {
                         .with(Setting.JOURNAL_SEGMENT_RECORDS, 3 * FEW)
                         .with(Setting.DIGEST_INTERVAL, 1))
             .startAll();
-    PairHarness.await("a hot standby", pair::isWhole);
+    await("a hot standby", pair::isWhole);
   }
 
   @AfterEach
@@ -127,7 +128,7 @@ class RepairTest {
 
     pair.start(node);
 
-    PairHarness.await("both are members", pair::isWhole);
+    await("both are members", pair::isWhole);
     assertTrue(pair.hasEvent(node, "outputsRebuilt"));
     assertEquals(1, JournalReader.open(outputs).firstSequence());
   }
@@ -191,9 +192,9 @@ class RepairTest {
 
   /** The repaired node must be able to serve every output by itself. */
   private void assertRepaired(int node, String keptPart) {
-    PairHarness.await("a hot standby", pair::isWhole);
+    await("a hot standby", pair::isWhole);
     assertTrue(pair.hasEvent(node, "repairing"));
-    PairHarness.await("the notice", () -> pair.hasEvent(node, "STORAGE_REPAIRED"));
+    await("the notice", () -> pair.hasEvent(node, "STORAGE_REPAIRED"));
     assertTrue(Files.isDirectory(pair.journal(node).resolve("given-up/1/" + keptPart)));
     pair.stop(1 - node);
     offer(FEW);
@@ -202,7 +203,7 @@ class RepairTest {
   }
 
   private void relaunchAfterFailure(int node) {
-    PairHarness.await("a stop for repair", () -> pair.failure(node) != null);
+    await("a stop for repair", () -> pair.failure(node) != null);
     assertInstanceOf(RepairNeededException.class, pair.failure(node));
     pair.stop(node);
     pair.start(node);
@@ -211,14 +212,14 @@ class RepairTest {
   private int stopStandby() {
     int node = 1 - pair.primary();
     pair.stop(node);
-    PairHarness.await("a view without the standby", () -> pair.view().members().size() == 1);
+    await("a view without the standby", () -> pair.view().members().size() == 1);
     return node;
   }
 
   private void takeSnapshot(int node) throws IOException {
     Path request = pair.journal(node).resolve("snapshots/REQUEST");
     Files.createFile(request);
-    PairHarness.await("a snapshot", () -> !Files.exists(request));
+    await("a snapshot", () -> !Files.exists(request));
   }
 
   private void offer(int count) {
@@ -228,14 +229,14 @@ class RepairTest {
       client.awaitOpen(60_000);
       for (int i = 0; i < count; i++) {
         operation.putLong(Long.BYTES, MARK + ++offered);
-        PairHarness.await("room", client, () -> client.offer(operation, 0, 2 * Long.BYTES) > 0);
+        await("room", client::poll, () -> client.offer(operation, 0, 2 * Long.BYTES) > 0);
       }
-      PairHarness.await("every response", client, () -> client.unanswered() == 0);
+      await("every response", client::poll, () -> client.unanswered() == 0);
     }
     for (int node = 0; node < 2; node++) {
       Replica replica = pair.replica(node);
       if (replica != null) {
-        PairHarness.await("node " + node + " to apply", () -> replica.applied() >= offered);
+        await("node " + node + " to apply", () -> replica.applied() >= offered);
       }
     }
   }
@@ -247,7 +248,7 @@ class RepairTest {
             .settings(pair.settings(0))
             .listener(this::onOutput);
     try (StreamFollower follower = StreamFollower.follow(context)) {
-      PairHarness.await(what, () -> follower.poll() >= 0 && condition.getAsBoolean());
+      await(what, () -> follower.poll() >= 0 && condition.getAsBoolean());
     }
   }
 

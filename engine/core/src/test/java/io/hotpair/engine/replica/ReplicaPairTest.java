@@ -1,5 +1,7 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
+
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
@@ -14,7 +16,7 @@ class ReplicaPairTest {
     TallyLoad load = new TallyLoad();
     try (PairHarness pair =
         new PairHarness(directory, "multicast", 2, TallyService::new).startAll()) {
-      PairHarness.await("both nodes in their places", pair::isWhole);
+      await("both nodes in their places", pair::isWhole);
       try (HotpairClient client = pair.connect(load)) {
         client.awaitOpen(10_000);
         load.offer(client, 10); // nothing is sent until the client polls
@@ -24,7 +26,7 @@ class ReplicaPairTest {
           client.poll();
         }
         pair.startAll();
-        PairHarness.await("both nodes in their places", client, pair::isWhole);
+        await("both nodes in their places", client::poll, pair::isWhole);
         load.awaitAnswers(client);
       }
     }

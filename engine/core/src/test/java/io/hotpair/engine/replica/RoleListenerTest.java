@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,15 +36,15 @@ class RoleListenerTest {
       Recorder[] told = {new Recorder(), new Recorder()};
       pair.start(0, told[0]);
       pair.start(1, told[1]);
-      PairHarness.await("both nodes in their places", pair::isWhole);
+      await("both nodes in their places", pair::isWhole);
       int first = pair.primary();
       int second = 1 - first;
-      PairHarness.await("the hot one was told", () -> told[second].isLast(ReplicaRole.HOT));
+      await("the hot one was told", () -> told[second].isLast(ReplicaRole.HOT));
       assertEquals(List.of(ReplicaRole.PRIMARY), told[first].roles);
       assertEquals(List.of(ReplicaRole.CATCHING_UP, ReplicaRole.HOT), told[second].roles);
 
       pair.stop(first);
-      PairHarness.await("the successor was told", () -> told[second].isLast(ReplicaRole.PRIMARY));
+      await("the successor was told", () -> told[second].isLast(ReplicaRole.PRIMARY));
       assertEquals(second, told[second].primary);
 
       TallyLoad load = new TallyLoad();
@@ -54,7 +55,7 @@ class RoleListenerTest {
       }
       Recorder returned = new Recorder();
       pair.start(first, returned);
-      PairHarness.await("the one that returned was told", () -> returned.isLast(ReplicaRole.HOT));
+      await("the one that returned was told", () -> returned.isLast(ReplicaRole.HOT));
       assertEquals(List.of(ReplicaRole.CATCHING_UP, ReplicaRole.HOT), returned.roles);
       assertTrue(returned.most >= 1000, "it was told of " + returned.most + " records");
     }

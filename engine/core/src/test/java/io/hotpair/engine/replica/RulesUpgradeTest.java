@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -74,12 +75,11 @@ class RulesUpgradeTest {
   private void restart(PairHarness pair, int nodeId, HotpairClient client, int nextBuild) {
     pair.stop(nodeId);
     // The node runs alone for a while, so the other node has made any decision that it could.
-    PairHarness.await(
-        "node " + (1 - nodeId) + " alone", client, () -> pair.primary() == 1 - nodeId);
+    await("node " + (1 - nodeId) + " alone", client::poll, () -> pair.primary() == 1 - nodeId);
     serve(client);
     build = nextBuild;
     pair.start(nodeId);
-    PairHarness.await("both nodes in their places", client, pair::isWhole);
+    await("both nodes in their places", client::poll, pair::isWhole);
     serve(client);
   }
 
@@ -87,14 +87,14 @@ class RulesUpgradeTest {
   void shouldAllowARollbackUntilBothNodesAreUpgraded() {
     try (PairHarness pair = startPair();
         HotpairClient client = pair.connect(load)) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       serve(client);
       restart(pair, 1, client, 2);
       restart(pair, 0, client, 1);
       assertNull(pair.failure(0));
       assertEquals(0, inForce);
       restart(pair, 0, client, 2);
-      PairHarness.await("the newer rules", client, () -> inForce == 2);
+      await("the newer rules", client::poll, () -> inForce == 2);
     }
   }
 
@@ -102,14 +102,14 @@ class RulesUpgradeTest {
   void shouldUpgradeWithoutANodeThatAnOperatorDeclaresLost() {
     try (PairHarness pair = startPair();
         HotpairClient client = pair.connect(load)) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       restart(pair, 1, client, 2);
       pair.stop(0);
-      PairHarness.await("node 1 alone", client, () -> pair.primary() == 1);
+      await("node 1 alone", client::poll, () -> pair.primary() == 1);
       serve(client);
       assertEquals(0, inForce);
       new RulesRequests(pair.journal(1)).ask(new RuleVersions(ReplicatedState.RULES, 2), 1, 30);
-      PairHarness.await("the newer rules", client, () -> inForce == 2);
+      await("the newer rules", client::poll, () -> inForce == 2);
       serve(client);
     }
   }

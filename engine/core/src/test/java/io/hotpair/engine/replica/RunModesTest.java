@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,7 +67,7 @@ class RunModesTest {
                             .with(Setting.IDLE, idle))
                 .startAll();
         HotpairClient client = pair.connect(load)) {
-      PairHarness.await("both nodes in their places", client, pair::isWhole);
+      await("both nodes in their places", client::poll, pair::isWhole);
       load.offer(client, COUNT);
       int former = pair.primary();
       pair.stop(former);
@@ -75,13 +76,11 @@ class RunModesTest {
       assertEquals(1 - former, pair.primary());
       offerInProcess(pair.replica(1 - former), client);
 
-      PairHarness.await(
-          "the survivor prunes", client, () -> pair.firstSequence(1 - former) > COUNT);
+      await("the survivor prunes", client::poll, () -> pair.firstSequence(1 - former) > COUNT);
       pair.empty(former);
       pair.start(former);
-      PairHarness.await("the emptied node is hot again", client, pair::isWhole);
-      PairHarness.await(
-          "it had a snapshot", client, () -> pair.hasEvent(former, "snapshotInstalled"));
+      await("the emptied node is hot again", client::poll, pair::isWhole);
+      await("it had a snapshot", client::poll, () -> pair.hasEvent(former, "snapshotInstalled"));
       assertTrue(pair.firstSequence(former) > COUNT);
       load.offer(client, COUNT);
       load.awaitAnswers(client);
@@ -110,12 +109,11 @@ class RunModesTest {
         };
     try (InProcessIngress ingress = primary.ingress(answers)) {
       for (int i = 0; i < COUNT; i++) {
-        PairHarness.await(
-            "room", client, () -> ingress.tryClaim(Long.BYTES) == InProcessIngress.CLAIMED);
+        await("room", client::poll, () -> ingress.tryClaim(Long.BYTES) == InProcessIngress.CLAIMED);
         ingress.buffer().putLong(ingress.offset(), 0);
         ingress.commit();
       }
-      PairHarness.await("every answer", client, () -> answered.get() == COUNT);
+      await("every answer", client::poll, () -> answered.get() == COUNT);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.internal.host.Host;
@@ -25,7 +26,7 @@ class SessionCheckTest {
   void shouldReportOnlyTheSessionThatDoesNotExist(@TempDir Path directory) {
     try (PairHarness pair =
         new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll()) {
-      PairHarness.await("both are members", pair::isWhole);
+      await("both are members", pair::isWhole);
       Host host = Host.of(pair.settings(0));
       try (MediaDriverLauncher driver = host.driver().forManyClients(Throwable::printStackTrace);
           ClientTransport client =
@@ -54,7 +55,7 @@ class SessionCheckTest {
   }
 
   private void repeatUntil(String response, ClientTransport client, Runnable request) {
-    PairHarness.await(
+    await(
         response,
         () -> {
           request.run();

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,7 @@ class StandstillTest implements AnswerListener {
                     settings -> settings.with(Setting.DISK_LOW_BYTES, Long.MAX_VALUE >> 2))
                 .startAll();
         HotpairClient client = pair.connect(this)) {
-      PairHarness.await("told", client, () -> client.standstill() != null);
+      await("told", client::poll, () -> client.standstill() != null);
       String message =
           assertThrows(IllegalStateException.class, () -> client.awaitOpen(1)).getMessage();
       assertTrue(

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.client.AnswerListener;
@@ -24,14 +25,14 @@ final class TallyLoad implements AnswerListener {
   /** Offers operations. Waits for space, but not for the answers. */
   void offer(HotpairClient client, int count) {
     for (int i = 0; i < count; i++) {
-      PairHarness.await("room", client, () -> client.offer(one, 0, Long.BYTES) > 0);
+      await("room", client::poll, () -> client.offer(one, 0, Long.BYTES) > 0);
       offered++;
     }
   }
 
   /** Waits for all answers, and checks that they are correct. */
   void awaitAnswers(HotpairClient client) {
-    PairHarness.await("every answer", client, () -> answered == offered);
+    await("every answer", client::poll, () -> answered == offered);
     assertEquals(null, error);
   }
 

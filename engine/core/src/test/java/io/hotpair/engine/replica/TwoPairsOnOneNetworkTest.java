@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,14 +39,14 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
   @Test
   void shouldStayIsolatedFromEachOther() throws IOException {
     try (PairHarness first = pair("first").startAll()) {
-      PairHarness.await("the first is whole", first::isWhole);
+      await("the first is whole", first::isWhole);
       try (HotpairClient client = first.connect(this)) {
         client.awaitOpen(10_000);
         offer(client);
         int primary = first.primary();
 
         try (PairHarness second = pair("second").startAll()) {
-          PairHarness.await("the second is whole, too", client, second::isWhole);
+          await("the second is whole, too", client::poll, second::isWhole);
           assertTrue(first.isWhole());
           assertEquals(primary, first.primary());
           long held = second.replica(second.primary()).held();
@@ -55,7 +56,7 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
           // Retry if a cluster that was starved of CPU responded too late.
           while (lost.isEmpty()) {
             try (HotpairClient other = second.connect(this)) {
-              PairHarness.await("it decides", other, () -> other.isOpen() || !lost.isEmpty());
+              await("it decides", other::poll, () -> other.isOpen() || !lost.isEmpty());
             }
           }
           assertTrue(lost.get(0).contains(ClusterId.text(first.cluster().get())), lost::toString);
@@ -80,7 +81,7 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
   private void offer(HotpairClient client) {
     int before = answers;
     assertTrue(client.offer(operation, 0, operation.capacity()) > 0);
-    PairHarness.await("an answer", client, () -> answers == before + 1);
+    await("an answer", client::poll, () -> answers == before + 1);
   }
 
   @Override

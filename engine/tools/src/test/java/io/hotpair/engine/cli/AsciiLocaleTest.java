@@ -3,9 +3,9 @@ package io.hotpair.engine.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,19 +48,11 @@ class AsciiLocaleTest {
   }
 
   private String run(String locale, String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(System.getProperty("hotpair.java", "java"));
-    command.add("-XX:TieredStopAtLevel=1");
-    command.add("-cp");
-    command.add(asciiClassPath());
-    command.add(Hotpair.class.getName());
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("LC_ALL", locale);
-    Process process = builder.start();
-    String error = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor() > 0, error);
-    return error;
+    List<String> options = List.of("-XX:TieredStopAtLevel=1", "-cp", asciiClassPath());
+    Program hotpair = Program.of(Program.JAVA, options, Hotpair.class.getName(), arguments);
+    Program.Result result = hotpair.env("LC_ALL", locale).run();
+    assertTrue(result.exitCode() > 0, result.err());
+    return result.err();
   }
 
   /**

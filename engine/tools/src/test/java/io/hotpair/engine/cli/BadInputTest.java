@@ -1,7 +1,6 @@
 package io.hotpair.engine.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.hotpair.engine.cli.CommandRun.assertRefused;
 
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.journal.directory.Membership;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,12 +183,7 @@ class BadInputTest {
   }
 
   private CommandRun drill(String... options) {
-    String[] arguments = new String[options.length + 3];
-    arguments[0] = "drill";
-    arguments[1] = "--dir";
-    arguments[2] = directory.resolve("drill").toString();
-    System.arraycopy(options, 0, arguments, 3, options.length);
-    return CommandRun.of(arguments);
+    return CommandRun.of(List.of("drill", "--dir", directory.resolve("drill").toString()), options);
   }
 
   private CommandRun node(int nodeId) {
@@ -209,13 +204,5 @@ class BadInputTest {
             .clusterName("hotpair")
             .nodeId(nodeId)
             .minFreeBytes(0));
-  }
-
-  private static void assertRefused(int exitCode, CommandRun run, String... parts) {
-    assertEquals(exitCode, run.exitCode(), run.err());
-    assertEquals(1, run.err().lines().count(), run.err());
-    for (String part : parts) {
-      assertTrue(run.err().contains(part), "'" + part + "' in: " + run.err());
-    }
   }
 }

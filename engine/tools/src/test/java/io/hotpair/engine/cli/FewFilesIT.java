@@ -1,6 +1,5 @@
 package io.hotpair.engine.cli;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,8 +8,10 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Processes;
+import io.hotpair.testing.Program;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class FewFilesIT {
   private static final long OPEN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(60);
 
   @TempDir private Path directory;
-  private final List<Process> processes = new ArrayList<>();
+  private Processes processes;
   private final List<HotpairClient> clients = new ArrayList<>();
   private final int portBase = FreePorts.findBase();
   private long answers;
@@ -54,35 +55,29 @@ class FewFilesIT {
 
   @BeforeEach
   void startPair() throws IOException {
-    start("watchdog", "--create");
-    start("node", "--set=hotpair.node.id=0");
-    start("node", "--set=hotpair.node.id=1");
+    processes = new Processes(directory);
+    start("watchdog", "watchdog", "--create");
+    start("node-0", "node", "--set=hotpair.node.id=0");
+    start("node-1", "node", "--set=hotpair.node.id=1");
   }
 
-  private void start(String... arguments) throws IOException {
-    String name = "p" + processes.size();
-    List<String> all = new ArrayList<>(List.of(arguments));
-    all.add("--set=hotpair.service=kv");
-    all.add("--set=hotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US);
-    all.add("--set=hotpair.port.base=" + portBase);
-    all.add("--set=hotpair.dir=" + directory.resolve(name));
-    List<String> command =
-        new ArrayList<>(List.of("sh", "-c", "ulimit -n " + FILES + " && exec \"$@\"", name));
-    Path javaHome = Path.of(System.getProperty("java.home"));
-    command.addAll(JavaCommand.of(javaHome, List.of(), all.toArray(String[]::new)));
-    processes.add(
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve(name + ".out").toFile())
-            .start());
+  private void start(String name, String... arguments) throws IOException {
+    processes.start(
+        name,
+        Program.of(
+            List.of("sh", "-c", "ulimit -n " + FILES + " && exec \"$@\"", name),
+            CommandRun.launcher(),
+            arguments,
+            "--set=hotpair.service=kv",
+            "--set=hotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US,
+            "--set=hotpair.port.base=" + portBase,
+            "--set=hotpair.dir=" + directory.resolve(name)));
   }
 
   @AfterEach
   void endAll() throws InterruptedException {
     CloseHelper.closeAll(clients);
-    for (Process process : processes) {
-      process.destroyForcibly().waitFor();
-    }
+    processes.close();
   }
 
   private HotpairClient connect() {
@@ -110,18 +105,12 @@ class FewFilesIT {
     assertTrue(clients.size() > 3, clients.size() + " clients found room");
 
     assertTrue(first.offer(new UnsafeBuffer(new byte[] {1, 2, 3}), 0, 3) > 0);
-    while (answers == 0) {
-      assertFalse(Thread.interrupted(), "timed out: the first client's answer");
-      first.poll();
-    }
-    assertTrue(processes.stream().allMatch(Process::isAlive));
+    Await.PROCESSES.until(() -> "the first client's answer", first::poll, () -> answers > 0);
+    processes.assertAlive();
 
     CloseHelper.closeAll(clients.subList(1, clients.size()));
     clients.subList(1, clients.size()).clear();
-    while (!isRoomAgain()) {
-      assertFalse(Thread.interrupted(), "timed out: room for another client");
-      first.poll();
-    }
+    Await.PROCESSES.until(() -> "room for another client", first::poll, this::isRoomAgain);
   }
 
   private boolean isRoomAgain() {

@@ -11,9 +11,9 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,10 +83,7 @@ class JvmLimitsIT {
             "--set=hotpair.service=" + service,
             "--set=hotpair.port.base=" + FreePorts.findBase(),
             "--set=hotpair.dir=" + directory.resolve("node"));
-    Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
-    node.getOutputStream().close();
-    String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(exitCode, node.waitFor(), output);
+    String output = Program.of(command).expect(exitCode);
     List<String> errors = output.lines().filter(line -> line.startsWith("hotpair: ")).toList();
     assertEquals(1, errors.size(), output);
     assertFalse(output.contains("Exception in thread"), output);

@@ -1,8 +1,8 @@
 package io.hotpair.engine.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,17 +62,7 @@ final class NextBuild {
     String changed = VERSION.matcher(schema).replaceFirst("" + next);
     changed = BLOCK.matcher(changed).replaceAll("$1" + Matcher.quoteReplacement(field));
     Path file = Files.writeString(directory.resolve("wire.xml"), changed);
-    Process tool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Dsbe.output.dir=" + codecs,
-                "-cp",
-                System.getProperty("java.class.path"),
-                SbeTool.class.getName(),
-                file.toString())
-            .inheritIO()
-            .start();
-    assertEquals(0, tool.waitFor());
+    Program.bareJava("-Dsbe.output.dir=" + codecs, SbeTool.class.getName(), file).expect(0);
   }
 
   private static List<Path> sources(Path directory, String part) throws IOException {

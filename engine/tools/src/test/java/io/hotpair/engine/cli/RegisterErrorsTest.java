@@ -96,13 +96,13 @@ class RegisterErrorsTest {
   }
 
   private CommandRun watchdog(String... options) {
-    String[] arguments = new String[options.length + 4];
-    arguments[0] = "watchdog";
-    arguments[1] = "--set";
-    arguments[2] = "hotpair.dir=" + directory;
-    arguments[3] = "--set=hotpair.port.base=" + FreePorts.findBase();
-    System.arraycopy(options, 0, arguments, 4, options.length);
-    return CommandRun.of(arguments);
+    return CommandRun.of(
+        List.of(
+            "watchdog",
+            "--set",
+            "hotpair.dir=" + directory,
+            "--set=hotpair.port.base=" + FreePorts.findBase()),
+        options);
   }
 
   private void assertRefused(CommandRun run, String... words) {

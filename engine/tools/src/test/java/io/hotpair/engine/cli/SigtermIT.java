@@ -8,6 +8,7 @@ import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.process.Polling;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -56,9 +57,9 @@ class SigtermIT {
 
   private static String run(int exitCode, Class<?> program, String... arguments)
       throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(JavaCommand.of(List.of(), program.getName(), List.of(arguments)))
-            .start();
+    List<String> command = JavaCommand.of(List.of(), program.getName(), List.of(arguments));
+    // Standard error must be a pipe that nobody reads yet.
+    Process process = Program.of(command).builder().start();
     try {
       assertTrue(process.waitFor(2, TimeUnit.MINUTES));
       assertEquals(exitCode, process.exitValue());

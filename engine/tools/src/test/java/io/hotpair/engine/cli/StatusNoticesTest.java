@@ -1,5 +1,6 @@
 package io.hotpair.engine.cli;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.testing.Await;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.ByteArrayOutputStream;
@@ -63,18 +65,11 @@ class StatusNoticesTest {
   }
 
   private CommandRun status(String... options) {
-    String[] arguments = new String[options.length + 3];
-    arguments[0] = "status";
-    arguments[1] = "--set";
-    arguments[2] = "hotpair.dir=" + directory;
-    System.arraycopy(options, 0, arguments, 3, options.length);
-    return CommandRun.of(arguments);
+    return CommandRun.of(List.of("status", "--set", "hotpair.dir=" + directory), options);
   }
 
   private void awaitNotices(Map<String, String> expected) throws Exception {
-    while (!ProcessFile.running(directory).get(0).notices().equals(expected)) {
-      Thread.onSpinWait();
-    }
+    Await.THREADS.state(() -> ProcessFile.running(directory).get(0).notices(), expected::equals);
   }
 
   @Test
@@ -118,9 +113,7 @@ class StatusNoticesTest {
       assertEquals(false, JsonReader.object(status("--json").out()).get("whole"));
 
       view.set(new View(2, 1, 0, both));
-      while (!process().get("version").equals(2L)) {
-        Thread.onSpinWait();
-      }
+      await("view 2", () -> process().get("version").equals(2L));
       assertEquals(0, status("--check").exitCode(), status().toString());
       assertEquals(true, JsonReader.object(status("--json").out()).get("whole"));
     } finally {

@@ -1,21 +1,20 @@
 package io.hotpair.engine.cli;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.Processes;
+import io.hotpair.testing.Program;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,12 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests operator commands on the hosts of a system with real processes. */
 class SystemOperatorIT {
   @TempDir private Path directory;
-  private final Map<String, Process> processes = new HashMap<>();
+  @AutoClose private Processes processes;
   private int portBase;
   private String file;
 
   @BeforeEach
   void startSystem() throws IOException, InterruptedException {
+    processes = new Processes(directory);
     portBase = FreePorts.findBase();
     place("a, b");
     start("watchdog", "watchdog", "--create");
@@ -55,13 +55,6 @@ class SystemOperatorIT {
         text.formatted(
             replicas, TestTimeouts.FAILURE_DETECTION_US, portBase, directory.resolve("data"));
     file = Files.writeString(directory.resolve("system.properties"), text).toString();
-  }
-
-  @AfterEach
-  void endSystem() throws InterruptedException {
-    for (Process process : processes.values()) {
-      process.destroyForcibly().waitFor();
-    }
   }
 
   @Test
@@ -97,12 +90,12 @@ class SystemOperatorIT {
     await(it -> it.out().contains("STANDBY_MISSING: Node 2 is not in the view"), "status");
     restart("b", "node", "--host", "b");
     awaitHot(1);
-    String said = Files.readString(directory.resolve("c.out"));
+    String said = processes.output("c");
     assertTrue(!said.contains("WATCHDOG_UNREACHABLE"), said);
     restart("a", "node", "--host", "a");
     awaitHot(2);
 
-    processes.get("c").destroyForcibly().waitFor();
+    processes.kill("c");
     await(it -> it.out().contains("STANDBY_MISSING: Node 2 is not in the view"), "status");
     place("a, b");
     restart("watchdog", "watchdog");
@@ -119,32 +112,21 @@ class SystemOperatorIT {
   }
 
   private void restart(String name, String... arguments) throws Exception {
-    processes.get(name).destroyForcibly().waitFor();
+    processes.kill(name);
     start(name, arguments);
   }
 
   private void start(String name, String... arguments) throws IOException {
-    List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--system", file));
-    Path javaHome = Path.of(System.getProperty("java.home"));
-    Path output = directory.resolve(name + ".out");
-    processes.put(
-        name,
-        new ProcessBuilder(JavaCommand.of(javaHome, List.of(), all.toArray(String[]::new)))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
-            .start());
+    processes.start(name, Program.of(CommandRun.launcher(), arguments, "--system", file));
   }
 
   private CommandRun run(String... arguments) {
-    List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--system", file));
-    return CommandRun.of(all.toArray(String[]::new));
+    return CommandRun.of(List.of(arguments), "--system", file);
   }
 
   private void await(Predicate<CommandRun> condition, String... arguments)
       throws IOException, InterruptedException {
-    Await.until(() -> run(arguments), condition);
+    Await.COMMANDS.state(() -> run(arguments), condition);
   }
 
   private void assertRefused(int exitCode, String why, String... arguments) {

@@ -3,20 +3,18 @@ package io.hotpair.engine.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.Processes;
+import io.hotpair.testing.Program;
 import io.hotpair.testing.TestTimeouts;
 import io.hotpair.transport.frame.FrameRejections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,14 +36,15 @@ class UpgradeIT {
   private static String next;
 
   @TempDir private Path directory;
-  private final Map<String, Process> processes = new HashMap<>();
+  @AutoClose private Processes processes;
 
   @BeforeAll
   static void buildNext() throws IOException, InterruptedException {
     next = NextBuild.classPath(Files.createDirectory(builds.resolve("next")), 1);
   }
 
-  private void writeSettings(String... more) throws IOException {
+  private void prepare(String... more) throws IOException {
+    processes = new Processes(directory);
     int base = FreePorts.findBase();
     for (String name : List.of(WATCHDOG, STANDBY, "node-0", "node-1", "client")) {
       List<String> lines =
@@ -61,67 +60,33 @@ class UpgradeIT {
     }
   }
 
-  @AfterEach
-  void endAll() throws InterruptedException {
-    for (Process process : processes.values()) {
-      process.destroyForcibly().waitFor();
-    }
-  }
-
   private Path settings(String name) {
     return directory.resolve(name + ".properties");
   }
 
-  private Path output(String name) {
-    return directory.resolve(name + ".out");
-  }
-
   private void start(String classPath, String name, String command, String... options)
       throws IOException {
-    List<String> words =
-        JavaCommand.of(Path.of(System.getProperty("java.home")), List.of(), command);
+    List<String> words = CommandRun.launcher();
     words.set(words.indexOf("-cp") + 1, classPath);
-    words.addAll(List.of("--config", settings(name.replaceAll("client.*", "client")).toString()));
-    words.addAll(List.of(options));
-    processes.put(
-        name,
-        new ProcessBuilder(words)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(output(name).toFile()))
-            .start());
+    Path settings = settings(name.replaceAll("client.*", "client"));
+    processes.start(name, Program.of(words, command, "--config", settings, options));
   }
 
   /** Fails if a process has exited, because an awaited state would then never be reached. */
   private CommandRun status(String asked, String... options) {
-    processes.forEach((name, process) -> assertTrue(process.isAlive(), () -> read(name)));
-    List<String> words = new ArrayList<>(List.of("status", "--config", settings(asked).toString()));
-    words.addAll(List.of(options));
-    return CommandRun.of(words.toArray(String[]::new));
+    processes.assertAlive();
+    return CommandRun.of(List.of("status", "--config", settings(asked).toString()), options);
   }
 
   private void awaitFullyRedundant(String asked) throws IOException, InterruptedException {
-    Await.until(() -> status(asked, "--check"), run -> run.exitCode() == 0);
-  }
-
-  private void end(String name) throws InterruptedException {
-    Process former = processes.remove(name);
-    former.destroy();
-    assertEquals(0, former.waitFor(), () -> read(name));
+    Await.COMMANDS.state(() -> status(asked, "--check"), run -> run.exitCode() == 0);
   }
 
   private void replace(String classPath, String name) throws Exception {
-    end(name);
+    processes.stop(name);
     start(classPath, name, name.equals(WATCHDOG) ? name : "node");
     awaitFullyRedundant(name); // The watchdog may not have noticed the old process's exit yet.
     awaitFullyRedundant(WATCHDOG);
-  }
-
-  private String read(String name) {
-    try {
-      return Files.readString(output(name));
-    } catch (IOException e) {
-      return e.toString();
-    }
   }
 
   /**
@@ -139,7 +104,7 @@ class UpgradeIT {
 
   /** Waits until the output of {@code status} for a process contains all the given parts. */
   private void awaitStatus(String asked, String... parts) throws IOException, InterruptedException {
-    Await.until(
+    Await.COMMANDS.state(
         () -> status(asked), run -> Stream.of(parts).allMatch((run.out() + run.err())::contains));
   }
 
@@ -151,7 +116,7 @@ class UpgradeIT {
 
   @Test
   void shouldReplaceProcessesOneByOneAndBackWhileClientsOfBothBuildsAreServed() throws Exception {
-    writeSettings();
+    prepare();
     start(PRESENT, WATCHDOG, WATCHDOG, "--create");
     start(PRESENT, "node-0", "node");
     start(PRESENT, "node-1", "node");
@@ -170,7 +135,7 @@ class UpgradeIT {
     assertTrue(json(WATCHDOG).contains(waits), () -> json(WATCHDOG));
     assertTrue(json(WATCHDOG).contains("\"wireVersion\":" + VERSION), () -> json(WATCHDOG));
     replace(PRESENT, "node-1");
-    Await.until(() -> json(WATCHDOG), json -> !json.contains("WIRE_UPGRADE_PENDING"));
+    Await.COMMANDS.state(() -> json(WATCHDOG), json -> !json.contains("WIRE_UPGRADE_PENDING"));
 
     replaceAll(next, 1);
     awaitStatus(WATCHDOG, "; wire " + NEXT);
@@ -183,10 +148,9 @@ class UpgradeIT {
     assertTrue(events.contains("\"version\":" + NEXT + ",\"wayBackOpen\":false"), events);
 
     for (String client : List.of("client", "client of the next build")) {
-      processes.get(client).destroy();
-      assertEquals(0, processes.get(client).waitFor(), () -> read(client));
-      assertTrue(read(client).contains("\"lost\":0"), () -> read(client));
-      System.out.println(client + ": " + read(client));
+      processes.stop(client);
+      assertTrue(processes.output(client).contains("\"lost\":0"), () -> processes.output(client));
+      System.out.println(client + ": " + processes.output(client));
     }
   }
 
@@ -194,7 +158,7 @@ class UpgradeIT {
   void shouldRefuseTheBuildAfterTheNextUntilAnOperatorGivesUpAWatchdogThatIsGone()
       throws Exception {
     String afterNext = NextBuild.classPath(Files.createDirectory(builds.resolve("after")), 2);
-    writeSettings("hotpair.watchdogs = 127.0.0.1, 127.0.0.1");
+    prepare("hotpair.watchdogs = 127.0.0.1, 127.0.0.1");
     start(next, WATCHDOG, WATCHDOG, "--create");
     start(PRESENT, "node-0", "node");
     awaitStatus(WATCHDOG, "; wire " + VERSION);
@@ -204,8 +168,8 @@ class UpgradeIT {
     replace(next, "node-0");
     awaitStatus(WATCHDOG, "is waiting for watchdog 1 (older build).");
 
-    end("node-1");
-    end(STANDBY);
+    processes.stop("node-1");
+    processes.stop(STANDBY);
     start(afterNext, "node-1", "node");
     awaitStatus(
         "node-1",
@@ -224,7 +188,7 @@ class UpgradeIT {
         again::toString);
     awaitFullyRedundant(WATCHDOG);
 
-    end(WATCHDOG);
+    processes.stop(WATCHDOG);
     start(afterNext, STANDBY, WATCHDOG);
     awaitStatus(
         STANDBY, "; wire " + NEXT, "is waiting for node 0 (older build), watchdog 0 (away)");

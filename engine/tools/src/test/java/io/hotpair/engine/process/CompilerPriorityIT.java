@@ -1,9 +1,9 @@
 package io.hotpair.engine.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,14 +31,14 @@ class CompilerPriorityIT {
     if (isDynamic) {
       options.add("-XX:+UseDynamicNumberOfCompilerThreads");
     }
-    Process process =
-        new ProcessBuilder(JavaCommand.of(options, getClass().getName(), List.of())).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+    Program.Result result =
+        Program.of(JavaCommand.of(options, getClass().getName(), List.of())).run();
 
     int own = niceOf(Path.of("/proc/self"));
     int lowered = Math.min(19, own + CompilerPriority.NICE_INCREMENT);
-    assertEquals(0, process.waitFor());
-    assertEquals("{C2=[" + (isLowered ? lowered : own) + "], others=[" + own + "]}", output);
+    assertEquals(0, result.exitCode());
+    assertEquals(
+        "{C2=[" + (isLowered ? lowered : own) + "], others=[" + own + "]}", result.out().strip());
   }
 
   /** Lowers the priority, and prints the nice values of all threads. */

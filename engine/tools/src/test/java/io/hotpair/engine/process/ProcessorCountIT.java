@@ -1,8 +1,6 @@
 package io.hotpair.engine.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.config.Setting;
@@ -12,8 +10,9 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.ThreadSettings;
 import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,9 +27,7 @@ class ProcessorCountIT {
             List.of("-XX:ActiveProcessorCount=" + processors),
             getClass().getName(),
             List.of(nodeIdle, heartbeatNs));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertEquals(0, process.waitFor(), output);
+    Program.of(command).expect(0);
   }
 
   /** Checks the defaults of each kind of process. The arguments are those expected for a node. */
@@ -45,11 +42,9 @@ class ProcessorCountIT {
 
     ClientDriver driver = ClientDriver.launch(defaults, Throwable::printStackTrace);
     try (driver) {
-      Instant deadline = Instant.now().plusSeconds(30);
-      while (Thread.getAllStackTraces().keySet().stream()
-          .noneMatch(ProcessorCountIT::isParkedDriver)) {
-        assertTrue(Instant.now().isBefore(deadline), "the idle driver never sleeps");
-      }
+      Await.BUSY.state(
+          () -> Thread.getAllStackTraces().keySet(),
+          threads -> threads.stream().anyMatch(ProcessorCountIT::isParkedDriver));
     }
   }
 

@@ -1,13 +1,12 @@
 package io.hotpair.engine.recovery;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.ReplicaStatus;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,7 +31,8 @@ final class Cluster implements AutoCloseable {
   static final int SESSION_WINDOW = 64;
   static final int SEGMENT_RECORDS = 200;
   static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("walk.timeout.s", 120));
-  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final Await WAIT =
+      new Await(TIMEOUT, Duration.ofNanos(TimeUnit.MILLISECONDS.toNanos(5)));
 
   final List<NodeHost> nodes = new ArrayList<>();
   final List<NodeHost> observers = new ArrayList<>();
@@ -180,26 +180,27 @@ final class Cluster implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) throws IOException {
-    awaitValue(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    WAIT.until(() -> what, this::supervise, condition::getAsBoolean);
   }
 
   /** Waits for a value, and fails as soon as a process does. */
   <T> T awaitValue(String what, Supplier<Optional<T>> probe) throws IOException {
-    long startNs = System.nanoTime();
-    while (true) {
-      Optional<T> value = probe.get();
-      if (value.isPresent()) {
-        return value.get();
-      }
-      for (NodeHost replica : replicas()) {
-        replica.supervise();
-      }
-      watchdogs.forEach(WatchdogHost::supervise);
-      duty.run();
-      assertTrue(
-          System.nanoTime() - startNs < TIMEOUT.toNanos(), () -> "timed out waiting until " + what);
-      LockSupport.parkNanos(POLL_INTERVAL_NS);
+    AtomicReference<T> value = new AtomicReference<>();
+    await(
+        what,
+        () -> {
+          probe.get().ifPresent(value::set);
+          return value.get() != null;
+        });
+    return value.get();
+  }
+
+  private void supervise() throws IOException {
+    for (NodeHost replica : replicas()) {
+      replica.supervise();
     }
+    watchdogs.forEach(WatchdogHost::supervise);
+    duty.run();
   }
 
   @Override

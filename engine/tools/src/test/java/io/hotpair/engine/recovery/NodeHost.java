@@ -1,7 +1,5 @@
 package io.hotpair.engine.recovery;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.repair.RepairNeededException;
@@ -19,6 +17,7 @@ import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,9 +55,7 @@ final class NodeHost {
 
   void copyVolumeOf(NodeHost other) throws IOException, InterruptedException {
     // Files.copy would fill the holes of the sparse segments.
-    ProcessBuilder copy =
-        new ProcessBuilder("cp", "-a", other.directory.toString(), directory.toString());
-    assertEquals(0, copy.start().waitFor(), "the exit code of cp");
+    Program.of("cp", "-a", other.directory, directory).expect(0);
   }
 
   private void reboot() throws IOException {

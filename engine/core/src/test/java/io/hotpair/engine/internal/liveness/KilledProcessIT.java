@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotpair.testing.Program;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -67,18 +68,7 @@ class KilledProcessIT {
   }
 
   private static Process start(int lifelinePort, int ordinaryPort) throws Exception {
-    Path home = Path.of(System.getProperty("hotpair.home", "."));
-    return new ProcessBuilder(
-            System.getProperty("hotpair.java", "java"),
-            "@" + home.resolve(".mvn/java-options"),
-            "-Xms512m",
-            "-XX:+AlwaysPreTouch",
-            "-cp",
-            System.getProperty("java.class.path"),
-            HoldingProcess.class.getName(),
-            Integer.toString(lifelinePort),
-            Integer.toString(ordinaryPort))
-        .inheritIO()
-        .start();
+    List<String> options = List.of("-Xms512m", "-XX:+AlwaysPreTouch");
+    return Program.java(options, HoldingProcess.class, lifelinePort, ordinaryPort).start();
   }
 }

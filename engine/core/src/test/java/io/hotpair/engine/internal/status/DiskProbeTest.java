@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.Notices;
+import io.hotpair.testing.Program;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ class DiskProbeTest {
     notices.listen((notice, isOver) -> told.add((isOver ? "over: " : "") + notice.text()));
     // Opening a pipe that has no reader blocks, like a stalled disk.
     Path file = directory.resolve("disk.probe");
-    assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+    Program.of("mkfifo", file).expect(0);
     Thread probe = new Thread(() -> new DiskProbe(directory, waitsSinceNs, notices).doWork());
     probe.start();
     while (told.isEmpty()) {

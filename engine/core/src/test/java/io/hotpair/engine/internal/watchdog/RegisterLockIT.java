@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -40,20 +41,9 @@ class RegisterLockIT {
   }
 
   private static String openElsewhere(Path file) throws IOException, InterruptedException {
-    Path home = Path.of(System.getProperty("hotpair.home", "."));
-    Process process =
-        new ProcessBuilder(
-                System.getProperty("hotpair.java", "java"),
-                "@" + home.resolve(".mvn/java-options"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                RegisterLockIT.class.getName(),
-                file.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor());
-    return said;
+    Program.Result result = Program.java(List.of(), RegisterLockIT.class, file).run();
+    assertEquals(0, result.exitCode(), result.err());
+    return result.out();
   }
 
   /** The entry point of the second process. */

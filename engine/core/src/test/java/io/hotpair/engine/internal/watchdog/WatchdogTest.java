@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.testing.Await;
 import io.hotpair.transport.channel.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,19 +70,19 @@ class WatchdogTest {
   }
 
   private void runUntil(BooleanSupplier isReached) {
-    long deadlineNs = System.nanoTime() + 30_000_000_000L;
-    while (!isReached.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadlineNs, () -> "view is " + rig.watchdog.view());
-      rig.turn();
-      boolean isBeat = System.nanoTime() - beatAtNs >= BEAT_NS;
-      for (HeartbeatingNode node : nodes) {
-        node.poll();
-        if (isBeat) {
-          node.beat();
-        }
+    Await.BUSY.until(() -> "view is " + rig.watchdog.view(), this::turn, isReached::getAsBoolean);
+  }
+
+  private void turn() {
+    rig.turn();
+    boolean isBeat = System.nanoTime() - beatAtNs >= BEAT_NS;
+    for (HeartbeatingNode node : nodes) {
+      node.poll();
+      if (isBeat) {
+        node.beat();
       }
-      beatAtNs = isBeat ? System.nanoTime() : beatAtNs;
     }
+    beatAtNs = isBeat ? System.nanoTime() : beatAtNs;
   }
 
   private static View view(

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.testing.Program;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,18 +26,9 @@ class SnapshotCrashIT {
   void shouldComeToTheSameStateAfterEveryKill() throws Exception {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
-    Path home = Path.of(System.getProperty("hotpair.home", "."));
+
     for (int kill = 0; kill < KILLS; kill++) {
-      Process process =
-          new ProcessBuilder(
-                  System.getProperty("hotpair.java", "java"),
-                  "@" + home.resolve(".mvn/java-options"),
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  SnapshottingProcess.class.getName(),
-                  directory.toString())
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
-              .start();
+      Process process = Program.java(List.of(), SnapshottingProcess.class, directory).start();
       long said = 0;
       try (BufferedReader output = process.inputReader(StandardCharsets.US_ASCII)) {
         for (int lines = 3 + random.nextInt(4); lines > 0; lines--) {

@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
@@ -9,11 +8,11 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
-import java.nio.file.Files;
+import io.hotpair.testing.Program;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -29,29 +28,10 @@ class SnapshotHeapIT {
   @Test
   void shouldAbandonTheSnapshotBeforeAnyThreadRunsOutOfMemory() throws Exception {
     for (String collector : List.of("Serial", "G1")) {
-      Path output = directory.resolve(collector + ".log");
-      Process process =
-          new ProcessBuilder(
-                  System.getProperty("hotpair.java", "java"),
-                  "@" + Path.of(System.getProperty("hotpair.home", "."), ".mvn/java-options"),
-                  "-Xmx64m",
-                  "-XX:+Use" + collector + "GC",
-                  "-XX:+ExitOnOutOfMemoryError",
-                  "-XX:TieredStopAtLevel=1",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  Hog.class.getName(),
-                  directory.resolve(collector).toString())
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile())
-              .start();
-      try {
-        assertTrue(process.waitFor(2, TimeUnit.MINUTES), collector + " is still running");
-      } finally {
-        process.destroyForcibly();
-      }
-      String text = collector + ": " + Files.readString(output);
-      assertEquals(0, process.exitValue(), text);
+      List<String> options =
+          List.of("-Xmx64m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError");
+      Program hog = Program.java(options, Hog.class, directory.resolve(collector));
+      String text = collector + ": " + hog.within(Duration.ofMinutes(2)).expect(0);
       assertTrue(text.contains("did not fit in the heap"), text);
     }
   }

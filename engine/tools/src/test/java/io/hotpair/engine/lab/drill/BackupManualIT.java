@@ -13,6 +13,7 @@ import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.lab.harness.NodeProgress;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,8 +93,7 @@ class BackupManualIT {
     next("rsync"); // OffSiteCopyTest runs both passes with rsync itself
     String[] copy = next("rsync");
     Files.createDirectory(directory.resolve("vault"));
-    ProcessBuilder cp = new ProcessBuilder("cp", "-a", copy[3], copy[4].replace("vault:", ""));
-    assertEquals(0, cp.inheritIO().start().waitFor());
+    Program.of("cp", "-a", copy[3], copy[4].replace("vault:", "")).expect(0);
     assertTrue(step("verify").contains("restorable sequences: 1 to "));
   }
 

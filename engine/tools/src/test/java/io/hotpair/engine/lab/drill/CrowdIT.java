@@ -8,11 +8,9 @@ import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.load.Crowd;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +44,8 @@ class CrowdIT implements Testbed {
   @Test
   void shouldServeAllRefuseTheNextAndHaveARestartedNodeBackAmongThem() throws IOException {
     startPair();
-    try (Crowd crowd = new Crowd(pair.settings(), 1, this::await)) {
+    try (Crowd crowd =
+        new Crowd(pair.settings(), 1, (what, done) -> pair.await(what, done::getAsBoolean))) {
       crowd.connect(LIMIT);
       crowd.trade();
       assertEquals(
@@ -84,13 +83,5 @@ class CrowdIT implements Testbed {
     pair.fleet().process(Site.nameOf(nodeId)).kill();
     pair.observer().onGone(nodeId, System.nanoTime());
     return Site.nameOf(nodeId);
-  }
-
-  private void await(String what, BooleanSupplier condition) {
-    try {
-      pair.await(what, condition::getAsBoolean, () -> {});
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

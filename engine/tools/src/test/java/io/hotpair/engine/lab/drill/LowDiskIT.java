@@ -16,11 +16,13 @@ import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.operator.inspect.Comparison;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -35,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * skipped unless it runs as root.
  */
 class LowDiskIT implements AnswerListener {
-  private static final long TIMEOUT_MS = TimeUnit.NANOSECONDS.toMillis(ProcessPair.TIMEOUT_NS);
+  private static final long TIMEOUT_MS = Await.PROCESSES.timeout().toMillis();
   private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long MIB = 1 << 20;
   private static final long DISK_BYTES = 480 * MIB;
@@ -137,13 +139,12 @@ class LowDiskIT implements AnswerListener {
   private void fillUpAndMakeRoom(int full) throws IOException, InterruptedException {
     ChildProcess process = fleet.process(Site.nameOf(full));
     disks.get(full).fillUpTo(FULL_FREE_BYTES);
-    long startNs = System.nanoTime();
-    while (process.isAlive()) {
-      assertTrue(
-          System.nanoTime() - startNs < ProcessPair.TIMEOUT_NS,
-          "it stops itself: " + process.name());
-      putWhereThereIsRoom();
-    }
+    Await.BUSY
+        .within(Await.PROCESSES.timeout())
+        .until(
+            () -> "it stops itself: " + process.name(),
+            this::putWhereThereIsRoom,
+            () -> !process.isAlive());
     assertEquals(1, process.exitCode(), process.lastLine());
     String said = process.lastLine();
     assertTrue(said.contains("bytes are free on the disk") && said.contains("restart"), said);
@@ -206,7 +207,7 @@ class LowDiskIT implements AnswerListener {
     return observer.events().stream().filter(event -> event.is(name)).count();
   }
 
-  private void await(String what, ProcessPair.Check check) throws IOException {
+  private void await(String what, Callable<Boolean> check) throws IOException {
     pair.await(
         what,
         check,

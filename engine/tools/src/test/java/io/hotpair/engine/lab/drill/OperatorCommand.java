@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
+import io.hotpair.testing.Program.Result;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -16,7 +18,6 @@ import java.util.regex.Pattern;
 
 /** Runs {@code hotpair promote} or {@code accept} as a process without a terminal. */
 final class OperatorCommand {
-  private record Result(int exitCode, String output) {}
 
   private OperatorCommand() {}
 
@@ -24,8 +25,8 @@ final class OperatorCommand {
   static String run(ProcessPair pair, int exitCode, String... arguments)
       throws IOException, InterruptedException {
     Result result = execute(pair, arguments);
-    assertEquals(exitCode, result.exitCode(), result.output());
-    return result.output();
+    assertEquals(exitCode, result.exitCode(), result.out());
+    return result.out();
   }
 
   /**
@@ -35,17 +36,17 @@ final class OperatorCommand {
    */
   static String repeatUntil(ProcessPair pair, int exitCode, String expected, String... arguments)
       throws IOException, InterruptedException {
-    long startNs = System.nanoTime();
-    while (true) {
-      Result result = execute(pair, arguments);
-      if (result.output().contains(expected)) {
-        assertEquals(exitCode, result.exitCode(), result.output());
-        return result.output();
-      }
-      assertEquals(1, result.exitCode(), result.output());
-      assertTrue(result.output().contains("PROMISES_MISSING"), result.output());
-      assertTrue(System.nanoTime() - startNs < ProcessPair.TIMEOUT_NS, "timed out: " + result);
-    }
+    Result last =
+        Await.PROCESSES.state(
+            () -> execute(pair, arguments),
+            result -> result.out().contains(expected) || !isBlocked(result));
+    assertTrue(last.out().contains(expected), last.out());
+    assertEquals(exitCode, last.exitCode(), last.out());
+    return last.out();
+  }
+
+  private static boolean isBlocked(Result result) {
+    return result.exitCode() == 1 && result.out().contains("PROMISES_MISSING");
   }
 
   private static Result execute(ProcessPair pair, String... arguments)
@@ -53,15 +54,9 @@ final class OperatorCommand {
     Path directory = pair.directoryOf(Site.WATCHDOG);
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--wait", "60", "--set", Setting.DIR.key() + "=" + directory));
-    Path file = Files.createTempFile(pair.site().directory(), arguments[0], ".out");
-    ChildProcess process =
-        ChildProcess.start(arguments[0], pair.site().testbed().command(Site.WATCHDOG, all), file);
-    try {
-      assertTrue(process.awaitEnd(120_000), "the command ends");
-      return new Result(process.exitCode(), Files.readString(file));
-    } finally {
-      process.kill();
-    }
+    Program program = Program.of(pair.site().testbed().command(Site.WATCHDOG, all));
+    program.builder().redirectErrorStream(true);
+    return program.within(Duration.ofMinutes(2)).run();
   }
 
   /** Returns the version that an unconfirmed run suggests for {@code --yes}. */

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,10 +66,10 @@ class OperatorForceIT {
       throws IOException, InterruptedException {
     serveWithNode1Alone();
     killAll();
-    ProcessPair.Check isWaiting = since("waitingFor", event -> true);
+    Callable<Boolean> isWaiting = since("waitingFor", event -> true);
     fleet.start(Site.WATCHDOG);
     fleet.start(FORCED);
-    await("the watchdog waits for node 1", isWaiting);
+    pair.await("the watchdog waits for node 1", isWaiting);
     assertNotEquals("primary", observer.role(0));
 
     String plan = OperatorCommand.run(pair, 1, "promote");
@@ -76,21 +77,21 @@ class OperatorForceIT {
     String version = OperatorCommand.versionToConfirm(plan, "--node 0");
     String wrong = OperatorCommand.run(pair, 1, "promote", "--yes", "1");
     assertTrue(wrong.contains("made for view 1, but the current view is " + version), wrong);
-    ProcessPair.Check isForced = since("forced", event -> true);
+    Callable<Boolean> isForced = since("forced", event -> true);
     String done = OperatorCommand.run(pair, 0, "promote", "--node", "0", "--yes", version);
     assertTrue(done.matches("(?s).*WARNING: .* LOST.* Node 0 was forced.*"), done);
-    await("the force is on record", isForced);
-    await("node 0 is primary", () -> observer.role(0).equals("primary"));
+    pair.await("the force is on record", isForced);
+    pair.await("node 0 is primary", () -> observer.role(0).equals("primary"));
     LoggedEvent forced =
         observer.events().stream().filter(event -> event.is("forced")).findFirst().orElseThrow();
     assertTrue(forced.text("mayBeLost").contains("Node 1 has not reported"), forced.toString());
     String again = OperatorCommand.run(pair, 1, "promote", "--node", "0", "--yes", version);
     assertTrue(again.contains("not promoted: the watchdog is not blocked"), again);
 
-    ProcessPair.Check isGivenUp = since("historyGivenUp", event -> true);
+    Callable<Boolean> isGivenUp = since("historyGivenUp", event -> true);
     fleet.start(LATE);
-    await("node 1 gives up what only it had", isGivenUp);
-    await("node 1 is hot again", observer::isFullyRedundant);
+    pair.await("node 1 gives up what only it had", isGivenUp);
+    pair.await("node 1 is hot again", observer::isFullyRedundant);
     assertEquals(List.of(false, true), areEpochsForced(FORCED), "journal of " + FORCED);
     assertEquals(List.of(false, true), areEpochsForced(LATE), "journal of " + LATE);
   }
@@ -125,7 +126,7 @@ class OperatorForceIT {
     assertTrue(client.awaitEnd(60_000), "the client ends");
     assertEquals(0, client.exitCode(), client.lastLine());
     SnapshotStore snapshots = new SnapshotStore(pair.directoryOf(LATE));
-    await("a snapshot of node 1", () -> !snapshots.list().isEmpty());
+    pair.await("a snapshot of node 1", () -> !snapshots.list().isEmpty());
   }
 
   private void killAll() throws IOException, InterruptedException {
@@ -137,14 +138,10 @@ class OperatorForceIT {
     site.pair().nodeIds().forEach(id -> observer.onGone(id, System.nanoTime()));
   }
 
-  private ProcessPair.Check since(String name, Predicate<LoggedEvent> condition) {
+  private Callable<Boolean> since(String name, Predicate<LoggedEvent> condition) {
     long fromNs = System.nanoTime();
     return () ->
         observer.events().stream()
             .anyMatch(event -> event.atNs() >= fromNs && event.is(name) && condition.test(event));
-  }
-
-  private void await(String what, ProcessPair.Check check) throws IOException {
-    pair.await(what, check, () -> {});
   }
 }

@@ -9,10 +9,10 @@ import io.hotpair.engine.cli.Hotpair;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.process.ServiceJar;
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,26 +73,11 @@ class OrdinaryServiceIT {
   }
 
   private void assertLoggingStaysOutOfJson(String node) throws Exception {
-    Path errors = directory.resolve("errors");
-    Process replay =
-        new ProcessBuilder(
-                System.getProperty("hotpair.java", "java"),
-                "@" + System.getProperty("hotpair.home", "../..") + "/.mvn/java-options",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Hotpair.class.getName(),
-                "journal",
-                "replay",
-                node,
-                "--json",
-                "--jar=" + classPath)
-            .redirectError(errors.toFile())
-            .start();
-    String out = new String(replay.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, replay.waitFor(), Files.readString(errors));
-    assertTrue(out.matches("(\\{.*}\n)+"), out);
-    assertTrue(Files.readString(errors).contains("help desk: ticket 1000"));
+    List<String> arguments = List.of("journal", "replay", node, "--json", "--jar=" + classPath);
+    Program.Result replay = Program.java(List.of(), Hotpair.class, arguments).run();
+    assertEquals(0, replay.exitCode(), replay.err());
+    assertTrue(replay.out().matches("(\\{.*}\n)+"), replay.out());
+    assertTrue(replay.err().contains("help desk: ticket 1000"));
   }
 
   private static void run(String... arguments) {

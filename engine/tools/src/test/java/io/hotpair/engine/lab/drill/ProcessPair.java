@@ -10,31 +10,22 @@ import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Callable;
 
 /** A test fixture that runs a watchdog and two nodes as real processes. Not thread-safe. */
 final class ProcessPair implements AutoCloseable {
-  /** The timeout for every wait. */
-  static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
 
-  private static final long PAUSE_NS = 5_000_000;
   private static final long END_TIMEOUT_MS = 60_000;
 
   private final Settings settings;
   private final Site site;
   private final ProcessFleet fleet;
   private final PairObserver observer;
-
-  /** A condition to wait for. */
-  @FunctionalInterface
-  interface Check {
-    boolean holds() throws IOException;
-  }
 
   /** Prepares the cluster without starting it. */
   ProcessPair(Path directory, Settings changed) throws IOException {
@@ -54,7 +45,7 @@ final class ProcessPair implements AutoCloseable {
 
   void startAll() throws IOException {
     site.processes().forEach(fleet::start);
-    await("the pair is fully redundant", observer::isFullyRedundant, () -> {});
+    await("the pair is fully redundant", observer::isFullyRedundant);
   }
 
   /** Returns the settings, including the chosen ports. */
@@ -79,15 +70,19 @@ final class ProcessPair implements AutoCloseable {
     return observer;
   }
 
+  void await(String what, Callable<Boolean> check) {
+    await(what, check, () -> {});
+  }
+
   /** Polls the event logs and runs {@code meanwhile} until the check passes. */
-  void await(String what, Check check, Runnable meanwhile) throws IOException {
-    long startNs = System.nanoTime();
-    while (!check.holds()) {
-      assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, () -> "timed out: " + what + state());
-      observer.poll();
-      meanwhile.run();
-      LockSupport.parkNanos(PAUSE_NS); // Leave the cores to the processes under test.
-    }
+  void await(String what, Callable<Boolean> check, Runnable meanwhile) {
+    Await.PROCESSES.until(
+        () -> what + state(),
+        () -> {
+          observer.poll();
+          meanwhile.run();
+        },
+        check);
   }
 
   /** Describes the state of each process for a failure message. */

@@ -9,6 +9,7 @@ import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.process.LoggedEvent;
+import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,11 +95,11 @@ class StorageIdentityIT {
     Path copy = register.resolveSibling("copy");
     Files.copy(register, copy);
     Files.move(copy, register, StandardCopyOption.REPLACE_EXISTING);
-    final ProcessPair.Check isNoticed = since("refused", "REGISTER_MOVED");
+    final Callable<Boolean> isNoticed = since("refused", "REGISTER_MOVED");
     final ChildProcess doubting = startWith(WATCHDOG);
     final long version = lastGrant().number("version");
     await("the copy is noticed", isNoticed);
-    ProcessPair.Check isSuspected = since("suspected", "");
+    Callable<Boolean> isSuspected = since("suspected", "");
     kill(A);
     await("B is not told anything", isSuspected);
     assertEquals(epoch, lastGrant().number("epoch"));
@@ -136,7 +138,7 @@ class StorageIdentityIT {
     String options = "--accept 0@" + version + " --accept 1@" + version;
     ChildProcess waiting = startWith(WATCHDOG);
     await("it names the command", () -> said(waiting).contains("If the data of nodes 0, 1"));
-    ProcessPair.Check isAdmitted = since("granted", "ADMITTED");
+    Callable<Boolean> isAdmitted = since("granted", "ADMITTED");
     if (!hasRegister) {
       String plan = OperatorCommand.repeatUntil(pair, 1, "--node 0,1 --yes", "accept");
       String confirmed = OperatorCommand.versionToConfirm(plan, "--node 0,1");
@@ -230,21 +232,20 @@ class StorageIdentityIT {
                 .anyMatch(event -> Stream.of(parts).allMatch(event.text("why")::contains)));
   }
 
-  private ProcessPair.Check since(String name, String part) {
+  private Callable<Boolean> since(String name, String part) {
     long fromNs = System.nanoTime();
     return () ->
         observer.events().stream()
             .anyMatch(e -> e.atNs() >= fromNs && e.is(name) && e.toString().contains(part));
   }
 
-  private void await(String what, ProcessPair.Check check) throws IOException {
+  private void await(String what, Callable<Boolean> check) throws IOException {
     pair.await(
         what,
         () -> {
           observer.poll();
-          return check.holds();
-        },
-        () -> {});
+          return check.call();
+        });
   }
 
   /**
@@ -252,6 +253,6 @@ class StorageIdentityIT {
    * are skipped.
    */
   private static void copyInUse(Path from, Path to) throws IOException, InterruptedException {
-    new ProcessBuilder("cp", "-r", from.toString(), to.toString()).start().waitFor();
+    Program.of("cp", "-r", from, to).run();
   }
 }

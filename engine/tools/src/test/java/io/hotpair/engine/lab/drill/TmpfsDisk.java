@@ -1,15 +1,14 @@
 package io.hotpair.engine.lab.drill;
 
+import static io.hotpair.testing.Program.succeeds;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** A small tmpfs mounted on a directory, which a test can safely fill. */
 final class TmpfsDisk implements AutoCloseable {
@@ -27,7 +26,7 @@ final class TmpfsDisk implements AutoCloseable {
   static Optional<TmpfsDisk> mount(Path directory, long bytes) throws IOException {
     Files.createDirectories(directory);
     boolean isMounted =
-        isDone("mount", "-t", "tmpfs", "-o", "size=" + bytes, "hotpair-test", directory.toString());
+        succeeds("mount", "-t", "tmpfs", "-o", "size=" + bytes, "hotpair-test", directory);
     return isMounted ? Optional.of(new TmpfsDisk(directory)) : Optional.empty();
   }
 
@@ -49,23 +48,8 @@ final class TmpfsDisk implements AutoCloseable {
 
   @Override
   public void close() {
-    if (!isDone("umount", directory.toString())) {
+    if (!succeeds("umount", directory)) {
       throw new IllegalStateException(directory + " cannot be unmounted");
-    }
-  }
-
-  private static boolean isDone(String... command) {
-    try {
-      Process process =
-          new ProcessBuilder(List.of(command))
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false; // The command is not installed.
-    } catch (InterruptedException e) {
-      throw new UncheckedIOException(new IOException("interrupted", e));
     }
   }
 }

@@ -3,11 +3,10 @@ package io.hotpair.engine.lab.harness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +14,9 @@ class JavaCommandTest {
   /** Aeron's media driver runs several such loops in each of a node's duty cycles. */
   @Test
   void shouldHaveNodesAllocateNothingInLoopsOverLists() throws IOException, InterruptedException {
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    List<String> command = new ArrayList<>(List.of(java.toString()));
-    command.addAll(JavaCommand.OF_NODES);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), ListLoop.class.getName()));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), said);
+    List<String> loop =
+        List.of("-cp", System.getProperty("java.class.path"), ListLoop.class.getName());
+    String said = Program.of(Program.JAVA, JavaCommand.OF_NODES, loop).expect(0);
     assertEquals("0", said.strip(), "bytes a loop");
   }
 

@@ -8,6 +8,7 @@ import io.hotpair.engine.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,11 +16,8 @@ class KeyCommandTest {
   @TempDir private Path directory;
 
   private String key(String... options) {
-    String[] arguments = new String[options.length + 2];
-    arguments[0] = "key";
-    arguments[1] = directory.resolve("pair.key").toString();
-    System.arraycopy(options, 0, arguments, 2, options.length);
-    CommandRun run = CommandRun.of(arguments);
+    CommandRun run =
+        CommandRun.of(List.of("key", directory.resolve("pair.key").toString()), options);
     return run.exitCode() == 0 ? run.out().strip() : run.exitCode() + " " + run.err();
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.commands;
 
+import static io.hotpair.engine.cli.CommandRun.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,14 +33,6 @@ class PlanCommandTest {
     CommandRun run = plan(options);
     assertEquals(0, run.exitCode(), run.err());
     return run.out();
-  }
-
-  private static void assertRefused(int exitCode, CommandRun run, String... parts) {
-    assertEquals(exitCode, run.exitCode(), run.err());
-    assertEquals(1, run.err().lines().count(), run.err());
-    for (String part : parts) {
-      assertTrue(run.err().contains(part), "'" + part + "' in: " + run.err());
-    }
   }
 
   private Path file(String name, String text) throws IOException {

@@ -8,6 +8,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.operator.RulesRequests;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,12 +17,7 @@ class RulesCommandTest {
   @TempDir private Path directory;
 
   private CommandRun run(String... arguments) {
-    String[] all = new String[arguments.length + 3];
-    all[0] = "rules";
-    all[1] = "--set";
-    all[2] = "hotpair.dir=" + directory;
-    System.arraycopy(arguments, 0, all, 3, arguments.length);
-    return CommandRun.of(all);
+    return CommandRun.of(List.of("rules", "--set", "hotpair.dir=" + directory), arguments);
   }
 
   /** Runs the command against a fake node that is waiting for nodes 1 and 2. */

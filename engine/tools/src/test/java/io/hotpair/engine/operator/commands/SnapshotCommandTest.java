@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.commands;
 
+import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,9 +54,7 @@ class SnapshotCommandTest {
 
   private static void take(Path snapshots) {
     try {
-      while (!Files.exists(snapshots.resolve("REQUEST"))) {
-        LockSupport.parkNanos(1_000_000);
-      }
+      await("the request", () -> Files.exists(snapshots.resolve("REQUEST")));
       Files.createFile(snapshots.resolve("s7-e1"));
       Files.delete(snapshots.resolve("REQUEST"));
     } catch (IOException e) {

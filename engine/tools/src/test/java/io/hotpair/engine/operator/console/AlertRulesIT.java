@@ -3,8 +3,8 @@ package io.hotpair.engine.operator.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.operator.console.ScrapedCluster.Fault;
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,12 +165,9 @@ class AlertRulesIT {
         .append("  - expr: 'group by (alertname, cluster) (ALERTS{alertstate=\"firing\"})'\n")
         .append("    eval_time: " + minutes + "m\n");
     Path file = Files.writeString(directory.resolve("test.yml"), test);
-    Process promtool =
-        new ProcessBuilder("promtool", "test", "rules", file.toString())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(output.contains("got:") ? 1 : 0, promtool.waitFor(), output);
+    Program.Result promtool = Program.of("promtool", "test", "rules", file).run();
+    String output = promtool.out() + promtool.err();
+    assertEquals(output.contains("got:") ? 1 : 0, promtool.exitCode(), output);
     Set<String> firing = new TreeSet<>();
     for (Matcher alert = FIRING.matcher(output); alert.find(); ) {
       firing.add(alert.group(2) + " " + alert.group(1));

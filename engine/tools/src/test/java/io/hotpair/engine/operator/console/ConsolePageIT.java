@@ -53,7 +53,7 @@ class ConsolePageIT {
 
   private void awaitHeadline(String expected, String host)
       throws IOException, InterruptedException {
-    Await.until(() -> headline(host), expected::equals);
+    Await.COMMANDS.state(() -> headline(host), expected::equals);
   }
 
   @Test

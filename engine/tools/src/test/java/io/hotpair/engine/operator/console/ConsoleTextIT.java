@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.testing.Program;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +28,17 @@ class ConsoleTextIT {
     ShownPair pair = new ShownPair(NAME, settings, List.of(NAME, NAME), " --system " + NAME);
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (ConsoleServer server = ConsoleServer.start(anyPort, Map.of("", settings), List.of(pair))) {
-      Process browser =
-          new ProcessBuilder(
-                  "chromium",
-                  "--headless=new",
-                  "--no-sandbox",
-                  "--disable-gpu",
-                  "--user-data-dir=" + directory.resolve("browser"),
-                  "--virtual-time-budget=4000",
-                  "--dump-dom",
-                  "http://127.0.0.1:" + server.address().getPort() + "/")
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String page = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      Program browser =
+          Program.of(
+              "chromium",
+              "--headless=new",
+              "--no-sandbox",
+              "--disable-gpu",
+              "--user-data-dir=" + directory.resolve("browser"),
+              "--virtual-time-budget=4000",
+              "--dump-dom",
+              "http://127.0.0.1:" + server.address().getPort() + "/");
+      String page = browser.run().out();
       assertTrue(page.contains("&lt;img src=x onerror=document.title='run'&gt;: "), page);
       assertFalse(page.contains("<img"), page);
       assertFalse(page.contains("<title>run"), page);

@@ -1,14 +1,12 @@
 package io.hotpair.engine.operator.console;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +23,6 @@ class PrometheusIT {
 
   @TempDir private Path directory;
   private ShownSystem system;
-  private Process prometheus;
 
   @BeforeEach
   void start() throws IOException {
@@ -46,19 +43,16 @@ class PrometheusIT {
         """
             .formatted(
                 system.address(ShownSystem.WATCHDOG), system.address("a"), system.address("b")));
-    prometheus =
-        system.view(
-            "prometheus",
-            "--config.file=" + directory.resolve("prometheus.yml"),
-            "--storage.tsdb.path=" + directory.resolve("tsdb"),
-            "--web.listen-address=127.0.0.1:9090");
+    system.view(
+        "prometheus",
+        "--config.file=" + directory.resolve("prometheus.yml"),
+        "--storage.tsdb.path=" + directory.resolve("tsdb"),
+        "--web.listen-address=127.0.0.1:9090");
   }
 
   @AfterEach
   void end() throws InterruptedException {
-    if (prometheus != null) {
-      prometheus.destroyForcibly().waitFor();
-    }
+
     if (system != null) {
       system.close();
     }
@@ -70,7 +64,7 @@ class PrometheusIT {
 
   private void awaitAnswer(String query, String part, boolean isThere)
       throws IOException, InterruptedException {
-    Await.until(() -> ask(query), answer -> answer.contains(part) == isThere);
+    Await.COMMANDS.state(() -> ask(query), answer -> answer.contains(part) == isThere);
   }
 
   @Test
@@ -78,8 +72,8 @@ class PrometheusIT {
     String serving = "query=hotpair:serving_nodes";
     awaitAnswer(serving, ",\"2\"]", true);
     String metrics = system.see("curl", "-s", "http://" + system.address("a") + "/metrics");
-    check(metrics, "metrics");
-    check("", "rules", RULES.toString());
+    Program.of("promtool", "check", "metrics").input(metrics).expect(0);
+    Program.of("promtool", "check", "rules", RULES).expect(0);
     String alert = "query=ALERTS{alertname=\"HotpairNoSpare\",alertstate=\"firing\"}";
     assertTrue(!ask(alert).contains("HotpairNoSpare"), ask(alert));
 
@@ -113,15 +107,5 @@ class PrometheusIT {
             .toList();
     assertTrue(queries.size() > 10, () -> "too few: " + queries);
     return queries;
-  }
-
-  private static void check(String input, String... what) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("promtool", "check"));
-    command.addAll(List.of(what));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
-    process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), said);
   }
 }

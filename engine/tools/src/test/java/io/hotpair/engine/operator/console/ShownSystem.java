@@ -2,18 +2,17 @@ package io.hotpair.engine.operator.console;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotpair.engine.lab.harness.JavaCommand;
+import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
+import io.hotpair.testing.Processes;
+import io.hotpair.testing.Program;
 import io.hotpair.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
@@ -26,13 +25,12 @@ final class ShownSystem implements AutoCloseable {
   private static final String VIEWER = "viewer";
   private static final int PORT = 8420;
 
-  private final Path directory;
   private final NetworkLab lab;
   private final Path file;
-  private final Map<String, Process> processes = new HashMap<>();
+  private final Processes processes;
 
   ShownSystem(Path directory) throws IOException {
-    this.directory = directory;
+    processes = new Processes(directory);
     lab = NetworkLab.bridged(List.of(WATCHDOG, "a", "b", VIEWER));
     file = directory.resolve("system.properties");
     Files.write(
@@ -92,20 +90,11 @@ final class ShownSystem implements AutoCloseable {
   }
 
   private void startJava(String name, String host, List<String> arguments) throws IOException {
-    Path javaHome = Path.of(System.getProperty("java.home"));
-    List<String> command = new ArrayList<>(lab.prefix(host));
-    command.addAll(JavaCommand.of(javaHome, List.of(), arguments.toArray(String[]::new)));
-    processes.put(
-        name,
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(
-                ProcessBuilder.Redirect.appendTo(directory.resolve(name + ".out").toFile()))
-            .start());
+    processes.start(name, Program.of(lab.prefix(host), CommandRun.launcher(), arguments));
   }
 
   void kill(String name) throws InterruptedException {
-    processes.get(name).destroyForcibly().waitFor();
+    processes.kill(name);
   }
 
   String address(String host) {
@@ -113,23 +102,17 @@ final class ShownSystem implements AutoCloseable {
   }
 
   /** Starts a program on the viewer host. */
-  Process view(String... command) throws IOException {
-    List<String> words = new ArrayList<>(lab.prefix(VIEWER));
-    words.addAll(List.of(command));
-    return new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+  void view(String... command) throws IOException {
+    processes.start(command[0], Program.of(lab.prefix(VIEWER), command));
   }
 
   /** Runs a program on the viewer host, and returns its output. */
   String see(String... command) throws IOException {
-    Process process = view(command);
-    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return Program.of(lab.prefix(VIEWER), command).run().out();
   }
 
   @Override
   public void close() throws InterruptedException {
-    for (Process process : processes.values()) {
-      process.destroyForcibly().waitFor();
-    }
-    CloseHelper.close(lab);
+    CloseHelper.closeAll(processes, lab);
   }
 }

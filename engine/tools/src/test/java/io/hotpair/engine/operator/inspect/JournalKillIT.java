@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -63,19 +65,9 @@ class JournalKillIT {
   }
 
   private void startAndKill(Random random) throws IOException, InterruptedException {
-    Path home = Path.of(System.getProperty("hotpair.home", "."));
+
     Process process =
-        new ProcessBuilder(
-                System.getProperty("hotpair.java", "java"),
-                "@" + home.resolve(".mvn/java-options"),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                KilledAppender.class.getName(),
-                directory.toString(),
-                Long.toString(random.nextLong()))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+        Program.java(List.of(), KilledAppender.class, directory, random.nextLong()).start();
     try (BufferedReader output = process.inputReader(StandardCharsets.US_ASCII)) {
       // Sometimes kill the process while it opens the journal, which follows the first line.
       int lines = random.nextInt(OPENING_KILLS) == 0 ? 1 : 1 + random.nextInt(MOST_LINES);

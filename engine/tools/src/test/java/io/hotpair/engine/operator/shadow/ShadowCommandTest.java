@@ -99,11 +99,7 @@ class ShadowCommandTest {
   }
 
   private CommandRun shadow(String... options) throws IOException {
-    String[] all = new String[options.length + 2];
-    all[0] = "shadow";
-    all[1] = "--from=" + directory.resolve("journal");
-    System.arraycopy(options, 0, all, 2, options.length);
-    return CommandRun.of(all);
+    return CommandRun.of(List.of("shadow", "--from=" + directory.resolve("journal")), options);
   }
 
   private void recordOrders(int rules) {

@@ -13,7 +13,7 @@ class AwaitTest {
   @Test
   void shouldReadUntilTheConditionHolds() throws IOException, InterruptedException {
     AtomicInteger reads = new AtomicInteger();
-    Await.until(reads::incrementAndGet, count -> count == 2);
+    Await.BUSY.state(reads::incrementAndGet, count -> count == 2);
     assertEquals(2, reads.get());
   }
 
@@ -22,7 +22,7 @@ class AwaitTest {
     AssertionError failure =
         assertThrows(
             AssertionError.class,
-            () -> Await.until(() -> "catching up", "hot"::equals, Duration.ZERO));
+            () -> Await.BUSY.within(Duration.ZERO).state(() -> "catching up", "hot"::equals));
     assertTrue(failure.getMessage().contains("was: catching up"), failure::getMessage);
   }
 }
