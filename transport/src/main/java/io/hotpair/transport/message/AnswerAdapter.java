@@ -1,11 +1,9 @@
 package io.hotpair.transport.message;
 
-import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.frame.Reassembly;
 import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
@@ -14,42 +12,20 @@ import org.agrona.DirectBuffer;
  * Decodes the answer stream and calls an {@link AnswerHandler}. Invalid frames are counted and
  * dropped. Use it only on the polling thread. It does not allocate.
  */
-public final class AnswerAdapter implements ControlledFragmentHandler {
+public final class AnswerAdapter extends MessageAdapter {
   private final AnswerHandler handler;
-  private final FrameRejections rejections;
-  private final ClusterId cluster;
-  private final FrameCheck check;
-  private final Reassembly reassembly;
   private final AnswerDecoder answer = new AnswerDecoder();
   private Header current;
 
-  /**
-   * Creates an adapter.
-   *
-   * @param rejections counts the invalid frames.
-   * @param cluster the id of this process's cluster.
-   */
   public AnswerAdapter(AnswerHandler handler, FrameRejections rejections, ClusterId cluster) {
+    super(rejections, cluster);
     this.handler = handler;
-    this.rejections = rejections;
-    this.cluster = cluster;
-    check = new FrameCheck(rejections);
-    reassembly =
-        new Reassembly(
-            rejections,
-            (buffer, offset, length, header) -> {
-              current = header;
-              onFrame(buffer, offset, length);
-              return Action.CONTINUE;
-            });
   }
 
   @Override
-  public Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
-    if (cluster.isOwn(header) || isForAnyCluster(buffer, offset, length, header)) {
-      return reassembly.onFragment(buffer, offset, length, header);
-    }
-    cluster.drop(header, rejections);
+  Action onMessage(DirectBuffer buffer, int offset, int length, Header header) {
+    current = header;
+    onFrame(buffer, offset, length);
     return Action.CONTINUE;
   }
 
@@ -58,7 +34,8 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
    * learns its cluster id from the first answers. Afterwards it accepts only SESSION_OPENED from
    * other clusters, to detect that a second cluster has opened its session.
    */
-  private boolean isForAnyCluster(DirectBuffer buffer, int offset, int length, Header header) {
+  @Override
+  boolean acceptsForeign(DirectBuffer buffer, int offset, int length, Header header) {
     int statusOffset = FrameCheck.HEADER_LENGTH + AnswerDecoder.statusEncodingOffset();
     return !ClusterId.isFromNone(header)
         && (!cluster.isKnown()
@@ -103,9 +80,5 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
         buffer,
         check.dataOffset(offset),
         check.dataLength(buffer, offset));
-  }
-
-  public Reassembly reassembly() {
-    return reassembly;
   }
 }

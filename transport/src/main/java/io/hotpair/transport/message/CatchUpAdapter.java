@@ -1,12 +1,10 @@
 package io.hotpair.transport.message;
 
-import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.frame.Reassembly;
 import io.hotpair.transport.sbe.CatchUpDecoder;
 import io.hotpair.transport.sbe.RelayRequestDecoder;
 import io.hotpair.transport.sbe.RelayedDecoder;
@@ -18,40 +16,21 @@ import org.agrona.DirectBuffer;
  * Decodes the catch-up stream, which carries records, snapshot chunks and relayed client messages.
  * Invalid frames are counted and dropped. Use it only on the polling thread.
  */
-public final class CatchUpAdapter implements ControlledFragmentHandler {
+public final class CatchUpAdapter extends MessageAdapter {
   private final CatchUpHandler handler;
-  private final FrameRejections rejections;
-  private final ClusterId cluster;
-  private final FrameCheck check;
-  private final Reassembly reassembly;
   private final CatchUpDecoder catchUp = new CatchUpDecoder();
   private final SnapshotChunkDecoder chunk = new SnapshotChunkDecoder();
   private final RelayedDecoder relayed = new RelayedDecoder();
   private final RelayRequestDecoder request = new RelayRequestDecoder();
 
-  /**
-   * Creates an adapter.
-   *
-   * @param rejections counts the invalid frames.
-   * @param cluster the id of this process's cluster.
-   */
   public CatchUpAdapter(CatchUpHandler handler, FrameRejections rejections, ClusterId cluster) {
+    super(rejections, cluster);
     this.handler = handler;
-    this.rejections = rejections;
-    this.cluster = cluster;
-    check = new FrameCheck(rejections);
-    reassembly =
-        new Reassembly(
-            rejections, (buffer, offset, length, header) -> onFrame(buffer, offset, length));
   }
 
   @Override
-  public Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
-    if (cluster.isOwn(header)) {
-      return reassembly.onFragment(buffer, offset, length, header);
-    }
-    cluster.drop(header, rejections);
-    return Action.CONTINUE;
+  Action onMessage(DirectBuffer buffer, int offset, int length, Header header) {
+    return onFrame(buffer, offset, length);
   }
 
   /**
@@ -148,9 +127,5 @@ public final class CatchUpAdapter implements ControlledFragmentHandler {
           check.dataOffset(offset),
           pieceLength);
     }
-  }
-
-  public Reassembly reassembly() {
-    return reassembly;
   }
 }

@@ -1,10 +1,7 @@
 package io.hotpair.transport.message;
 
-import io.aeron.ExclusivePublication;
-import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
-import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.CatchUpEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
@@ -42,14 +39,6 @@ public final class CatchUpPublisher implements AutoCloseable {
   private final RelayRequestEncoder request = new RelayRequestEncoder();
   private final RelaySink relaySink;
   private final IngressPublisher relay;
-
-  /**
-   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
-   * closed.
-   */
-  public CatchUpPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this(new PublicationSink(publication, cluster));
-  }
 
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public CatchUpPublisher(FrameSink sink) {

@@ -1,10 +1,7 @@
 package io.hotpair.transport.message;
 
-import io.aeron.ExclusivePublication;
-import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
-import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
@@ -52,14 +49,6 @@ public final class ControlPublisher implements AutoCloseable {
   private final PrepareEncoder prepare = new PrepareEncoder();
   private final PromiseEncoder promise = new PromiseEncoder();
   private int begunTemplateId;
-
-  /**
-   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
-   * closed.
-   */
-  public ControlPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this(new PublicationSink(publication, cluster));
-  }
 
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public ControlPublisher(FrameSink sink) {

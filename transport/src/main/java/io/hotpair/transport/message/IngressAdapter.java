@@ -2,14 +2,12 @@ package io.hotpair.transport.message;
 
 import io.aeron.CommonContext;
 import io.aeron.Image;
-import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameRejections.Reason;
-import io.hotpair.transport.frame.Reassembly;
 import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.sbe.AnsweredDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
@@ -31,7 +29,7 @@ import org.agrona.ExpandableArrayBuffer;
  * dropped. Use it only on the polling thread. It allocates only when a session is opened or
  * checked.
  */
-public final class IngressAdapter implements ControlledFragmentHandler {
+public final class IngressAdapter extends MessageAdapter {
 
   /** Exceeds the length of any legitimate response channel. */
   private static final int MAX_CHANNEL_LENGTH = 512;
@@ -48,10 +46,6 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private static final KnownClient NOBODY = new KnownClient("", List.of(), List.of());
 
   private final IngressHandler handler;
-  private final FrameRejections rejections;
-  private final ClusterId cluster;
-  private final FrameCheck check;
-  private final Reassembly reassembly;
 
   /** Null unless clients have their own keys. */
   private final Speakers speakers;
@@ -70,12 +64,6 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private final SessionNameDecoder sessionName = new SessionNameDecoder();
   private final SessionCloseDecoder sessionClose = new SessionCloseDecoder();
 
-  /**
-   * Creates an adapter.
-   *
-   * @param rejections counts the invalid frames.
-   * @param cluster the id of this process's cluster.
-   */
   public IngressAdapter(IngressHandler handler, FrameRejections rejections, ClusterId cluster) {
     this(handler, rejections, cluster, null);
   }
@@ -87,18 +75,9 @@ public final class IngressAdapter implements ControlledFragmentHandler {
    */
   public IngressAdapter(
       IngressHandler handler, FrameRejections rejections, ClusterId cluster, Speakers speakers) {
+    super(rejections, cluster);
     this.handler = handler;
     this.speakers = speakers;
-    this.rejections = rejections;
-    this.cluster = cluster;
-    check = new FrameCheck(rejections);
-    reassembly =
-        new Reassembly(
-            rejections,
-            (buffer, offset, length, header) ->
-                cluster.isOwn(header) || isForAnyCluster(buffer, offset, length, header)
-                    ? onMessage(buffer, offset, length)
-                    : Action.CONTINUE);
   }
 
   @Override
@@ -111,11 +90,12 @@ public final class IngressAdapter implements ControlledFragmentHandler {
         return Action.CONTINUE;
       }
     }
-    if (cluster.isOwn(header) || (cluster.isKnown() && ClusterId.isFromNone(header))) {
-      return reassembly.onFragment(buffer, offset, length, header);
-    }
-    cluster.drop(header, rejections);
-    return Action.CONTINUE;
+    return super.onFragment(buffer, offset, length, header);
+  }
+
+  @Override
+  boolean acceptsForeign(DirectBuffer buffer, int offset, int length, Header header) {
+    return cluster.isKnown() && ClusterId.isFromNone(header);
   }
 
   /**
@@ -147,7 +127,11 @@ public final class IngressAdapter implements ControlledFragmentHandler {
    * Checks that a client with its own key uses only its own ids. Every message begins with a
    * session id or a subscriber id.
    */
-  private Action onMessage(DirectBuffer buffer, int offset, int length) {
+  @Override
+  Action onMessage(DirectBuffer buffer, int offset, int length, Header header) {
+    if (!cluster.isOwn(header) && !isForAnyCluster(buffer, offset, length, header)) {
+      return Action.CONTINUE;
+    }
     int id = offset + FrameCheck.HEADER_LENGTH;
     if (speaker != null
         && length >= FrameCheck.HEADER_LENGTH + Long.BYTES
@@ -182,10 +166,6 @@ public final class IngressAdapter implements ControlledFragmentHandler {
           }
         };
     return taken ? Action.CONTINUE : Action.ABORT;
-  }
-
-  public Reassembly reassembly() {
-    return reassembly;
   }
 
   private boolean onOffer(DirectBuffer buffer, int offset, int length) {

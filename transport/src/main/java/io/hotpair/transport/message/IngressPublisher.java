@@ -1,11 +1,8 @@
 package io.hotpair.transport.message;
 
-import io.aeron.ExclusivePublication;
 import io.hotpair.transport.channel.DriverSettings;
-import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
-import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnsweredEncoder;
 import io.hotpair.transport.sbe.FollowEncoder;
@@ -49,14 +46,6 @@ public final class IngressPublisher implements AutoCloseable {
   private final FollowEncoder follow = new FollowEncoder();
   private final SessionNameEncoder sessionName = new SessionNameEncoder();
   private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
-
-  /**
-   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
-   * closed.
-   */
-  public IngressPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this(new PublicationSink(publication, cluster));
-  }
 
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public IngressPublisher(FrameSink sink) {

@@ -1,23 +1,12 @@
 package io.hotpair.transport.message;
 
-import io.aeron.ExclusivePublication;
-import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSink;
-import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.SendResult;
 import org.agrona.DirectBuffer;
 
 /** Sends the primary's live records. Not thread-safe. It does not allocate. */
 public final class RecordPublisher implements AutoCloseable {
   private final FrameSink sink;
-
-  /**
-   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
-   * closed.
-   */
-  public RecordPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this(new PublicationSink(publication, cluster));
-  }
 
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public RecordPublisher(FrameSink sink) {

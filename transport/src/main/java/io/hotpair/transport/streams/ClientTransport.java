@@ -54,7 +54,7 @@ public final class ClientTransport implements AutoCloseable {
               : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
       ChannelSpec spec = channels.ingressPublication();
       ingressSpec = isOffering ? spec : spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH);
-      ingress = new IngressPublisher(opener.publication(ingressSpec), cluster);
+      ingress = new IngressPublisher(opener.publication(ingressSpec, cluster));
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;
@@ -70,7 +70,7 @@ public final class ClientTransport implements AutoCloseable {
   public void carryOperations(int length) {
     if (length > ingress.maxLength()) {
       ingress.close();
-      ingress = new IngressPublisher(opener.publication(ingressSpec.carrying(length)), cluster);
+      ingress = new IngressPublisher(opener.publication(ingressSpec.carrying(length), cluster));
     }
   }
 
@@ -131,7 +131,7 @@ public final class ClientTransport implements AutoCloseable {
    */
   public IngressPublisher toObserver(int observerId, int length) {
     ChannelSpec spec = channels.observerPublication(observerId).carrying(length);
-    return new IngressPublisher(opener.publication(spec), cluster);
+    return new IngressPublisher(opener.publication(spec, cluster));
   }
 
   /**
@@ -167,7 +167,6 @@ public final class ClientTransport implements AutoCloseable {
    * read.
    */
   public int poll(int limit) {
-    adapter.reassembly().tidy();
     return answers.controlledPoll(adapter, limit);
   }
 

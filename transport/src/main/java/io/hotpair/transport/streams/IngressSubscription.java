@@ -6,9 +6,9 @@ import io.aeron.Subscription;
 import io.aeron.UnavailableImageHandler;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.RegistrationException;
-import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.frame.Reassembly;
+import io.hotpair.transport.message.MessageAdapter;
 
 /**
  * A node's ingress subscription, which can be closed and reopened without waiting for the driver.
@@ -52,7 +52,8 @@ final class IngressSubscription implements AutoCloseable {
     }
   }
 
-  int controlledPoll(ControlledFragmentHandler handler, int limit) {
+  int controlledPoll(MessageAdapter handler, int limit) {
+    handler.reassembly().tidy();
     if (subscription == null && !isOpened()) {
       return 0;
     }

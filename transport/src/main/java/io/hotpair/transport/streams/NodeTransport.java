@@ -1,7 +1,6 @@
 package io.hotpair.transport.streams;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
@@ -10,6 +9,7 @@ import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.message.CatchUpAdapter;
 import io.hotpair.transport.message.CatchUpPublisher;
@@ -98,18 +98,18 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
               clients,
               ingressAdapter.reassembly(),
               opener.subscription(clients, ingressAdapter.reassembly()));
-      control = new ControlPublisher(publication(StreamKind.CONTROL), cluster);
-      acks = new ControlPublisher(publication(StreamKind.CONTROL), cluster);
-      records = new RecordPublisher(publication(StreamKind.RECORDS), cluster);
-      catchUps = new CatchUpPublisher(publication(StreamKind.CATCH_UP), cluster);
+      control = new ControlPublisher(publication(StreamKind.CONTROL));
+      acks = new ControlPublisher(publication(StreamKind.CONTROL));
+      records = new RecordPublisher(publication(StreamKind.RECORDS));
+      catchUps = new CatchUpPublisher(publication(StreamKind.CATCH_UP));
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;
     }
   }
 
-  private ExclusivePublication publication(StreamKind kind) {
-    return opener.publication(channels.publication(kind, nodeId));
+  private FrameSink publication(StreamKind kind) {
+    return opener.publication(channels.publication(kind, nodeId), cluster);
   }
 
   /** Returns the publisher for control messages. */
@@ -175,7 +175,6 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    */
   @Override
   public int pollRecords(int limitEach) {
-    recordAdapter.reassembly().tidy();
     return recordFeeds.controlledPoll(recordAdapter, limitEach);
   }
 
@@ -185,7 +184,6 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    * @param limitEach the maximum number of fragments to read from each other node.
    */
   public int pollCatchUp(int limitEach) {
-    catchUpAdapter.reassembly().tidy();
     return catchUpFeeds.controlledPoll(catchUpAdapter, limitEach);
   }
 
@@ -230,7 +228,6 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    *     channel and the remedy.
    */
   public int pollIngress(int limit) {
-    ingressAdapter.reassembly().tidy();
     return ingress.controlledPoll(ingressAdapter, limit);
   }
 

@@ -9,6 +9,9 @@ import io.aeron.exceptions.AeronException;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.Reassembly;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +33,11 @@ final class Opener {
     this.aeron = aeron;
   }
 
-  ExclusivePublication publication(ChannelSpec spec) {
+  FrameSink publication(ChannelSpec spec, ClusterId cluster) {
     try {
-      return spec.destinations().isEmpty()
-          ? open(spec.channel(), spec.streamId())
-          : openToMany(spec);
+      boolean isToMany = !spec.destinations().isEmpty();
+      return new PublicationSink(
+          isToMany ? openToMany(spec) : open(spec.channel(), spec.streamId()), cluster);
     } catch (AeronException | IllegalArgumentException e) {
       throw refused("publication", spec, e);
     }

@@ -1,8 +1,8 @@
 package io.hotpair.transport.streams;
 
 import io.aeron.Subscription;
-import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FragmentHandler;
+import io.hotpair.transport.message.MessageAdapter;
 
 /**
  * Polls several subscriptions fairly, by rotating which subscription is polled first. Not
@@ -27,7 +27,8 @@ final class SubscriptionGroup {
     return work;
   }
 
-  int controlledPoll(ControlledFragmentHandler handler, int limitEach) {
+  int controlledPoll(MessageAdapter handler, int limitEach) {
+    handler.reassembly().tidy();
     int count = subscriptions.length;
     int index = begin(count);
     int work = 0;

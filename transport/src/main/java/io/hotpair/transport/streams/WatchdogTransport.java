@@ -41,7 +41,7 @@ public final class WatchdogTransport implements AutoCloseable {
       feeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, self));
       control =
           new ControlPublisher(
-              opener.publication(channels.publication(StreamKind.CONTROL, self)), cluster);
+              opener.publication(channels.publication(StreamKind.CONTROL, self), cluster));
     } catch (RuntimeException e) {
       opener.closeAll();
       throw e;

@@ -16,6 +16,7 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.frame.FrameSamples;
+import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.keys.DatagramSealTest;
 import io.hotpair.transport.keys.KnownClient;
@@ -146,7 +147,8 @@ class ClientKeysTest {
       group.useKeys(() -> List.of(PAIR));
       ChannelSpec records = new Channels(group.topology).publication(StreamKind.RECORDS, 1);
       RecordPublisher ofPeer =
-          new RecordPublisher(open(group.driver("peer"), records, 7), ClusterId.common());
+          new RecordPublisher(
+              new PublicationSink(open(group.driver("peer"), records, 7), ClusterId.common()));
       group.await("a record is sent", () -> ofPeer.offer(buffer, 0, 8) == SendResult.SENT);
       group.await("the record arrives", () -> node.records.size() == 1);
     }
