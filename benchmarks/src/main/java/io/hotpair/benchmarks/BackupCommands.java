@@ -20,13 +20,7 @@ final class BackupCommands {
           "Measures how a running backup affects latency. It alternates between two setups:"
               + " in one, 'hotpair backup --follow' runs on the primary's host, and in the other "
               + "no backup runs.")
-  static final class Latency extends RigCommand {
-    @Option(
-        names = "--rate",
-        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
-        defaultValue = "10000")
-    private long rate;
-
+  static final class Latency extends RigCommand.AtOneRate {
     @Override
     public void run() {
       BenchSystem with = new BackupSystem(load.hotpair().variant("with backup", Map.of()), 0);

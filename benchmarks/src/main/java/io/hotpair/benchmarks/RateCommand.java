@@ -41,12 +41,7 @@ abstract class RateCommand extends RigCommand {
       name = "latency",
       description =
           "Measures a client's round-trip latency at given rates, from the intended send time.")
-  static final class Latency extends RateCommand {
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
-
+  static final class Latency extends RateCommand implements Headline {
     @Override
     public void run() {
       latency(List.of(load.hotpair()), false);
@@ -58,12 +53,7 @@ abstract class RateCommand extends RigCommand {
       description =
           "Measures CPU time, memory, network bytes and disk bytes per operation, over all"
               + " processes.")
-  static final class Cost extends RateCommand {
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
-
+  static final class Cost extends RateCommand implements Headline {
     @Override
     public void run() {
       latency(List.of(load.hotpair()), true);
@@ -87,13 +77,8 @@ abstract class RateCommand extends RigCommand {
       description =
           "Measures latency under each fsync policy, with two nodes and with one. Put --dir on the"
               + " disk that you plan to use.")
-  static final class Durability extends RateCommand {
+  static final class Durability extends RateCommand implements Headline {
     private static final String DURABILITY = Setting.DURABILITY.key();
-
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
 
     @Override
     public void run() {

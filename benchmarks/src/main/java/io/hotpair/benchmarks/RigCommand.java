@@ -37,9 +37,12 @@ abstract class RigCommand implements Runnable {
       description = "Write all results to this file as JSON.")
   private Path json;
 
+  /** Marks the commands that can always run the headline workload. */
+  interface Headline {}
+
   /** Returns whether this command can run the headline workload. */
   boolean supportsHeadline() {
-    return false;
+    return this instanceof Headline;
   }
 
   /** Runs the rig, and compares the first system with each of the others. */
@@ -70,17 +73,21 @@ abstract class RigCommand implements Runnable {
     findings.requireComplete();
   }
 
+  /** A command that sends its load at a single rate. */
+  abstract static class AtOneRate extends RigCommand {
+    @Option(
+        names = "--rate",
+        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
+        defaultValue = "10000")
+    long rate;
+  }
+
   @Command(
       name = "throughput",
       description =
           "Finds the highest rate that a cluster sustains for --seconds with p99 under a bound.")
-  static final class Throughput extends RigCommand {
+  static final class Throughput extends RigCommand implements Headline {
     @Mixin private SearchArguments search;
-
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
 
     @Override
     public void run() {
@@ -94,19 +101,8 @@ abstract class RigCommand implements Runnable {
       description =
           "Injects faults at random times, and measures how long clients get no answer. It "
               + "also times each step of the failover.")
-  static final class Failover extends RigCommand {
+  static final class Failover extends AtOneRate implements Headline {
     @Mixin private FailoverArguments failover;
-
-    @Option(
-        names = "--rate",
-        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
-        defaultValue = "10000")
-    private long rate;
-
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
 
     @Override
     public void run() {
@@ -120,19 +116,8 @@ abstract class RigCommand implements Runnable {
       description =
           "Compares the first second of a burst on an idle cluster, and the first second after a"
               + " failover, with the steady state.")
-  static final class Burst extends RigCommand {
+  static final class Burst extends AtOneRate implements Headline {
     @Mixin private BurstArguments burst;
-
-    @Option(
-        names = "--rate",
-        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
-        defaultValue = "10000")
-    private long rate;
-
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
 
     @Override
     public void run() {
@@ -143,17 +128,12 @@ abstract class RigCommand implements Runnable {
   @Command(
       name = "idle",
       description = "Measures the CPU time and memory of a warm cluster that has no load.")
-  static final class Idle extends RigCommand {
+  static final class Idle extends RigCommand implements Headline {
     @Option(
         names = "--rate",
         description = "Operations per second during the warm-up. Default: ${DEFAULT-VALUE}.",
         defaultValue = "10000")
     private long rate;
-
-    @Override
-    boolean supportsHeadline() {
-      return true;
-    }
 
     @Override
     public void run() {
@@ -188,13 +168,7 @@ abstract class RigCommand implements Runnable {
       description =
           "Measures the latency of each stage, from offering an operation to receiving its first"
               + " answer. Every 16th operation is timed.")
-  static final class Stages extends RigCommand {
-    @Option(
-        names = "--rate",
-        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
-        defaultValue = "10000")
-    private long rate;
-
+  static final class Stages extends AtOneRate {
     @Override
     public void run() {
       measure(

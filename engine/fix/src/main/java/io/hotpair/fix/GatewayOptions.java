@@ -25,22 +25,6 @@ public record GatewayOptions(
     Set<String> dropCopies,
     LocalTime dayEnd,
     GatewayAccess access) {
-  /** Creates options without passwords or TLS. */
-  public GatewayOptions(
-      String host,
-      int port,
-      String compId,
-      Set<String> sessions,
-      Set<String> dropCopies,
-      LocalTime dayEnd) {
-    this(host, port, compId, sessions, dropCopies, dayEnd, GatewayAccess.OPEN);
-  }
-
-  /** Creates options without passwords or TLS, and with a trading day that ends at midnight UTC. */
-  public GatewayOptions(
-      String host, int port, String compId, Set<String> sessions, Set<String> dropCopies) {
-    this(host, port, compId, sessions, dropCopies, LocalTime.MIDNIGHT);
-  }
 
   /**
    * Reads the options from these system properties.

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,14 @@ class FixGatewayTest {
     System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
     Settings settings = Settings.defaults().with(Setting.PORT_BASE, PORT_BASE);
     GatewayOptions options =
-        new GatewayOptions("127.0.0.1", 0, "HOTPAIR", Set.of("ALICE"), Set.of());
+        new GatewayOptions(
+            "127.0.0.1",
+            0,
+            "HOTPAIR",
+            Set.of("ALICE"),
+            Set.of(),
+            LocalTime.MIDNIGHT,
+            GatewayAccess.OPEN);
     try (FixGateway gateway = FixGateway.launch(settings, options)) {
       Await.BUSY
           .within(Duration.ofMinutes(1))

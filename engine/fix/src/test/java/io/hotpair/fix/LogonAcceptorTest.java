@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,14 @@ class LogonAcceptorTest {
   @BeforeEach
   void start() throws IOException {
     GatewayOptions options =
-        new GatewayOptions("127.0.0.1", 0, "HOTPAIR", Set.of("ALICE"), Set.of());
+        new GatewayOptions(
+            "127.0.0.1",
+            0,
+            "HOTPAIR",
+            Set.of("ALICE"),
+            Set.of(),
+            LocalTime.MIDNIGHT,
+            GatewayAccess.OPEN);
     acceptor =
         new LogonAcceptor(options, MAX_PENDING, nowNs::get, log::add) {
           @Override

@@ -190,11 +190,6 @@ public final class BackupScan extends JournalScan {
   }
 
   @Override
-  public long lastEpoch() {
-    return record.epoch();
-  }
-
-  @Override
   public EpochTable epochs() {
     return log == Log.JOURNAL ? manifest.epochs().upTo(next - 1) : new EpochTable();
   }

@@ -72,9 +72,6 @@ public abstract class JournalScan implements JournalCursor {
    */
   public abstract long firstSequence();
 
-  /** Returns the epoch of the last record that the scan has passed, or 0 if there is none. */
-  public abstract long lastEpoch();
-
   /**
    * Returns a copy of the epoch table up to the last record that was read, including pruned
    * records. The table is empty for the outputs of a backup.

@@ -187,11 +187,6 @@ final class NodeScan extends JournalScan {
   }
 
   @Override
-  public long lastEpoch() {
-    return walk == null ? 0 : walk.epochs().lastEpoch();
-  }
-
-  @Override
   public EpochTable epochs() {
     return walk == null ? new EpochTable() : walk.epochs().copy();
   }

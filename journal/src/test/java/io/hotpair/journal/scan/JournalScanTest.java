@@ -41,7 +41,7 @@ class JournalScanTest {
       assertEquals(35, epochs.size());
       assertEquals(1, epochs.get(16));
       assertEquals(2, epochs.get(17));
-      assertEquals(2, scan.lastEpoch());
+      assertEquals(2, scan.epochs().lastEpoch());
       assertEquals("", scan.tail());
     }
   }

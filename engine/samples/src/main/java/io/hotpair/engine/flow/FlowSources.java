@@ -49,7 +49,7 @@ public final class FlowSources {
    * @throws FlowException if the file cannot be used
    */
   public static OperationSource orders(Path file) {
-    return new FileSource(file, new OrderEncoder(file));
+    return FileSource.open(file, new OrderEncoder(file));
   }
 
   /**

@@ -16,7 +16,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * such orders are skipped, because they would match a different order. X, D and U messages are
  * still forwarded, because an engine must reject them.
  */
-final class ItchReader implements OrderFileReader {
+final class ItchReader extends FileSource {
   private static final int ORDER_REF = 11;
   private static final int STOCK = 11;
   private static final int STOCK_LENGTH = 8;
@@ -29,18 +29,16 @@ final class ItchReader implements OrderFileReader {
   private static final int SHARES_OF_REPLACE = 27;
   private static final int PRICE_OF_REPLACE = 31;
 
-  private final FlowInput input;
   private final ItchMessage message;
   private final Int2ObjectHashMap<String> symbolNames = new Int2ObjectHashMap<>();
-  private long skipped;
 
-  ItchReader(FlowInput input) {
-    this.input = input;
+  ItchReader(FlowInput input, OrderEncoder orders) {
+    super(input, orders);
     message = new ItchMessage(input);
   }
 
   @Override
-  public boolean next(OrderEncoder orders) {
+  boolean readEvent() {
     try {
       if (!message.read()) {
         return false;
@@ -48,13 +46,8 @@ final class ItchReader implements OrderFileReader {
     } catch (IOException e) {
       throw input.failure("byte offset " + input.offset(), e);
     }
-    dispatch(orders);
+    dispatch();
     return true;
-  }
-
-  @Override
-  public long skipped() {
-    return skipped;
   }
 
   @Override
@@ -63,25 +56,20 @@ final class ItchReader implements OrderFileReader {
     return name == null ? Integer.toString(symbolId) : name;
   }
 
-  @Override
-  public void close() {
-    input.close();
-  }
-
-  private void dispatch(OrderEncoder orders) {
+  private void dispatch() {
     switch (message.type()) {
-      case 'A', 'F' -> onAdd(orders);
-      case 'E' -> onExecution(orders, orders.price(message.orderRef(ORDER_REF)));
-      case 'C' -> onExecution(orders, message.unsignedInt(PRICE_OF_EXECUTION));
-      case 'X' -> onReduce(orders);
-      case 'D' -> onDelete(orders);
-      case 'U' -> onReplace(orders);
+      case 'A', 'F' -> onAdd();
+      case 'E' -> onExecution(orders.price(message.orderRef(ORDER_REF)));
+      case 'C' -> onExecution(message.unsignedInt(PRICE_OF_EXECUTION));
+      case 'X' -> onReduce();
+      case 'D' -> onDelete();
+      case 'U' -> onReplace();
       case 'R' -> onDirectory();
       default -> skipped++;
     }
   }
 
-  private void onAdd(OrderEncoder orders) {
+  private void onAdd() {
     final long orderRef = message.orderRef(ORDER_REF);
     final Side side = message.side(SIDE);
     final long price = message.unsignedInt(PRICE_OF_ADD);
@@ -89,22 +77,22 @@ final class ItchReader implements OrderFileReader {
     orders.onRestingOrder(message.stockLocate(), orderRef, side, price, shares);
   }
 
-  private void onExecution(OrderEncoder orders, long price) {
+  private void onExecution(long price) {
     if (!orders.onExecution(
         message.orderRef(ORDER_REF), price, message.unsignedInt(SHARES_OF_CHANGE))) {
       skipped++;
     }
   }
 
-  private void onReduce(OrderEncoder orders) {
+  private void onReduce() {
     orders.onReduce(message.orderRef(ORDER_REF), message.unsignedInt(SHARES_OF_CHANGE));
   }
 
-  private void onDelete(OrderEncoder orders) {
+  private void onDelete() {
     orders.onCancel(message.orderRef(ORDER_REF));
   }
 
-  private void onReplace(OrderEncoder orders) {
+  private void onReplace() {
     orders.onReplace(
         message.orderRef(ORDER_REF),
         message.orderRef(NEW_ORDER_REF),

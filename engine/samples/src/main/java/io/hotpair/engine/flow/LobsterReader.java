@@ -17,7 +17,7 @@ import java.io.IOException;
  *       that only quoting resumes, and is skipped.
  * </ul>
  */
-final class LobsterReader implements OrderFileReader {
+final class LobsterReader extends FileSource {
   /** The symbol id used in all operations. */
   static final int SYMBOL_ID = 1;
 
@@ -29,17 +29,15 @@ final class LobsterReader implements OrderFileReader {
   private static final int AUCTION = 6;
   private static final int HALT = 7;
 
-  private final FlowInput input;
   private final LobsterLine line;
-  private long skipped;
 
-  LobsterReader(FlowInput input) {
-    this.input = input;
+  LobsterReader(FlowInput input, OrderEncoder orders) {
+    super(input, orders);
     line = new LobsterLine(input);
   }
 
   @Override
-  public boolean next(OrderEncoder orders) {
+  boolean readEvent() {
     try {
       if (!line.read()) {
         return false;
@@ -48,26 +46,11 @@ final class LobsterReader implements OrderFileReader {
       throw input.failure(line.where(), e);
     }
     line.checkTime();
-    dispatch(orders);
+    dispatch();
     return true;
   }
 
-  @Override
-  public long skipped() {
-    return skipped;
-  }
-
-  @Override
-  public String symbolName(int symbolId) {
-    return Integer.toString(symbolId);
-  }
-
-  @Override
-  public void close() {
-    input.close();
-  }
-
-  private void dispatch(OrderEncoder orders) {
+  private void dispatch() {
     final long type = line.number(LobsterLine.TYPE);
     final long size = line.number(LobsterLine.SIZE);
     final long price = line.number(LobsterLine.PRICE);
@@ -79,9 +62,9 @@ final class LobsterReader implements OrderFileReader {
       case NEW -> orders.onLimitOrder(SYMBOL_ID, orderId(), side(direction), price, size);
       case PARTIAL_CANCEL -> orders.onReduce(orderId(), size);
       case DELETE -> orders.onCancel(orderId());
-      case EXECUTION -> onExecution(orders, direction, price, size);
+      case EXECUTION -> onExecution(direction, price, size);
       case HIDDEN_EXECUTION, AUCTION -> skipped++;
-      default -> onHalt(orders, price);
+      default -> onHalt(price);
     }
   }
 
@@ -97,14 +80,14 @@ final class LobsterReader implements OrderFileReader {
     return orderId;
   }
 
-  private void onExecution(OrderEncoder orders, long direction, long price, long size) {
+  private void onExecution(long direction, long price, long size) {
     side(direction); // The order's side is already known, but the column must still be valid.
     if (!orders.onExecution(orderId(), price, size)) {
       skipped++;
     }
   }
 
-  private void onHalt(OrderEncoder orders, long price) {
+  private void onHalt(long price) {
     if (price == -1) {
       orders.onHalt(SYMBOL_ID);
     } else if (price == 1) {

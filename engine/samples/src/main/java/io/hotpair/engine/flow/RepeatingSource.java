@@ -18,7 +18,7 @@ final class RepeatingSource implements OperationSource {
   RepeatingSource(Path file) {
     this.file = file;
     encoder = new OrderEncoder(file);
-    round = new FileSource(file, encoder);
+    round = FileSource.open(file, encoder);
   }
 
   @Override
@@ -64,6 +64,6 @@ final class RepeatingSource implements OperationSource {
     skippedBefore += round.skipped();
     round.close();
     encoder.nextRound();
-    round = new FileSource(file, encoder);
+    round = FileSource.open(file, encoder);
   }
 }

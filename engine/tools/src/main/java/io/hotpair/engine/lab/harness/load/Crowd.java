@@ -141,10 +141,6 @@ public final class Crowd implements AutoCloseable {
         });
   }
 
-  public long offered() {
-    return offered;
-  }
-
   public long answered() {
     return answered;
   }
