@@ -9,12 +9,12 @@ import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentScanner;
 import io.hotpair.journal.segment.SegmentStore;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Modifies a journal's files to simulate a crash, a power failure or a bad disk. */
 public final class JournalFiles {
@@ -32,12 +32,10 @@ public final class JournalFiles {
    * killed process.
    */
   public static Path copy(Path from, Path to) throws IOException {
-    try (Stream<Path> paths = Files.walk(from)) {
-      for (Path path : paths.toList()) {
-        Path copy = to.resolve(from.relativize(path).toString());
-        if (!Files.exists(copy)) {
-          Files.copy(path, copy);
-        }
+    for (Path path : TestFiles.walk(from).toList()) {
+      Path copy = to.resolve(from.relativize(path).toString());
+      if (!Files.exists(copy)) {
+        Files.copy(path, copy);
       }
     }
     return to;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.segment.SegmentStore;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,9 +63,10 @@ class JournalLocaleTest {
   }
 
   private List<String> names() throws IOException {
-    try (var entries = Files.list(directory.resolve(SegmentStore.DIRECTORY_NAME))) {
-      return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
-    }
+    return TestFiles.list(directory.resolve(SegmentStore.DIRECTORY_NAME))
+        .map(entry -> entry.getFileName().toString())
+        .sorted()
+        .toList();
   }
 
   private static String inArabic(String name) {

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.page;
 
+import static io.hotpair.testing.TestFiles.HOME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps the README, the results page and its plots equal to the stored results. */
 class PublishedResultsTest {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
 
   @Test
   void shouldPublishExactlyWhatWasMeasured() throws IOException {

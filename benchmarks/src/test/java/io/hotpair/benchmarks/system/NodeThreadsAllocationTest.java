@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.replica.PairHarness;
+import io.hotpair.testing.StrictListener;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -104,7 +104,7 @@ final class NodeThreadsAllocationTest {
     return Arrays.stream(threads.getThreadAllocatedBytes(ids)).sum();
   }
 
-  private final class Counting implements AnswerListener {
+  private final class Counting implements StrictListener {
     @Override
     public void onAnswer(
         long clientSequence,
@@ -114,11 +114,6 @@ final class NodeThreadsAllocationTest {
         int offset,
         int length) {
       answers++;
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
-      throw new AssertionError(reason);
     }
   }
 }

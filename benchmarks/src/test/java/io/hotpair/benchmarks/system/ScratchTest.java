@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.testing.TestFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,8 +48,6 @@ class ScratchTest {
       ProcessHandle.of(child.pid()).ifPresent(process -> process.onExit().join());
     }
     assertEquals("stopped before all runs were made", Files.readString(output).strip());
-    try (Stream<Path> left = Files.list(parent)) {
-      assertEquals(List.of(), left.toList());
-    }
+    assertEquals(List.of(), TestFiles.list(parent).toList());
   }
 }

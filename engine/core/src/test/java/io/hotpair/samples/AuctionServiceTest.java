@@ -10,6 +10,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.replica.PairHarness;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class AuctionServiceTest implements AnswerListener {
+class AuctionServiceTest implements StrictListener {
   @TempDir private Path directory;
 
   private static HotpairClient connect(
@@ -54,8 +55,7 @@ class AuctionServiceTest implements AnswerListener {
     List<Long> outbidBy = new ArrayList<>();
     List<Long> prices = new ArrayList<>();
     Path position = directory.resolve("position");
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, AuctionService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, AuctionService::new).startAll();
         HotpairClient one = connect(pair.settings(0), 1, this, outbidBy);
         HotpairClient two = connect(pair.settings(0), 2, this, new ArrayList<>())) {
       one.awaitOpen(10_000);
@@ -81,10 +81,5 @@ class AuctionServiceTest implements AnswerListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     assertEquals(Long.BYTES, length);
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 }

@@ -1,12 +1,14 @@
 package io.hotpair.dist;
 
 import static io.hotpair.testing.Program.JAVA;
+import static io.hotpair.testing.TestFiles.HOME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.docs.LinksTest;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -27,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the unpacked archive from another directory, without Maven or a JDK. */
 class ArchiveIT {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
 
   /** The only programs besides Java that the script may require. */
   private static final List<String> TOOLS =
@@ -61,10 +62,8 @@ class ArchiveIT {
 
   @Test
   void shouldContainEverythingThatItsManualLinksTo() throws IOException {
-    try (Stream<Path> files = Files.walk(archive)) {
-      LinksTest.assertLinksResolve(
-          archive, files.filter(file -> file.toString().endsWith(".md")).toList());
-    }
+    LinksTest.assertLinksResolve(
+        archive, TestFiles.walk(archive).filter(file -> file.toString().endsWith(".md")).toList());
     assertTrue(Files.exists(archive.resolve("docs/README.md")));
     assertTrue(Files.isExecutable(archive.resolve("docs/tally/run")));
     assertFalse(Files.exists(archive.resolve("docs/positions/target")));

@@ -3,6 +3,7 @@ package io.hotpair.dist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -16,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ConsoleUnitTest {
   private static final Path UNIT =
-      Path.of(System.getProperty("hotpair.home", "../.."))
-          .resolve("engine/dist/src/main/systemd/hotpair-console.service");
+      TestFiles.HOME.resolve("engine/dist/src/main/systemd/hotpair-console.service");
 
   @ParameterizedTest
   @ValueSource(strings = {"node.properties", "watchdog.properties"})

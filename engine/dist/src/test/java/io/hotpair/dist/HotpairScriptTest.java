@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the hotpair script in a checkout with stubs for Maven and Java that record their calls. */
 class HotpairScriptTest {
-  private static final Path SCRIPT =
-      Path.of(System.getProperty("hotpair.home", "../..")).resolve("hotpair");
+  private static final Path SCRIPT = TestFiles.HOME.resolve("hotpair");
   private static final List<String> MODULES =
       List.of("transport", "journal", "engine/core", "engine/samples", "engine/tools");
   private static final Instant LONG_AGO = Instant.parse("2026-01-01T00:00:00Z");
@@ -75,10 +74,8 @@ class HotpairScriptTest {
       write(module + "/pom.xml", "");
       write(module + "/src/main/Some.java", "");
     }
-    try (var files = Files.walk(home)) {
-      for (Path file : files.toList()) {
-        Files.setLastModifiedTime(file, FileTime.from(LONG_AGO));
-      }
+    for (Path file : TestFiles.walk(home).toList()) {
+      Files.setLastModifiedTime(file, FileTime.from(LONG_AGO));
     }
   }
 

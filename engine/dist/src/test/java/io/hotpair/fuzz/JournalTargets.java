@@ -12,6 +12,7 @@ import io.hotpair.journal.record.SkipTable.Skip;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,7 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -49,10 +49,8 @@ final class JournalTargets {
     }
     Files.writeString(
         DIRECTORY.resolve("MEMBERSHIP"), "format=1\nvolume=5\ncluster=7\nregister=3\nversion=2\n");
-    try (Stream<Path> files = Files.walk(DIRECTORY)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        original.put(file, Files.readAllBytes(file));
-      }
+    for (Path file : TestFiles.walk(DIRECTORY).filter(Files::isRegularFile).toList()) {
+      original.put(file, Files.readAllBytes(file));
     }
   }
 

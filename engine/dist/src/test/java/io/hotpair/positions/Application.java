@@ -3,6 +3,7 @@ package io.hotpair.positions;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,8 +19,7 @@ import java.util.List;
 final class Application implements AutoCloseable {
   static final Await WAIT = new Await(Duration.ofMinutes(3), Duration.ofMillis(100));
 
-  static final Path JAR =
-      Path.of(System.getProperty("hotpair.home", "../.."), "docs/positions/target/positions.jar");
+  static final Path JAR = TestFiles.HOME.resolve("docs/positions/target/positions.jar");
 
   private static final String JAVA =
       System.getProperty("hotpair.java", System.getProperty("java.home") + "/bin/java");

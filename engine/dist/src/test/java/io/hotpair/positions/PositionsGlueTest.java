@@ -2,20 +2,19 @@ package io.hotpair.positions;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks what the manual says about the size of the Spring Boot example's glue. */
 class PositionsGlueTest {
   private static final Path SOURCES =
-      Path.of(
-          System.getProperty("hotpair.home", "../.."), "docs/positions/src/main/java/positions");
+      TestFiles.HOME.resolve("docs/positions/src/main/java/positions");
 
   /** The application's own code, which it would also need without Hotpair. */
   private static final Set<String> DOMAIN =
@@ -27,18 +26,16 @@ class PositionsGlueTest {
   @Test
   void shouldNeedFewerThanEightyLinesOfGlue() throws IOException {
     Map<String, Long> glue = new TreeMap<>();
-    try (Stream<Path> files = Files.list(SOURCES)) {
-      for (Path file : files.toList()) {
-        String name = file.getFileName().toString();
-        String counted = name.equals("OrderController.java") ? CLIENT_USE : ".*";
-        glue.put(
-            name,
-            Files.readString(file)
-                .lines()
-                .filter(line -> !line.matches("\\s*((package|import) .*|(/[/*]|\\*).*)?"))
-                .filter(line -> line.matches(counted))
-                .count());
-      }
+    for (Path file : TestFiles.list(SOURCES).toList()) {
+      String name = file.getFileName().toString();
+      String counted = name.equals("OrderController.java") ? CLIENT_USE : ".*";
+      glue.put(
+          name,
+          Files.readString(file)
+              .lines()
+              .filter(line -> !line.matches("\\s*((package|import) .*|(/[/*]|\\*).*)?"))
+              .filter(line -> line.matches(counted))
+              .count());
     }
     glue.keySet().removeAll(DOMAIN);
 

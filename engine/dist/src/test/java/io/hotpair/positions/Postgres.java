@@ -2,6 +2,7 @@ package io.hotpair.positions;
 
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A PostgreSQL server of the test's own, in a temporary directory and on loopback. */
 final class Postgres implements AutoCloseable {
@@ -32,12 +32,10 @@ final class Postgres implements AutoCloseable {
     if (!Files.isDirectory(INSTALLATIONS)) {
       return Optional.empty();
     }
-    try (Stream<Path> versions = Files.list(INSTALLATIONS)) {
-      return versions
-          .map(version -> version.resolve("bin"))
-          .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
-          .max(Comparator.naturalOrder());
-    }
+    return TestFiles.list(INSTALLATIONS)
+        .map(version -> version.resolve("bin"))
+        .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+        .max(Comparator.naturalOrder());
   }
 
   /** Creates the database, but does not start the server. */

@@ -3,12 +3,10 @@ package io.hotpair.kit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.LongStateService;
+import io.hotpair.testing.StrictListener;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -94,36 +92,23 @@ class LinearizableQueryTest {
   }
 
   /** A service that stores the last number that it received. */
-  private static final class LatestValue implements ReplicatedService {
-    private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
-    private long value;
+  private static final class LatestValue extends LongStateService {
 
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
-      value = operation.buffer().getLong(operation.offset());
+      state = operation.buffer().getLong(operation.offset());
       return 0;
     }
 
     @Override
     public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-      answer.putLong(0, value);
+      answer.putLong(0, state);
       return Long.BYTES;
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {
-      frame.putLong(0, value);
-      output.frame(frame, 0, Long.BYTES);
-    }
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {
-      input.poll((buffer, offset, length) -> value = buffer.getLong(offset));
     }
   }
 
   /** A client with at most one request in flight. */
-  private static final class Asker implements AnswerListener, AutoCloseable {
+  private static final class Asker implements StrictListener, AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Long.BYTES]);
     private final HotpairClient client;
     private boolean isWaiting;
@@ -186,11 +171,6 @@ class LinearizableQueryTest {
 
     @Override
     public void onQueryRefused(long query, String reason) {
-      throw new AssertionError(reason);
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
       throw new AssertionError(reason);
     }
 

@@ -3,19 +3,17 @@ package io.hotpair.kit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.KeyFile;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.LongStateService;
+import io.hotpair.testing.StrictListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * reach only the hot standby.
  */
 @Tag("slow")
-class RelayedClientTest implements AnswerListener {
+class RelayedClientTest implements StrictListener {
   private static final Await WAIT = Await.THREADS.within(Duration.ofMinutes(1));
   private static final int OWNER = 7;
   private static final int OPERATIONS = 2_000;
@@ -47,9 +45,8 @@ class RelayedClientTest implements AnswerListener {
   private long outputs;
 
   /** Counts operations, and publishes each count to {@link #OWNER}. */
-  private static final class Counter implements ReplicatedService {
+  private static final class Counter extends LongStateService {
     private Outputs published;
-    private long count;
 
     @Override
     public void onStart(ServiceContext context) {
@@ -58,27 +55,15 @@ class RelayedClientTest implements AnswerListener {
 
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
-      published.buffer().putLong(0, ++count);
+      published.buffer().putLong(0, ++state);
       published.toOwner(OWNER, Long.BYTES);
       return onQuery(operation.buffer(), 0, 0, answer);
     }
 
     @Override
     public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-      answer.putLong(0, count);
+      answer.putLong(0, state);
       return Long.BYTES;
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {
-      UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
-      frame.putLong(0, count);
-      output.frame(frame, 0, Long.BYTES);
-    }
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {
-      input.poll((buffer, offset, length) -> count = buffer.getLong(offset));
     }
   }
 
@@ -159,10 +144,5 @@ class RelayedClientTest implements AnswerListener {
       long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     assertEquals(OPERATIONS, buffer.getLong(offset));
     queried++;
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError("the session was lost: " + reason);
   }
 }

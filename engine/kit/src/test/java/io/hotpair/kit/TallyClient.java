@@ -1,15 +1,15 @@
 package io.hotpair.kit;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.testing.StrictListener;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client that repeatedly adds 1 to the tally. */
-final class TallyClient implements AnswerListener, AutoCloseable {
+final class TallyClient implements StrictListener, AutoCloseable {
   private final UnsafeBuffer one = new UnsafeBuffer(new byte[Long.BYTES]);
   private final HotpairClient client;
   private int offered;
@@ -47,11 +47,6 @@ final class TallyClient implements AnswerListener, AutoCloseable {
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     answered++;
     tally = buffer.getLong(offset);
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 
   @Override

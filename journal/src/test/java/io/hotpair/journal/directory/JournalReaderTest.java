@@ -8,12 +8,12 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,15 +79,13 @@ class JournalReaderTest {
 
   private Map<String, String> contents() throws IOException {
     Map<String, String> contents = new TreeMap<>();
-    try (Stream<Path> paths = Files.walk(directory)) {
-      for (Path path : paths.toList()) {
-        contents.put(
-            path.toString(),
-            Files.getLastModifiedTime(path)
-                + (Files.isRegularFile(path)
-                    ? " " + java.util.Arrays.hashCode(Files.readAllBytes(path))
-                    : ""));
-      }
+    for (Path path : TestFiles.walk(directory).toList()) {
+      contents.put(
+          path.toString(),
+          Files.getLastModifiedTime(path)
+              + (Files.isRegularFile(path)
+                  ? " " + java.util.Arrays.hashCode(Files.readAllBytes(path))
+                  : ""));
     }
     return contents;
   }

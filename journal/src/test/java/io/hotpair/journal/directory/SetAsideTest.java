@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,9 +76,11 @@ class SetAsideTest {
       giveUp();
     }
     open().close();
-    try (var kept = Files.list(directory.resolve(SetAside.DIRECTORY_NAME))) {
-      assertEquals(
-          List.of("3", "4", "5"), kept.map(p -> p.getFileName().toString()).sorted().toList());
-    }
+    assertEquals(
+        List.of("3", "4", "5"),
+        TestFiles.list(directory.resolve(SetAside.DIRECTORY_NAME))
+            .map(p -> p.getFileName().toString())
+            .sorted()
+            .toList());
   }
 }

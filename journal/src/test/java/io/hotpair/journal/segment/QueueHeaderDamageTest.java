@@ -10,6 +10,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,11 +88,10 @@ class QueueHeaderDamageTest {
       new JournalFixture().append(journal, 1, 8, 3);
       journal.force();
     }
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.filter(file -> file.toString().matches(".*-s\\d+/[^/]*" + suffix))
-          .sorted()
-          .toList();
-    }
+    return TestFiles.walk(directory)
+        .filter(file -> file.toString().matches(".*-s\\d+/[^/]*" + suffix))
+        .sorted()
+        .toList();
   }
 
   private List<Long> readEpochs() {

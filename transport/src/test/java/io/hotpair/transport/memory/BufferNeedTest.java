@@ -11,6 +11,7 @@ import io.aeron.Publication;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.StorageSpaceException;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.transport.Group;
 import io.hotpair.transport.TestClient;
 import io.hotpair.transport.TestNode;
@@ -103,9 +104,7 @@ class BufferNeedTest {
     for (String part : List.of("32 MiB", path(), "--shm-size", "hotpair.aeron.dir")) {
       assertTrue(message.contains(part), message);
     }
-    try (var left = Files.list(memory)) {
-      assertEquals(List.of(), left.toList());
-    }
+    assertEquals(List.of(), TestFiles.list(memory).toList());
   }
 
   @Test
@@ -281,10 +280,9 @@ class BufferNeedTest {
   /** The files are sparse, so their lengths give the memory that they use once fully written. */
   private static long length(MediaDriverLauncher driver) throws IOException {
     long length = 0;
-    try (var files = Files.walk(Path.of(driver.directory()))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        length += Files.size(file);
-      }
+    for (Path file :
+        TestFiles.walk(Path.of(driver.directory())).filter(Files::isRegularFile).toList()) {
+      length += Files.size(file);
     }
     return length;
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.IOException;
@@ -49,9 +50,7 @@ class SharedMemoryTest {
       Program.of(OTHER_CONTAINER, neighbour).expect(0);
       assertTrue(Files.exists(Path.of(driver.directory()).resolve("cnc.dat")));
     }
-    try (var left = Files.list(base)) {
-      assertEquals(List.of(), left.toList());
-    }
+    assertEquals(List.of(), TestFiles.list(base).toList());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.manifest.BackupSelection;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,10 +128,9 @@ class BackupFaultsTest extends BackupFixture {
   /** The queue files are sparse, and a copy would fill them. */
   private Path copyWithoutRecords(Path directory) throws IOException {
     Path copy = newDirectory();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(it -> !it.toString().endsWith(".cq4")).toList()) {
-        Files.copy(file, copy.resolve(directory.relativize(file).toString()));
-      }
+    for (Path file :
+        TestFiles.walk(directory).filter(it -> !it.toString().endsWith(".cq4")).toList()) {
+      Files.copy(file, copy.resolve(directory.relativize(file).toString()));
     }
     return copy;
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.function.Executable;
@@ -69,11 +69,9 @@ abstract class BackupFixture {
   /** Returns the content of every file, by relative path. */
   static Map<String, ByteBuffer> contents(Path directory) throws IOException {
     Map<String, ByteBuffer> contents = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        contents.put(
-            directory.relativize(file).toString(), ByteBuffer.wrap(Files.readAllBytes(file)));
-      }
+    for (Path file : TestFiles.walk(directory).filter(Files::isRegularFile).toList()) {
+      contents.put(
+          directory.relativize(file).toString(), ByteBuffer.wrap(Files.readAllBytes(file)));
     }
     return contents;
   }
@@ -81,10 +79,8 @@ abstract class BackupFixture {
   /** Copies a directory as it is now, which is what a kill -9 would leave. */
   Path copyOf(Path directory) throws IOException {
     Path copy = newDirectory();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, copy.resolve(directory.relativize(file).toString()));
-      }
+    for (Path file : TestFiles.walk(directory).toList()) {
+      Files.copy(file, copy.resolve(directory.relativize(file).toString()));
     }
     return copy;
   }

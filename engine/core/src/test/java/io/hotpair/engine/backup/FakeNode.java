@@ -15,10 +15,7 @@ import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.directory.Membership;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -29,6 +26,7 @@ import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.sbe.SessionOpenedEncoder;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.LongStateService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,9 +62,8 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
   private long clientSequence;
 
   /** Adds up its operations, and publishes each sum. */
-  static final class Sum implements ReplicatedService {
+  static final class Sum extends LongStateService {
     private Outputs out;
-    private long sum;
 
     @Override
     public void onStart(ServiceContext context) {
@@ -75,27 +72,15 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
 
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
-      sum += operation.buffer().getLong(operation.offset());
-      out.buffer().putLong(0, sum);
+      state += operation.buffer().getLong(operation.offset());
+      out.buffer().putLong(0, state);
       out.toStream(1, Long.BYTES);
       return 0;
     }
 
     @Override
     public long digest() {
-      return sum;
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {
-      UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
-      frame.putLong(0, sum);
-      output.frame(frame, 0, Long.BYTES);
-    }
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {
-      input.poll((frame, offset, length) -> sum = frame.getLong(offset));
+      return state;
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the rsync commands of docs/backup.md between two local directories. */
 @Tag("slow")
 class OffSiteCopyTest extends BackupFixture {
-  private static final Path PAGE =
-      Path.of(System.getProperty("hotpair.home", "../..")).resolve("docs/backup.md");
+  private static final Path PAGE = TestFiles.HOME.resolve("docs/backup.md");
   private static final Pattern COMMAND = Pattern.compile("(rsync .*) /backup/exchange-1/ ");
 
   @Test

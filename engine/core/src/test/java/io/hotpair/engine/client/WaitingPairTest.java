@@ -46,7 +46,7 @@ class WaitingPairTest {
 
   @Test
   void shouldNameTheMissingNodeAndServeOnceItStarts() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       pair.start(0);
       try (HotpairClient client = connect(pair.settings(0))) {
         await("the client receives the reason", client::poll, () -> client.standstill() != null);
@@ -65,7 +65,7 @@ class WaitingPairTest {
 
   @Test
   void shouldReportTheStallToSubscribers() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       pair.start(0);
       FollowerContext context =
           new FollowerContext().settings(pair.settings(0)).streamName("any").listener(out -> {});
@@ -85,7 +85,7 @@ class WaitingPairTest {
 
   @Test
   void shouldReportAWrongClusterName() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       pair.startAll();
       Settings others = pair.settings(0).with(Setting.CLUSTER, "others");
       try (HotpairClient client = connect(others)) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.exceptions.AeronException;
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.OutputListener;
@@ -18,6 +17,7 @@ import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,12 +53,7 @@ class CallbacksIT {
 
   private static PairHarness newPair(Path directory, Runnable fault) {
     return new PairHarness(
-        directory,
-        "multicast",
-        2,
-        () -> new FragileService(fault),
-        FAILURE_DETECTION_NS,
-        UnaryOperator.identity());
+        directory, () -> new FragileService(fault), FAILURE_DETECTION_NS, UnaryOperator.identity());
   }
 
   private static void offer(InProcessIngress ingress, int length) {
@@ -284,7 +279,7 @@ class CallbacksIT {
   }
 
   /** Throws the first time that it sees each answer. */
-  private final class FlakyAnswers implements AnswerListener {
+  private final class FlakyAnswers implements StrictListener {
     private final List<Long> accepted = new ArrayList<>();
     private long lastFailed;
     private int refusals;
@@ -301,11 +296,6 @@ class CallbacksIT {
     @Override
     public void onQueryRefused(long query, String reason) {
       refusals++;
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
-      throw new AssertionError(reason);
     }
   }
 }

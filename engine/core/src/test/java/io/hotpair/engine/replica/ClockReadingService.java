@@ -1,13 +1,11 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.NoSnapshots;
 import org.agrona.MutableDirectBuffer;
 
 /** A non-deterministic service. It counts operations, and reads a clock during one operation. */
-final class ClockReadingService implements ReplicatedService {
+final class ClockReadingService implements NoSnapshots {
   private final long clockReadAt;
   private long count;
   private long state;
@@ -28,15 +26,5 @@ final class ClockReadingService implements ReplicatedService {
   @Override
   public long digest() {
     return state;
-  }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {
-    throw new UnsupportedOperationException();
   }
 }

@@ -32,13 +32,7 @@ class CorrectedSettingsTest {
 
   private PairHarness redundantPair() {
     PairHarness pair =
-        new PairHarness(
-                directory,
-                "multicast",
-                2,
-                TallyService::new,
-                FAILURE_TIMEOUT_NS,
-                UnaryOperator.identity())
+        new PairHarness(directory, TallyService::new, FAILURE_TIMEOUT_NS, UnaryOperator.identity())
             .startAll();
     await("both nodes in their places", pair::isWhole);
     return pair;

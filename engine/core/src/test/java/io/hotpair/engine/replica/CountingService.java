@@ -1,17 +1,15 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.EmptySnapshots;
 import org.agrona.MutableDirectBuffer;
 
 /**
  * Counts the outputs of a linked component, whose values must be 1, 2, 3 and so on. Answers a
  * client with the count, or with -1 once a value has arrived out of order.
  */
-final class CountingService implements ReplicatedService {
+final class CountingService implements EmptySnapshots {
   static final String SOURCE = "crier." + PublishingService.STREAM;
   private ServiceContext context;
   private long count;
@@ -36,10 +34,4 @@ final class CountingService implements ReplicatedService {
   public long digest() {
     return count;
   }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {}
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {}
 }

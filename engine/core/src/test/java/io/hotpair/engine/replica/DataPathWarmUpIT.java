@@ -17,10 +17,8 @@ import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.EmptySnapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +243,7 @@ class DataPathWarmUpIT {
   }
 
   /** Echoes operations on its second stream, and reports which instance applied them. */
-  private final class Service implements ReplicatedService {
+  private final class Service implements EmptySnapshots {
     private Outputs outputs;
 
     Service() {
@@ -276,12 +274,6 @@ class DataPathWarmUpIT {
       answer.putByte(0, first);
       return 1;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 
   private static final class NoAnswers implements InProcessAnswers {

@@ -13,6 +13,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.testing.StrictListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -178,7 +179,7 @@ class DivergenceTest {
   }
 
   private static AnswerListener counting(long[] answered) {
-    return new AnswerListener() {
+    return new StrictListener() {
       @Override
       public void onAnswer(
           long clientSequence,
@@ -188,11 +189,6 @@ class DivergenceTest {
           int offset,
           int length) {
         answered[0]++;
-      }
-
-      @Override
-      public void onSessionLost(String reason) {
-        throw new AssertionError(reason);
       }
     };
   }

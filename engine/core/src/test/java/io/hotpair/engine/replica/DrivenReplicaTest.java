@@ -41,7 +41,7 @@ class DrivenReplicaTest {
   @Test
   void shouldServeLikeAReplicaWithItsOwnThreads() throws InterruptedException {
     TallyLoad load = new TallyLoad();
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new);
+    try (PairHarness pair = new PairHarness(directory, TallyService::new);
         Replica driven = Replica.launch(context(pair).drivenByCaller())) {
       pair.start(0);
       Thread loop = new Thread(() -> drive(driven));
@@ -69,7 +69,7 @@ class DrivenReplicaTest {
 
   @Test
   void shouldReportWhenItCannotBeDriven() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       ReplicaContext dedicated = context(pair).drivenByCaller().set(Setting.THREADS, "dedicated");
       SettingsException refusal =
           assertThrows(SettingsException.class, () -> Replica.launch(dedicated));

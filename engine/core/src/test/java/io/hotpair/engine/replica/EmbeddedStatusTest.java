@@ -39,7 +39,7 @@ class EmbeddedStatusTest {
 
   @Test
   void shouldShowAndMoveAnEmbeddedPair() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       pair.startAll();
       await(
           "every process reports full redundancy",
@@ -67,7 +67,7 @@ class EmbeddedStatusTest {
 
   @Test
   void shouldNeverShowAStoppedProcessAsServing() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       pair.startAll();
       await("the pair is fully redundant", () -> watchdog().troubles().isEmpty());
       int gone = pair.primary();
@@ -86,7 +86,7 @@ class EmbeddedStatusTest {
 
   @Test
   void shouldReportAStalledProcess() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new);
+    try (PairHarness pair = new PairHarness(directory, TallyService::new);
         Replica driven =
             Replica.launch(
                 new ReplicaContext()

@@ -2,15 +2,13 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.EmptySnapshots;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** Publishes one output for each operation. Queries throw, and an empty operation runs a fault. */
-final class FragileService implements ReplicatedService {
+final class FragileService implements EmptySnapshots {
   static final String STREAM = "ticks";
 
   private final Runnable fault;
@@ -42,10 +40,4 @@ final class FragileService implements ReplicatedService {
     }
     throw new StackOverflowError("x".repeat(2 * MAX_ANSWER_LENGTH));
   }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {}
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {}
 }

@@ -35,7 +35,7 @@ class HearingClientsTest {
 
   @Test
   void shouldReceiveClientTrafficOnlyAsAMember() {
-    try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       pair.start(1);
       await("a node without a place is deaf", () -> !isHearing(pair, 1));
       pair.start(0);

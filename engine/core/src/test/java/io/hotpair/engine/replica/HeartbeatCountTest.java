@@ -57,8 +57,7 @@ class HeartbeatCountTest implements ControlHandler {
             .name("heartbeat-count")
             .threadingMode(ThreadingMode.INVOKER)
             .errorHandler(errors::add);
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, TallyService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, TallyService::new).startAll();
         MediaDriverLauncher driver = MediaDriverLauncher.launch(context);
         WatchdogTransport listener =
             new WatchdogTransport(

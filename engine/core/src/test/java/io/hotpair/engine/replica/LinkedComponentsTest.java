@@ -15,6 +15,7 @@ import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.watchdog.SystemWatchdog;
 import io.hotpair.engine.watchdog.Watchdog;
+import io.hotpair.testing.StrictListener;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,18 +69,13 @@ class LinkedComponentsTest {
     }
   }
 
-  private static final class LastAnswer implements AnswerListener {
+  private static final class LastAnswer implements StrictListener {
     private long last;
 
     @Override
     public void onAnswer(
         long clientSequence, long sequence, int nodeId, DirectBuffer answer, int at, int length) {
       last = length == 0 ? 0 : answer.getLong(at);
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
-      throw new AssertionError(reason);
     }
   }
 

@@ -48,8 +48,7 @@ class LongSnapshotTest {
   }
 
   private PairHarness pair() {
-    return new PairHarness(
-            directory, "multicast", 2, this::service, 500_000_000, LongSnapshotTest::often)
+    return new PairHarness(directory, this::service, 500_000_000, LongSnapshotTest::often)
         .startAll();
   }
 

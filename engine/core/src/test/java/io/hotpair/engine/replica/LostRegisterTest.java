@@ -31,8 +31,7 @@ class LostRegisterTest {
 
   private void assertGoesOnAfter(Consumer<PairHarness> event) {
     TallyLoad load = new TallyLoad();
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, TallyService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, TallyService::new).startAll();
         HotpairClient client = pair.connect(load)) {
       client.awaitOpen(10_000);
       await("both nodes in their places", client::poll, pair::isWhole);

@@ -21,8 +21,7 @@ class MoveUnderLoadTest {
   @Test
   void shouldLoseNothingInASwitchover() throws IOException {
     TallyLoad load = new TallyLoad();
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, TallyService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, TallyService::new).startAll();
         HotpairClient client = pair.connect(load)) {
       client.awaitOpen(10_000);
       for (int i = 0; i < MOVES; i++) {

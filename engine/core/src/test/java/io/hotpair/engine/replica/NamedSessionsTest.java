@@ -83,8 +83,7 @@ class NamedSessionsTest {
     Gateway first = new Gateway();
     Gateway embedded = new Gateway();
     Gateway last = new Gateway();
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, QueriedCounter::new).startAll();
         HotpairClient remote = pair.connect(first, context -> context.sessionName(GATEWAY))) {
       await("both are members", remote::poll, pair::isWhole);
       offer(remote, 300);

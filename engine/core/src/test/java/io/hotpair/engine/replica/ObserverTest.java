@@ -4,10 +4,10 @@ import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An observer answers queries, and its failure does not affect the cluster. */
 @Tag("slow")
-class ObserverTest implements AnswerListener {
+class ObserverTest implements StrictListener {
   private static final int OBSERVER = 7;
   private static final int ROUNDS = 50;
 
@@ -135,10 +135,5 @@ class ObserverTest implements AnswerListener {
     answeredQueries++;
     answeringNode = nodeId;
     assertEquals(counted, answer.getLong(offset), "what the client has seen is in it");
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 }

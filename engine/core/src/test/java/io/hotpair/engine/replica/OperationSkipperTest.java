@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.repair.RepairNeededException;
@@ -16,13 +15,12 @@ import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.LongStateService;
+import io.hotpair.testing.StrictListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.NavigableSet;
@@ -45,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * operation.
  */
 @Tag("slow")
-class OperationSkipperTest implements AnswerListener {
+class OperationSkipperTest implements StrictListener {
   private static final long POISON = -1;
   private static final int OPERATIONS = 50;
 
@@ -62,10 +60,8 @@ class OperationSkipperTest implements AnswerListener {
    * Sums operations, and publishes each sum. For the poison operation, it changes half of its state
    * and then throws.
    */
-  private final class Fragile implements ReplicatedService {
-    private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
+  private final class Fragile extends LongStateService {
     private Outputs outputs;
-    private long sum;
 
     @Override
     public void onStart(ServiceContext context) {
@@ -75,8 +71,8 @@ class OperationSkipperTest implements AnswerListener {
     @Override
     public int onOperation(Operation given, MutableDirectBuffer answer) {
       long value = given.buffer().getLong(given.offset());
-      sum += value;
-      outputs.buffer().putLong(0, sum);
+      state += value;
+      outputs.buffer().putLong(0, state);
       outputs.toStream(1, Long.BYTES);
       if (value == POISON) {
         poisoned.add(given.sequence());
@@ -84,24 +80,13 @@ class OperationSkipperTest implements AnswerListener {
           throw new IllegalStateException("a poisonous value");
         }
       }
-      answer.putLong(0, sum);
+      answer.putLong(0, state);
       return Long.BYTES;
     }
 
     @Override
     public long digest() {
-      return sum;
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {
-      frame.putLong(0, sum);
-      output.frame(frame, 0, Long.BYTES);
-    }
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {
-      input.poll((buffer, offset, length) -> sum = buffer.getLong(offset));
+      return state;
     }
   }
 
@@ -110,8 +95,6 @@ class OperationSkipperTest implements AnswerListener {
     pair =
         new PairHarness(
                 directory,
-                "multicast",
-                2,
                 Fragile::new,
                 10_000_000_000L,
                 settings -> settings.with(Setting.SESSION_TIMEOUT_MS, 600_000))
@@ -283,10 +266,5 @@ class OperationSkipperTest implements AnswerListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     answers.addLong(length == 0 ? 0 : buffer.getLong(offset));
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 }

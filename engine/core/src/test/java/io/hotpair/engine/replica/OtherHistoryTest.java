@@ -12,11 +12,10 @@ import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,14 +42,10 @@ class OtherHistoryTest {
   }
 
   private static boolean hasSnapshotBehind(Path node, long sequence) {
-    try (Stream<Path> files = Files.list(node.resolve("snapshots"))) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.startsWith("s"))
-          .anyMatch(name -> Long.parseLong(name.substring(1, name.indexOf('-'))) > sequence);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestFiles.list(node.resolve("snapshots"))
+        .map(file -> file.getFileName().toString())
+        .filter(name -> name.startsWith("s"))
+        .anyMatch(name -> Long.parseLong(name.substring(1, name.indexOf('-'))) > sequence);
   }
 
   private void offer(PairHarness pair) {
@@ -65,13 +60,7 @@ class OtherHistoryTest {
   @Test
   void shouldReinitializeAndKeepItsOldFiles() throws IOException {
     try (PairHarness pair =
-        new PairHarness(
-                directory,
-                "multicast",
-                2,
-                TallyService::new,
-                FAILURE_TIMEOUT_NS,
-                OtherHistoryTest::often)
+        new PairHarness(directory, TallyService::new, FAILURE_TIMEOUT_NS, OtherHistoryTest::often)
             .startAll()) {
       await("both nodes in their places", pair::isWhole);
       pair.stop(FORCED);

@@ -4,7 +4,6 @@ import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.Output;
@@ -12,6 +11,7 @@ import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Outputs reach their recipients once and in order, whichever node fails. */
 @Tag("slow")
-class OutputsTest implements AnswerListener {
+class OutputsTest implements StrictListener {
   private static final long OWNER = 17;
   private static final int OPERATIONS = 2_000;
 
@@ -85,8 +85,7 @@ class OutputsTest implements AnswerListener {
   void shouldReachOwnerAndSubscriberOnceThroughAFailover() {
     Taker told = new Taker(0);
     Taker heard = new Taker(0);
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, PublishingService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, PublishingService::new).startAll();
         HotpairClient owner = pair.connect(this, context -> context.owner(OWNER, told));
         HotpairClient other = pair.connect(this);
         StreamFollower follower =
@@ -114,8 +113,6 @@ class OutputsTest implements AnswerListener {
     try (PairHarness pair =
             new PairHarness(
                     directory,
-                    "multicast",
-                    2,
                     PublishingService::new,
                     500_000_000,
                     settings -> settings.with(Setting.MTU, 65_504))
@@ -136,8 +133,7 @@ class OutputsTest implements AnswerListener {
   @Test
   void shouldKeepWhatAnOwnerMissesUntilItComesBack() {
     Taker first = new Taker(0);
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, PublishingService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, PublishingService::new).startAll();
         HotpairClient other = pair.connect(this)) {
       other.awaitOpen(10_000);
       try (HotpairClient owner = pair.connect(this, context -> context.owner(OWNER, first))) {
@@ -163,8 +159,7 @@ class OutputsTest implements AnswerListener {
   @Test
   void shouldRedeliverOutputsAndResumeFromItsPosition() {
     List<Long> heard = new ArrayList<>();
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, PublishingService::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, PublishingService::new).startAll();
         HotpairClient other = pair.connect(this);
         StreamFollower follower =
             StreamFollower.follow(
@@ -202,8 +197,7 @@ class OutputsTest implements AnswerListener {
     Taker nobody = new Taker(0);
     Taker first = new Taker(0);
     Taker second = new Taker(0);
-    try (PairHarness pair =
-        new PairHarness(directory, "multicast", 2, PublishingService::new).startAll()) {
+    try (PairHarness pair = new PairHarness(directory, PublishingService::new).startAll()) {
       await("both are members", pair::isWhole);
       try (StreamFollower follower =
           StreamFollower.follow(
@@ -258,10 +252,5 @@ class OutputsTest implements AnswerListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     assertEquals(0, length);
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 }

@@ -32,8 +32,6 @@ class OverloadTest {
     try (PairHarness pair =
             new PairHarness(
                     directory,
-                    "multicast",
-                    2,
                     OverloadTest::slowService,
                     FAILURE_TIMEOUT_NS,
                     UnaryOperator.identity())

@@ -18,19 +18,17 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -49,6 +47,19 @@ public final class PairHarness implements AutoCloseable {
   private RunningWatchdog watchdog;
   private final Replica[] replicas;
   private final AtomicReferenceArray<Throwable> failures;
+
+  /** Creates the usual cluster: two nodes that use multicast. */
+  public PairHarness(Path directory, Supplier<ReplicatedService> services) {
+    this(directory, "multicast", 2, services);
+  }
+
+  PairHarness(
+      Path directory,
+      Supplier<ReplicatedService> services,
+      long patienceNs,
+      UnaryOperator<Settings> changes) {
+    this(directory, "multicast", 2, services, patienceNs, changes);
+  }
 
   public PairHarness(
       Path directory, String channel, int nodes, Supplier<ReplicatedService> services) {
@@ -121,8 +132,6 @@ public final class PairHarness implements AutoCloseable {
   static PairHarness ofPruningNodes(Path directory, UnaryOperator<Settings> changes) {
     return new PairHarness(
         directory,
-        "multicast",
-        2,
         TallyService::new,
         FAILURE_TIMEOUT_NS,
         settings -> changes.apply(withShortJournals(settings)));
@@ -243,27 +252,17 @@ public final class PairHarness implements AutoCloseable {
 
   /** Empties a node's directory, as if its disk were replaced. */
   void empty(int nodeId) throws IOException {
-    List<Path> all;
-    try (Stream<Path> files = Files.walk(journal(nodeId))) {
-      all = files.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path file : all) {
-      Files.delete(file);
-    }
+    TestFiles.delete(journal(nodeId));
   }
 
   /** Returns the sequence number of the oldest record in a node's journal. */
   long firstSequence(int nodeId) {
-    try (Stream<Path> segments = Files.list(journal(nodeId).resolve("segments"))) {
-      return segments
-          .map(segment -> segment.getFileName().toString())
-          .filter(name -> !name.startsWith("."))
-          .mapToLong(name -> Long.parseLong(name.replaceAll(".*-s(\\d+).*", "$1")))
-          .min()
-          .orElse(0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestFiles.list(journal(nodeId).resolve("segments"))
+        .map(segment -> segment.getFileName().toString())
+        .filter(name -> !name.startsWith("."))
+        .mapToLong(name -> Long.parseLong(name.replaceAll(".*-s(\\d+).*", "$1")))
+        .min()
+        .orElse(0);
   }
 
   /** Returns whether a node has logged an event since its directory was last emptied. */

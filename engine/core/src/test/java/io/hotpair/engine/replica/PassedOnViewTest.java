@@ -24,8 +24,7 @@ class PassedOnViewTest {
     // The timeout is so long that the watchdog cannot be what ends the stall.
     long patienceNs = TimeUnit.SECONDS.toNanos(30);
     try (PairHarness pair =
-            new PairHarness(
-                directory, "multicast", 2, TallyService::new, patienceNs, settings -> settings);
+            new PairHarness(directory, TallyService::new, patienceNs, settings -> settings);
         ReplicaHost host = ReplicaHost.launch(pair.settings(1), 1);
         HotpairClient client = pair.connect(load)) {
       pair.start(0);

@@ -2,17 +2,15 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.EmptySnapshots;
 import org.agrona.MutableDirectBuffer;
 
 /**
  * Publishes each operation's value to its owner and on a stream. An operation consists of two
  * longs.
  */
-final class PublishingService implements ReplicatedService {
+final class PublishingService implements EmptySnapshots {
   static final String STREAM = "cries";
   private Outputs outputs;
 
@@ -31,10 +29,4 @@ final class PublishingService implements ReplicatedService {
     outputs.toStream(2, Long.BYTES);
     return 0;
   }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {}
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {}
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * answers.
  */
 @Tag("slow")
-class QueryTest implements AnswerListener {
+class QueryTest implements StrictListener {
   private static final int OPERATIONS = 2_000;
 
   @TempDir private Path directory;
@@ -50,8 +50,7 @@ class QueryTest implements AnswerListener {
 
   @Test
   void shouldReadWhatTheClientHasWrittenThroughAFailover() {
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, QueriedCounter::new).startAll();
         HotpairClient client = pair.connect(this)) {
       client.awaitOpen(20_000);
       await("both are members", client::poll, pair::isWhole);
@@ -67,8 +66,7 @@ class QueryTest implements AnswerListener {
 
   @Test
   void shouldReportARefusedQueryAndKeepServing() {
-    try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll();
+    try (PairHarness pair = new PairHarness(directory, QueriedCounter::new).startAll();
         HotpairClient client = pair.connect(this)) {
       client.awaitOpen(20_000);
       ask(client, QueriedCounter.THROW);
@@ -107,10 +105,5 @@ class QueryTest implements AnswerListener {
   @Override
   public void onQueryRefused(long query, String reason) {
     refusal = reason;
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 }

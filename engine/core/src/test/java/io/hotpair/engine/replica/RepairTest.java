@@ -19,13 +19,13 @@ import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,8 +56,6 @@ class RepairTest {
     pair =
         new PairHarness(
                 directory,
-                "multicast",
-                2,
                 PublishingService::new,
                 1_000_000_000,
                 settings ->
@@ -259,9 +257,7 @@ class RepairTest {
   /** Flips bit 40 in the last stored copy of a value. */
   private static void flipValue(Path log, long value) throws IOException {
     List<Path> files;
-    try (Stream<Path> all = Files.walk(log)) {
-      files = all.filter(file -> file.toString().endsWith(".cq4")).toList();
-    }
+    files = TestFiles.walk(log).filter(file -> file.toString().endsWith(".cq4")).toList();
     for (Path file : files) {
       UnsafeBuffer start = new UnsafeBuffer(new byte[1 << 20]);
       try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {

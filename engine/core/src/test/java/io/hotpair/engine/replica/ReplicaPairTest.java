@@ -14,8 +14,7 @@ class ReplicaPairTest {
   @Test
   void shouldAnswerWhatWasSentWhileNoNodeWasThere() {
     TallyLoad load = new TallyLoad();
-    try (PairHarness pair =
-        new PairHarness(directory, "multicast", 2, TallyService::new).startAll()) {
+    try (PairHarness pair = new PairHarness(directory, TallyService::new).startAll()) {
       await("both nodes in their places", pair::isWhole);
       try (HotpairClient client = pair.connect(load)) {
         client.awaitOpen(10_000);

@@ -27,12 +27,7 @@ class RoleListenerTest {
   void shouldReportEachRoleToTheApplication() {
     try (PairHarness pair =
         new PairHarness(
-            directory,
-            "multicast",
-            2,
-            TallyService::new,
-            FAILURE_TIMEOUT_NS,
-            UnaryOperator.identity())) {
+            directory, TallyService::new, FAILURE_TIMEOUT_NS, UnaryOperator.identity())) {
       Recorder[] told = {new Recorder(), new Recorder()};
       pair.start(0, told[0]);
       pair.start(1, told[1]);

@@ -62,8 +62,7 @@ class RulesUpgradeTest {
   }
 
   private PairHarness startPair() {
-    return new PairHarness(
-            directory, "multicast", 2, Built::new, FAILURE_TIMEOUT_NS, UnaryOperator.identity())
+    return new PairHarness(directory, Built::new, FAILURE_TIMEOUT_NS, UnaryOperator.identity())
         .startAll();
   }
 

@@ -24,8 +24,7 @@ class SessionCheckTest {
 
   @Test
   void shouldReportOnlyTheSessionThatDoesNotExist(@TempDir Path directory) {
-    try (PairHarness pair =
-        new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll()) {
+    try (PairHarness pair = new PairHarness(directory, QueriedCounter::new).startAll()) {
       await("both are members", pair::isWhole);
       Host host = Host.of(pair.settings(0));
       try (MediaDriverLauncher driver = host.driver().forManyClients(Throwable::printStackTrace);

@@ -71,8 +71,6 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
   private PairHarness pair(String name) throws IOException {
     return new PairHarness(
         Files.createDirectory(directory.resolve(name)),
-        "multicast",
-        2,
         TallyService::new,
         FAILURE_TIMEOUT_NS,
         settings -> settings.with(Setting.PORT_BASE, portBase));

@@ -8,9 +8,7 @@ import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.orderbook.sbe.TradeDecoder;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.NoSnapshots;
 import java.math.BigInteger;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -21,7 +19,7 @@ import org.agrona.MutableDirectBuffer;
  * A reference model that receives all orders and the matching component's outputs, and sums them
  * naively.
  */
-final class Tape implements ReplicatedService {
+final class Tape implements NoSnapshots {
   record Place(long account, int symbolId) {}
 
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -68,15 +66,5 @@ final class Tape implements ReplicatedService {
     positions.merge(new Place(account, trade.symbolId()), sign * trade.quantity(), (a, b) -> a + b);
     money.merge(
         account, BigInteger.valueOf(-sign * trade.price() * trade.quantity()), BigInteger::add);
-  }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {
-    throw new UnsupportedOperationException();
   }
 }

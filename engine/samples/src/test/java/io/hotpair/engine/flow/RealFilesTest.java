@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.orderbook.sbe.CancelOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.NewOrderDecoder;
+import io.hotpair.testing.TestFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
@@ -103,8 +104,7 @@ class RealFilesTest {
   }
 
   private static Path shared(String name) {
-    final Path file =
-        Path.of(System.getProperty("hotpair.home", "..")).resolve("../shared/data").resolve(name);
+    final Path file = TestFiles.HOME.resolve("../shared/data").resolve(name);
     assumeTrue(
         Files.exists(file),
         () -> file + " is not here: skipped; a generated twin of this test runs instead");

@@ -8,10 +8,8 @@ import io.hotpair.engine.orderbook.sbe.OrderType;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.NoSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
@@ -23,7 +21,7 @@ class LinkedBookTest {
   private static final long OWNER = 7;
 
   /** Forwards clients' operations, and records the messages that it receives. */
-  private static final class Relay implements ReplicatedService {
+  private static final class Relay implements NoSnapshots {
     private final List<String> heard = new ArrayList<>();
     private int longest;
     private ServiceContext context;
@@ -48,16 +46,6 @@ class LinkedBookTest {
         longest = Math.max(longest, operation.length());
       }
       return 0;
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {
-      throw new UnsupportedOperationException();
     }
   }
 

@@ -3,7 +3,6 @@ package io.hotpair.engine.replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.flow.FlowSources;
@@ -11,6 +10,7 @@ import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.kit.TestPair;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ class ReplayOfPairTest {
   @TempDir Path directory;
 
   /** Records a client's answers in operation order. */
-  private static final class Answers implements AnswerListener {
+  private static final class Answers implements StrictListener {
     private final List<Integer> hashes = new ArrayList<>();
 
     @Override
@@ -44,11 +44,6 @@ class ReplayOfPairTest {
         int length) {
       assertEquals(hashes.size() + 1, clientSequence);
       hashes.add(hash(buffer, offset, length));
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
-      throw new AssertionError(reason);
     }
   }
 

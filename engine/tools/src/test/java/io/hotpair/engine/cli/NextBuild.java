@@ -1,8 +1,10 @@
 package io.hotpair.engine.cli;
 
+import static io.hotpair.testing.TestFiles.HOME;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import uk.co.real_logic.sbe.SbeTool;
@@ -22,7 +23,6 @@ import uk.co.real_logic.sbe.SbeTool;
  * entry gets one extra field.
  */
 final class NextBuild {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final String CODECS = "io.hotpair.transport.sbe";
   private static final Pattern VERSION = Pattern.compile("(?<=\\n {19}version=\")\\d+(?=\")");
 
@@ -67,11 +67,10 @@ final class NextBuild {
 
   private static List<Path> sources(Path directory, String part) throws IOException {
     List<Path> found = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
-        if (Files.readString(file).contains(part)) {
-          found.add(file);
-        }
+    for (Path file :
+        TestFiles.walk(directory).filter(each -> each.toString().endsWith(".java")).toList()) {
+      if (Files.readString(file).contains(part)) {
+        found.add(file);
       }
     }
     assertTrue(!found.isEmpty(), () -> "no sources in " + directory);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.process;
 
+import static io.hotpair.testing.TestFiles.HOME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import com.example.helpdesk.Requests;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.testing.TestFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +29,6 @@ import org.agrona.DirectBuffer;
 
 /** Builds jars of services that are not on the class path, like a user's services. */
 public final class ServiceJar {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
 
   /** The sample project's service, whose operations are 8 bytes each. */
   public static final String TALLY = "tally.TallyService";
@@ -58,15 +59,13 @@ public final class ServiceJar {
   /** Returns a class path that declares {@link HelpDesk}, its generator and its dependency. */
   public static String helpDesk(Path directory) throws IOException {
     Path place = HOME.resolve("engine/tools/src/test/java/com/example/helpdesk");
-    try (Stream<Path> sources = Files.list(place)) {
-      return Stream.of(
-              of(directory, "helpdesk", sources.toList()),
-              naming(directory, ReplicatedService.class, HelpDesk.class.getName()),
-              naming(directory, OperationGenerator.class, Requests.class.getName()),
-              naming(directory, Escalation.class, Escalation.Standard.class.getName()))
-          .map(Path::toString)
-          .collect(Collectors.joining(File.pathSeparator));
-    }
+    return Stream.of(
+            of(directory, "helpdesk", TestFiles.list(place).toList()),
+            naming(directory, ReplicatedService.class, HelpDesk.class.getName()),
+            naming(directory, OperationGenerator.class, Requests.class.getName()),
+            naming(directory, Escalation.class, Escalation.Standard.class.getName()))
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   private static Path placeOf(Class<?> type) {
@@ -85,15 +84,16 @@ public final class ServiceJar {
     String place = "engine/samples/src/main/java/io/hotpair/engine/orderbook";
     Path changed = Files.createTempDirectory(directory, "orderbook");
     List<Path> sources = new ArrayList<>();
-    try (Stream<Path> files = Files.list(HOME.resolve(place))) {
-      for (Path path : files.filter(each -> !each.endsWith("package-info.java")).toList()) {
-        String source = Files.readString(path).replaceFirst("package \\S+;", "package own;");
-        if (path.endsWith(file)) {
-          assertTrue(source.contains(from), () -> path + " has changed: " + from);
-          source = source.replace(from, to);
-        }
-        sources.add(Files.writeString(changed.resolve(path.getFileName()), source));
+    for (Path path :
+        TestFiles.list(HOME.resolve(place))
+            .filter(each -> !each.endsWith("package-info.java"))
+            .toList()) {
+      String source = Files.readString(path).replaceFirst("package \\S+;", "package own;");
+      if (path.endsWith(file)) {
+        assertTrue(source.contains(from), () -> path + " has changed: " + from);
+        source = source.replace(from, to);
       }
+      sources.add(Files.writeString(changed.resolve(path.getFileName()), source));
     }
     return of(changed, "orderbook", sources);
   }

@@ -3,30 +3,15 @@ package io.hotpair.engine.simulation;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
-import org.agrona.MutableDirectBuffer;
+import io.hotpair.samples.TallyService;
 import org.junit.jupiter.api.Test;
 
 class SingletonInSimulationTest {
-  private static final class Idle implements ReplicatedService {
-    @Override
-    public int onOperation(Operation operation, MutableDirectBuffer answer) {
-      return 0;
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
-  }
 
   @Test
   void shouldRefuseASupplierThatReturnsTheSameInstance() {
-    ReplicatedService bean = new Idle();
+    ReplicatedService bean = new TallyService();
     String message =
         assertThrows(IllegalStateException.class, () -> Simulation.of(() -> bean).run())
             .getMessage();

@@ -5,29 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.samples.TallyService;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 
 class CheckedServiceFactoryTest {
-  private static final class Idle implements ReplicatedService {
-    @Override
-    public int onOperation(Operation operation, MutableDirectBuffer answer) {
-      return 0;
-    }
 
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
-  }
-
-  private final ReplicatedService bean = new Idle();
+  private final ReplicatedService bean = new TallyService();
 
   private static void assertRefused(String why, Runnable call) {
     String message = assertThrows(IllegalStateException.class, call::run).getMessage();
@@ -36,10 +21,10 @@ class CheckedServiceFactoryTest {
 
   @Test
   void shouldRefuseASingletonAtLaunchHoweverTheServingInstanceIsGiven() {
-    String why = "the same instance of " + Idle.class.getName();
+    String why = "the same instance of " + TallyService.class.getName();
     assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(null));
     assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(bean));
-    assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(new Idle()));
+    assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(new TallyService()));
   }
 
   @Test
@@ -51,7 +36,8 @@ class CheckedServiceFactoryTest {
   void shouldNeverHandOutTheServingInstanceOfAPool() {
     AtomicInteger calls = new AtomicInteger();
     CheckedServiceFactory factory =
-        new CheckedServiceFactory(() -> calls.getAndIncrement() % 100 == 0 ? bean : new Idle());
+        new CheckedServiceFactory(
+            () -> calls.getAndIncrement() % 100 == 0 ? bean : new TallyService());
     assertSame(bean, factory.launch(null));
     while (calls.get() < 100) {
       assertNotSame(bean, factory.get());

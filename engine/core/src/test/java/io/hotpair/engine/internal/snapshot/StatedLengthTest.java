@@ -11,10 +11,9 @@ import io.hotpair.engine.kernel.state.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.SnapshotHeaderEncoder;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.testing.EmptySnapshots;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -70,16 +69,10 @@ class StatedLengthTest {
         assertThrows(IllegalArgumentException.class, () -> state.readSnapshot(input)).getMessage());
   }
 
-  private static final class Stateless implements ReplicatedService {
+  private static final class Stateless implements EmptySnapshots {
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
       return 0;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 }

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,9 +39,7 @@ class WatchdogWarmUpTest {
   }
 
   private Set<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.collect(Collectors.toSet());
-    }
+    return TestFiles.list(directory).collect(Collectors.toSet());
   }
 
   @Test

@@ -8,9 +8,7 @@ import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.outputs.OutputRecords;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.EmptySnapshots;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +23,7 @@ class LinkFeedTest {
   private final Numbers service = new Numbers();
 
   /** Records the number that each operation contains. */
-  private static final class Numbers implements ReplicatedService {
+  private static final class Numbers implements EmptySnapshots {
     private final List<Long> taken = new ArrayList<>();
 
     @Override
@@ -33,12 +31,6 @@ class LinkFeedTest {
       taken.add(operation.buffer().getLong(operation.offset()));
       return 0;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 
   /** Another component's stream, in which output n contains n. All outputs have epoch 2. */

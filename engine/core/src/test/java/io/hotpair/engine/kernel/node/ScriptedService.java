@@ -1,10 +1,8 @@
 package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.NoSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -15,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A service that its operations control. Each operation specifies the answer's length, and a delay
  * for timer 1 (0 for none). The service logs every callback as text.
  */
-public final class ScriptedService implements ReplicatedService {
+public final class ScriptedService implements NoSnapshots {
   public final List<String> told = new ArrayList<>();
   private ServiceContext context;
 
@@ -76,15 +74,5 @@ public final class ScriptedService implements ReplicatedService {
   @Override
   public long digest() {
     return told.size();
-  }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {
-    throw new UnsupportedOperationException("no snapshots in this test");
-  }
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {
-    throw new UnsupportedOperationException("no snapshots in this test");
   }
 }

@@ -11,13 +11,11 @@ import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.EmptySnapshots;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests subscribers that lag behind a log of 5,000 outputs. Every hundredth output is for an owner.
  */
-class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
+class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   private static final int COUNT = 5_000;
   private static final int SEGMENT_RECORDS = 1_000;
   private static final long OWNER = 9;
@@ -293,10 +291,4 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     return 0;
   }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput out) {}
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {}
 }

@@ -10,11 +10,9 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.EmptySnapshots;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +75,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     public void close() {}
   }
 
-  private final class TestNode implements ReplicatedService, AnswerOutput, OutputSender.Clients {
+  private final class TestNode implements EmptySnapshots, AnswerOutput, OutputSender.Clients {
     private final Channel own;
     private final LaggingFeeds late = new LaggingFeeds(() -> {}, why -> stopped = why);
     private final ChronicleJournal journal;
@@ -143,12 +141,6 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
       return 0;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput out) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 
   @BeforeEach

@@ -10,12 +10,10 @@ import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.EmptySnapshots;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that has no room for more subscribers. */
-class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedService {
+class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   private static final String STREAM = "trades";
   private static final int MOST = 1024;
   private static final long LATER_NS = 1_000_000_000;
@@ -192,12 +190,6 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServ
     outputs.toStream(1, 0);
     return 0;
   }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {}
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {}
 
   @Override
   public void close() {}

@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.EmptySnapshots;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,18 +16,12 @@ class FailedOperationTest {
   private static final byte REJECTED = -1;
 
   /** Divides 100 by the operation's byte. */
-  private static class Divider implements ReplicatedService {
+  private static class Divider implements EmptySnapshots {
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
       answer.putByte(0, (byte) (100 / operation.buffer().getByte(operation.offset())));
       return 1;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 
   private static final class CarefulDivider extends Divider {

@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.testing.EmptySnapshots;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +22,7 @@ class LinkSessionTest {
   private static final String SOURCE = "matching.trades";
   private static final long LINK = LinkSession.idOf(SOURCE);
 
-  private static final class Listener implements ReplicatedService {
+  private static final class Listener implements EmptySnapshots {
     private final List<String> heard = new ArrayList<>();
     private ServiceContext context;
 
@@ -40,12 +38,6 @@ class LinkSessionTest {
       heard.add(context.link(operation.sessionId()) + ":" + text);
       return 0;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 
   private static Operation operation(long session, long number, String text, long epoch) {

@@ -8,12 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.testing.EmptySnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -26,7 +24,7 @@ class OutputStreamsTest {
   private static final int TRADES = 1;
 
   /** Publishes outputs on the test's request. */
-  private static final class Publisher implements ReplicatedService {
+  private static final class Publisher implements EmptySnapshots {
     private Outputs outputs;
 
     @Override
@@ -48,12 +46,6 @@ class OutputStreamsTest {
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
       return 0;
     }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {}
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {}
   }
 
   /** A node's state, and the records of its output log. */

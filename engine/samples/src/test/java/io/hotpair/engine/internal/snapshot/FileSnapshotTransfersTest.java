@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,9 +151,7 @@ class FileSnapshotTransfersTest {
       send(snapshot, to, 250);
     }
     Path part;
-    try (var files = Files.list(store.directory())) {
-      part = files.findFirst().orElseThrow();
-    }
+    part = TestFiles.list(store.directory()).findFirst().orElseThrow();
     byte[] bytes = Files.readAllBytes(part);
     bytes[123] ^= 1;
     Files.write(part, bytes);

@@ -12,13 +12,13 @@ import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,15 +128,13 @@ class PeriodicForceTest {
 
   /** Returns the fsynced position of the newest segment. */
   private long forced() throws IOException {
-    try (Stream<Path> files = Files.list(directory.resolve("segments"))) {
-      Path newest =
-          files
-              .filter(path -> Files.exists(path.resolve("FORCED")) && isSegment(path))
-              .max(Path::compareTo)
-              .orElseThrow();
-      byte[] mark = Files.readAllBytes(newest.resolve("FORCED"));
-      return ByteBuffer.wrap(mark).order(ByteOrder.nativeOrder()).getLong();
-    }
+    Path newest =
+        TestFiles.list(directory.resolve("segments"))
+            .filter(path -> Files.exists(path.resolve("FORCED")) && isSegment(path))
+            .max(Path::compareTo)
+            .orElseThrow();
+    byte[] mark = Files.readAllBytes(newest.resolve("FORCED"));
+    return ByteBuffer.wrap(mark).order(ByteOrder.nativeOrder()).getLong();
   }
 
   private static boolean isSegment(Path path) {

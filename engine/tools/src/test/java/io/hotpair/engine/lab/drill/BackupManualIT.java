@@ -14,6 +14,7 @@ import io.hotpair.engine.lab.harness.NodeProgress;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SuppressWarnings("try") // closing the processes can be interrupted
 class BackupManualIT {
-  private static final Path PAGE =
-      Path.of(System.getProperty("hotpair.home", "../..")).resolve("docs/backup.md");
+  private static final Path PAGE = TestFiles.HOME.resolve("docs/backup.md");
   private static final Pattern STEP = Pattern.compile("(?m)^ {3}((?:hotpair|rsync) .*)$");
   private static final Pattern RESTORE_ID = Pattern.compile("restore id: (\\S+)");
 

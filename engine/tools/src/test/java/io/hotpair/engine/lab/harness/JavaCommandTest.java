@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class JavaCommandTest {
 
   @Test
   void shouldStartNodesAsTheScriptDoes() throws IOException {
-    String script = Files.readString(Path.of(System.getProperty("hotpair.home"), "hotpair"));
+    String script = Files.readString(TestFiles.HOME.resolve("hotpair"));
     for (String option : JavaCommand.OF_NODES) {
       assertTrue(option.startsWith("-Xmx") || script.contains(option), option);
     }

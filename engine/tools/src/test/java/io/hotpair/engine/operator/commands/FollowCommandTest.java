@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
@@ -18,6 +17,7 @@ import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.watchdog.Watchdog;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how {@code hotpair follow} prints a cluster's outputs. */
-class FollowCommandTest implements AnswerListener {
+class FollowCommandTest implements StrictListener {
   private static final long OWNER = 7;
 
   @TempDir private Path directory;
@@ -146,10 +146,5 @@ class FollowCommandTest implements AnswerListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     assertTrue(length > 0);
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new AssertionError(reason);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.commands;
 
 import static io.hotpair.engine.cli.CommandRun.assertRefused;
+import static io.hotpair.testing.TestFiles.HOME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PlanCommandTest {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final String VERDICT =
       "{\"failovers\":[{\"role\":\"primary\",\"gapMicros\":12000.0,\"rejoinMillis\":4000.0},"
           + "{\"role\":\"watchdog\",\"gapMicros\":900.0,\"rejoinMillis\":80.0},"

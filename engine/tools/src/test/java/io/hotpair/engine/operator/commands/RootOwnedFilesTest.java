@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,10 +41,8 @@ class RootOwnedFilesTest {
     CommandRun run = CommandRun.of("skip", "1", "--why", "test", "--set", "hotpair.dir=" + node);
     assertEquals(1, run.exitCode(), run.err());
     assertEquals(ownerOf(node), ownerOf(node.resolve("node-0-events.jsonl")));
-    try (Stream<Path> files = Files.walk(node)) {
-      for (Path file : files.toList()) {
-        assertEquals(ownerOf(node), ownerOf(file), file.toString());
-      }
+    for (Path file : TestFiles.walk(node).toList()) {
+      assertEquals(ownerOf(node), ownerOf(file), file.toString());
     }
   }
 

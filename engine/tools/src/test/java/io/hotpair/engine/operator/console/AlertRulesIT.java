@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.operator.console.ScrapedCluster.Fault;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class AlertRulesIT {
   private static final Path RULES =
-      Path.of(System.getProperty("hotpair.home", "../.."))
-          .resolve("engine/dist/src/main/monitoring/alerts.yml")
-          .toAbsolutePath();
+      TestFiles.HOME.resolve("engine/dist/src/main/monitoring/alerts.yml").toAbsolutePath();
   private static final List<String> ONE_WATCHDOG = List.of("n0", "n1", "w0");
   private static final List<String> TWO_WATCHDOGS = List.of("n0", "n1", "w0", "w1");
   private static final Pattern FIRING =

@@ -1,22 +1,21 @@
 package io.hotpair.engine.operator.console;
 
+import static io.hotpair.testing.TestFiles.HOME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every paging alert must have its own runbook. */
 class PagedTest {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\n(?:(?! +- alert).*\n?)+");
   private static final Pattern PAGE = Pattern.compile("\n +page: (\\S+)\n");
 
@@ -38,10 +37,10 @@ class PagedTest {
       }
       named.addAll(pages);
     }
-    try (Stream<Path> pages = Files.list(HOME.resolve("docs/paged"))) {
-      Set<String> written =
-          pages.map(page -> HOME.relativize(page).toString()).collect(Collectors.toSet());
-      assertEquals(written, named);
-    }
+    Set<String> written =
+        TestFiles.list(HOME.resolve("docs/paged"))
+            .map(page -> HOME.relativize(page).toString())
+            .collect(Collectors.toSet());
+    assertEquals(written, named);
   }
 }

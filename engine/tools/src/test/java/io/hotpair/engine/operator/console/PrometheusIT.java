@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a real Prometheus that scrapes the consoles and evaluates the shipped alert rules. */
 class PrometheusIT {
-  private static final Path MONITORING =
-      Path.of(System.getProperty("hotpair.home", "../.."))
-          .resolve("engine/dist/src/main/monitoring");
+  private static final Path MONITORING = TestFiles.HOME.resolve("engine/dist/src/main/monitoring");
   private static final Path RULES = MONITORING.resolve("alerts.yml");
 
   @TempDir private Path directory;

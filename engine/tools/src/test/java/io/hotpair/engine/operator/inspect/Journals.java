@@ -7,11 +7,9 @@ import io.hotpair.engine.orderbook.sbe.OrderType;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Small journals for the tests of the tools. */
@@ -59,11 +57,7 @@ final class Journals {
 
   /** Deletes a segment, as a node does when pruning. */
   static void prune(Path directory, String segment) throws IOException {
-    try (Stream<Path> files = Files.walk(directory.resolve("segments").resolve(segment))) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    TestFiles.delete(directory.resolve("segments").resolve(segment));
   }
 
   static void order(

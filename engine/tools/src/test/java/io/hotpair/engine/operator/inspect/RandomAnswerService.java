@@ -1,14 +1,12 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.testing.NoSnapshots;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.MutableDirectBuffer;
 
 /** A deliberately nondeterministic service, whose 50th answer is random. */
-public final class RandomAnswerService implements ReplicatedService {
+public final class RandomAnswerService implements NoSnapshots {
   private static final int RANDOM_ONE = 50;
 
   private long count;
@@ -23,15 +21,5 @@ public final class RandomAnswerService implements ReplicatedService {
   @Override
   public long digest() {
     return count;
-  }
-
-  @Override
-  public void writeSnapshot(SnapshotOutput output) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public void readSnapshot(SnapshotInput input) {
-    throw new UnsupportedOperationException();
   }
 }

@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.NoSnapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +32,7 @@ class ReplayQueryTest {
   private static Path archive;
 
   /** Responds to a query with the query itself and the number of operations so far. */
-  public static final class Counter implements ReplicatedService {
+  public static final class Counter implements NoSnapshots {
     private long count;
 
     @Override
@@ -47,16 +45,6 @@ class ReplayQueryTest {
     public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
       answer.putBytes(0, query, offset, length);
       return length + answer.putStringWithoutLengthAscii(length, "=" + count);
-    }
-
-    @Override
-    public void writeSnapshot(SnapshotOutput output) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void readSnapshot(SnapshotInput input) {
-      throw new UnsupportedOperationException();
     }
   }
 

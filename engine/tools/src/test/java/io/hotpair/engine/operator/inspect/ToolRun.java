@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.replay.JournalMaker;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -62,15 +63,14 @@ record ToolRun(int exitCode, String out, String err) {
             .order(ByteOrder.LITTLE_ENDIAN)
             .putLong(JournalMaker.START_NS + sequence * JournalMaker.STEP_NS)
             .array();
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(f -> f.toString().endsWith(".cq4")).toList()) {
-        byte[] bytes = Files.readAllBytes(file);
-        int at = indexOf(bytes, mark);
-        if (at >= 0) {
-          bytes[at + 3 * Long.BYTES + Integer.BYTES] ^= 4;
-          Files.write(file, bytes);
-          return;
-        }
+    for (Path file :
+        TestFiles.walk(directory).filter(f -> f.toString().endsWith(".cq4")).toList()) {
+      byte[] bytes = Files.readAllBytes(file);
+      int at = indexOf(bytes, mark);
+      if (at >= 0) {
+        bytes[at + 3 * Long.BYTES + Integer.BYTES] ^= 4;
+        Files.write(file, bytes);
+        return;
       }
     }
     throw new AssertionError("no record " + sequence);

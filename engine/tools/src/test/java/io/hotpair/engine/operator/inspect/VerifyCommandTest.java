@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,10 +53,11 @@ class VerifyCommandTest {
   @Test
   void shouldNameTheRecordThatIsMissingWhenASegmentIs() throws IOException {
     Path directory = Journals.generated(temp.resolve("journal"), 1, 500, 100);
-    try (var files = Files.walk(directory.resolve("segments/00000003-e1-s201"))) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    for (Path file :
+        TestFiles.walk(directory.resolve("segments/00000003-e1-s201"))
+            .sorted(Comparator.reverseOrder())
+            .toList()) {
+      Files.delete(file);
     }
     ToolRun.failing(1, List.of("record 201 in segment", "00000002-e1-s101"), "verify", directory);
   }
@@ -88,10 +90,11 @@ class VerifyCommandTest {
   @Test
   void shouldVerifyAPrunedJournalFromItsFirstRecordOn() throws IOException {
     Path directory = Journals.generated(temp.resolve("journal"), 1, 500, 100);
-    try (var files = Files.walk(directory.resolve("segments/00000001-e0-s1"))) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    for (Path file :
+        TestFiles.walk(directory.resolve("segments/00000001-e0-s1"))
+            .sorted(Comparator.reverseOrder())
+            .toList()) {
+      Files.delete(file);
     }
     String text = ToolRun.fine("verify", directory);
     assertTrue(text.contains("402 records (sequences 101 to 502), 1 epochs"), text);

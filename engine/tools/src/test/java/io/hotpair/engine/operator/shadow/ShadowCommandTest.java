@@ -18,6 +18,7 @@ import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.record.SkipTable.Skip;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -34,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code hotpair shadow} on a recorded journal. */
 class ShadowCommandTest {
   private static final Path SOURCE =
-      Path.of(System.getProperty("hotpair.home", "../.."))
-          .resolve("docs/tally/src/main/java/tally/TallyService.java");
+      TestFiles.HOME.resolve("docs/tally/src/main/java/tally/TallyService.java");
   private static final int COUNT = 3_000;
 
   @TempDir private Path directory;
