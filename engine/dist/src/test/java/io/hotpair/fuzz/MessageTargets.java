@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -308,7 +309,7 @@ public final class MessageTargets {
     for (PeerMessage message :
         List.of(
             new PeerMessage.AlignRequest(from, 0, 2, 1, 9),
-            new PeerMessage.AlignReply(0, from, 2, 1, 9, 1, 8, 1),
+            new PeerMessage.AlignReply(0, from, 2, 1, 9, 1, 8, 1, SkipRow.ABSENT),
             new PeerMessage.CatchUpRequest(from, 0, 2, 1, 9),
             new PeerMessage.OutputsRequest(from, 0, 2, 1, 9),
             new PeerMessage.OutputsReply(0, from, 2, 1),

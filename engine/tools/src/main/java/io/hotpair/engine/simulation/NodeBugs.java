@@ -2,6 +2,7 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.state.NameRequest;
@@ -266,7 +267,8 @@ final class NodeBugs {
                   reply.askedSequence(),
                   reply.askedEpoch(),
                   Math.min(reply.askedSequence(), node.journal().lastSequence()),
-                  reply.firstSequence()));
+                  reply.firstSequence(),
+                  SkipRow.ABSENT));
     }
   }
 
@@ -289,7 +291,8 @@ final class NodeBugs {
                   reply.askedSequence(),
                   node.journal().epochs().floorEpoch(reply.prefixEpoch()),
                   reply.prefixEnd(),
-                  reply.firstSequence()));
+                  reply.firstSequence(),
+                  SkipRow.ABSENT));
     }
   }
 

@@ -60,26 +60,6 @@ public sealed interface PeerMessage {
       long firstSequence,
       SkipRow skips)
       implements PeerMessage {
-    public AlignReply(
-        int fromId,
-        Member to,
-        long epoch,
-        long askedEpoch,
-        long askedSequence,
-        long prefixEpoch,
-        long prefixEnd,
-        long firstSequence) {
-      this(
-          fromId,
-          to,
-          epoch,
-          askedEpoch,
-          askedSequence,
-          prefixEpoch,
-          prefixEnd,
-          firstSequence,
-          SkipRow.ABSENT);
-    }
 
     /** Returns this reply with a row of the primary's skip table. */
     public AlignReply with(SkipRow row) {

@@ -137,6 +137,7 @@ final class ViewChange {
 
   /** Gives up the primary role, and sends the last sequence to the new primary (P11). */
   private void demote(View view) {
+    assert view.epoch() > protocol.view().epoch() : "a new primary has a higher epoch";
     pipeline.journalAll();
     syncIfDue(view);
     pipeline.replicateAll();
@@ -153,6 +154,7 @@ final class ViewChange {
    * as if the view had not changed.
    */
   private void changeMembers(View view) {
+    assert view.names(nodeId, protocol.incarnation()) : "an epoch belongs to one process";
     syncIfDue(view);
     installView(view);
   }

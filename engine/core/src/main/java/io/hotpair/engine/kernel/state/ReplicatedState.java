@@ -214,6 +214,8 @@ public final class ReplicatedState implements ServiceContext {
   private void onAnswered(Session session, Operation operation, int length) {
     long clientSequence = operation.clientSequence();
     long sequence = operation.sequence();
+    assert clientSequence > session.lastClientSequence() : "an operation is applied once";
+    assert !session.hasLostName() : "a fenced session changes nothing";
     if (session.cachesReplies()) {
       replies.put(session.replies(), clientSequence, sequence, answer, length);
     }
@@ -384,7 +386,7 @@ public final class ReplicatedState implements ServiceContext {
       outputs.clear();
     }
     StateSnapshotReader reader =
-        new StateSnapshotReader(window, sessions, names, timers, digest, closed, outputs);
+        new StateSnapshotReader(sessions, names, timers, digest, closed, outputs);
     onRules(reader.read(input));
     service.readSnapshot(input);
   }

@@ -62,6 +62,7 @@ public final class Session {
    * name's next holder uses the same client sequences for different operations.
    */
   void loseName(Naming how) {
+    assert how == Naming.FENCED || how == Naming.RELEASED : "a lost name stays lost";
     naming = how;
     replies = new ReplyCache(1);
   }

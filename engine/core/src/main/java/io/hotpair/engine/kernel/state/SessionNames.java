@@ -92,6 +92,7 @@ final class SessionNames {
       earlier.loseName(Naming.FENCED);
       output.onNameLost(earlier);
     }
+    assert entry == null || generation > entry.generation() : "generations only rise";
     Entry opened = new Entry(name, session.clientKey(), generation, request.holderId(), session);
     entries.put(name, opened);
     lastGeneration = generation;
@@ -157,5 +158,9 @@ final class SessionNames {
   void clear() {
     entries.clear();
     lastGeneration = 0;
+  }
+
+  int window() {
+    return window;
   }
 }

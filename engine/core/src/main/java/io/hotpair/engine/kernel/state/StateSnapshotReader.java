@@ -47,14 +47,13 @@ final class StateSnapshotReader {
   private RuleVersions rules;
 
   StateSnapshotReader(
-      int window,
       Long2ObjectHashMap<Session> sessions,
       SessionNames names,
       TimerTable timers,
       OutputDigest outputs,
       ClosedSessions closed,
       OutputStreams streams) {
-    this.window = window;
+    window = names.window();
     this.sessions = sessions;
     this.names = names;
     this.timers = timers;

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
@@ -17,7 +18,6 @@ import io.hotpair.engine.kernel.watchdog.registration.WireRule;
 import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
-import io.hotpair.engine.kernel.watchdog.status.Invariants;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
@@ -316,6 +316,7 @@ final class ActiveRole implements Role {
    * view, if another watchdog has written to the register.
    */
   private boolean grant(Verdict.Grant grant, long nowNs) {
+    Invariants.check(roles.isActive(), "only the active watchdog changes the view");
     View current = view.get();
     boolean startsTimeline =
         grant.reason() != GrantReason.ROLL_CALL
@@ -380,6 +381,7 @@ final class ActiveRole implements Role {
   }
 
   private void publish(long nowNs) {
+    assert view.get().version() <= register.read().version() : "a view is stored before it is sent";
     needsReview = true;
     publisher.sendToAll(view.get(), nowNs);
     ports.sender().flush();

@@ -29,6 +29,8 @@ final class CurrentView {
    * and that must not invalidate a decision that was passed on its command line.
    */
   void onRollCall(View next) {
+    assert next.epoch() == view.epoch() && next.members().equals(view.members())
+        : "a roll call changes only the version";
     view = next;
   }
 

@@ -1,11 +1,11 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.ports.Register;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogPorts;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
-import io.hotpair.engine.kernel.watchdog.status.Invariants;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;

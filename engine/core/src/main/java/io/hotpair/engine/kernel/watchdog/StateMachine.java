@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
-import io.hotpair.engine.kernel.watchdog.status.Invariants;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog;
 
 import io.hotpair.engine.kernel.model.ClusterMetadata;
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
@@ -15,7 +16,6 @@ import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
-import io.hotpair.engine.kernel.watchdog.status.Invariants;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
 import io.hotpair.engine.kernel.watchdog.status.PromotionPlan;

@@ -31,7 +31,7 @@ class FencedClientTest {
         pair.offer(2, IngressHandler.PROBE);
         pair.pass(SETTLE_NS);
       }
-      assertEquals(Set.of("SESSION_NAME 1.0", "SESSION_OPENED 2.0"), Set.copyOf(pair.answers));
+      assertEquals(Set.of("SESSION_NAME 1", "SESSION_OPENED 2.0"), Set.copyOf(pair.answers));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node;
 
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
@@ -197,7 +198,8 @@ public final class LonePrimary implements AutoCloseable {
             journal.lastSequence(),
             lastEpoch,
             lastShared,
-            1));
+            1,
+            SkipRow.ABSENT));
   }
 
   /** Delivers the other primary's EpochStart record. */

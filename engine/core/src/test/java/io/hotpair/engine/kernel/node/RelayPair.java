@@ -214,7 +214,8 @@ public final class RelayPair implements AutoCloseable {
         AnswerChannel.class,
         (method, parts) -> {
           if (method.equals("send")) {
-            sent.add(parts[0] + " " + parts[1] + "." + parts[2]);
+            boolean hasClientSequence = parts[0] != AnswerChannel.Status.SESSION_NAME;
+            sent.add(parts[0] + " " + parts[1] + (hasClientSequence ? "." + parts[2] : ""));
           }
           return AnswerChannel.Result.SENT;
         });

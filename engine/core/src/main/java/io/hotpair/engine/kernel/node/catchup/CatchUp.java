@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.catchup;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
@@ -140,7 +141,8 @@ public final class CatchUp {
       // The records were pruned after the standby aligned, so send it the new first sequence.
       int nodeId = protocol.self().nodeId();
       output.send(
-          new PeerMessage.AlignReply(nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first));
+          new PeerMessage.AlignReply(
+              nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first, SkipRow.ABSENT));
     } else if (records.onRequest(request)) {
       holds.onRecordsRequest(request.from().nodeId(), request.fromSequence(), request.toSequence());
     }

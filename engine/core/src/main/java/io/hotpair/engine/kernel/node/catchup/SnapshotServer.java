@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.catchup;
 import io.hotpair.engine.kernel.model.AdoptedView;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
@@ -154,7 +155,8 @@ final class SnapshotServer {
     int nodeId = protocol.self().nodeId();
     long first = firstRecord(transfer, request.from());
     output.send(
-        new PeerMessage.AlignReply(nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first));
+        new PeerMessage.AlignReply(
+            nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first, SkipRow.ABSENT));
   }
 
   /** Sends requested chunks, as far as flow control allows. Returns the number of chunks sent. */

@@ -28,6 +28,7 @@ final class CommitRule {
    * @param held this node's append position, aligned with the view's epoch.
    */
   long committed(View view, long held) {
+    assert view.incarnationOf(nodeId) != 0 : "only a member computes the commit position";
     long committed = held;
     List<Member> members = view.members();
     for (int i = 0; i < members.size(); i++) {

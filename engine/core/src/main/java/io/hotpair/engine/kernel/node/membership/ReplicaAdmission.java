@@ -125,12 +125,14 @@ public final class ReplicaAdmission {
 
   /** Notes that the Admit record was published to the ring. */
   public void onAdmitted(long nowNs) {
+    assert state == State.IDLE && isExpecting() : "one replica is admitted at a time";
     deadlineNs = nowNs + settings.admitTimeoutNs();
     state = State.WAITING_FOR_HOLD;
   }
 
   /** Notes that the cancellation record was published to the ring. */
   public void onCancelled() {
+    assert state == State.WAITING_FOR_HOLD : "a request to the watchdog cannot be withdrawn";
     state = State.CANCELLING;
   }
 

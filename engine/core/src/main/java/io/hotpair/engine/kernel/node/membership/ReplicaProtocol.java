@@ -1,8 +1,10 @@
 package io.hotpair.engine.kernel.node.membership;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.EpochTable;
@@ -52,6 +54,7 @@ public final class ReplicaProtocol implements AdoptedView {
    * method.
    */
   public void observe() {
+    assert view.version() == 0 : "a node becomes an observer before its first view";
     role = NodeRole.OBSERVER;
   }
 
@@ -98,6 +101,8 @@ public final class ReplicaProtocol implements AdoptedView {
     if (next.version() <= view.version()) {
       throw new IllegalArgumentException("view " + next + " is not above " + view);
     }
+    assert next.epoch() >= view.epoch() : "epochs only rise";
+
     boolean needsAlignment = next.epoch() != view.epoch() || role == NodeRole.RECOVERING;
     boolean wasMember = isMember();
     view = next;
@@ -134,6 +139,7 @@ public final class ReplicaProtocol implements AdoptedView {
 
   /** Notes that the EpochStart record was published to the ring. */
   public void onEpochStarted() {
+    assert awaitsEpochStart() : "only a new primary starts an epoch";
     isEpochStartDue = false;
   }
 
@@ -172,7 +178,8 @@ public final class ReplicaProtocol implements AdoptedView {
         request.lastSequence(),
         prefixEpoch,
         epochs.endOf(prefixEpoch),
-        firstSequence);
+        firstSequence,
+        SkipRow.ABSENT);
   }
 
   /**
@@ -187,6 +194,7 @@ public final class ReplicaProtocol implements AdoptedView {
 
   /** Notes that the node starts from a local snapshot. All records in a snapshot are committed. */
   public void onStart(long sequence) {
+    assert sequence <= epochs.lastSequence() : "the journal reaches the snapshot";
     committed = Math.max(committed, sequence);
   }
 
@@ -198,6 +206,7 @@ public final class ReplicaProtocol implements AdoptedView {
     if (!isOutside()) {
       throw new IllegalStateException("invariant: a snapshot must not replace a member's journal");
     }
+    assert sequence == epochs.lastSequence() : "the journal continues at the snapshot";
     tail.moveTo(epochs.lastEpoch(), sequence);
     alignment.startCatchUp();
     committed = Math.max(committed, sequence);
@@ -230,6 +239,8 @@ public final class ReplicaProtocol implements AdoptedView {
 
   /** Notes that a record was published to the ring. The next record must follow it. */
   public void onTaken(long epoch, long sequence) {
+    assert sequence == tail.sequence() + 1 : "sequences have no gaps";
+    assert epoch <= view.epoch() : "no record is newer than the view";
     tail.moveTo(epoch, sequence);
   }
 
@@ -255,12 +266,14 @@ public final class ReplicaProtocol implements AdoptedView {
 
   /** Handles a truncation of the journal after the given sequence. */
   public void onJournalTruncated(long lastSequence) {
+    assert lastSequence == epochs.lastSequence() : "the journal was truncated first";
     tail.moveTo(epochs.lastEpoch(), lastSequence);
     admission.onJournalTruncated(lastSequence);
   }
 
   /** Returns the primary's next action for a joining replica. */
   public ReplicaAdmission.Step nextForNewcomer(long nowNs) {
+    assert isSequencing() : "only the primary admits";
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
   }
 
@@ -298,6 +311,7 @@ public final class ReplicaProtocol implements AdoptedView {
       known = Math.max(known, Math.min(announced, held));
     }
     committed = Math.max(committed, known);
+    Invariants.check(committed <= held, "committed records are in the journal");
   }
 
   /**

@@ -30,6 +30,7 @@ public final class SharedRole {
 
   /** Publishes the role. Call this on the sequencing thread. */
   public void set(NodeRole newRole, long newSequencingEpoch, boolean connected, boolean answering) {
+    assert newSequencingEpoch == 0 || newRole == NodeRole.PRIMARY : "only the primary sequences";
     role = newRole;
     sequencingEpoch = newSequencingEpoch;
     isConnected = connected;

@@ -181,6 +181,7 @@ public final class StandbyAlignment {
 
   /** Notes that the records up to {@code lastSequence} were requested. */
   public void onAsked(long lastSequence) {
+    assert isPrefix : "records are requested only after the common prefix is known";
     catchUp.onAsked(firstWanted, lastSequence);
   }
 

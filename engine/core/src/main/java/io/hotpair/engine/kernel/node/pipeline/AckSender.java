@@ -60,6 +60,8 @@ final class AckSender {
       isWaiting = true;
       waitingSinceNs = nowNs;
     }
+    assert journal.epochs().lastEpoch() == epoch : "only an aligned journal is acknowledged";
+    assert epoch > ackedEpoch || held > ackedSequence : "acks only rise";
     boolean isDelayed = mayDelay(epoch) && nowNs - waitingSinceNs < holdNs;
     if (!isDelayed && output.ack(epoch, held, protocol.committed())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import com.lmax.disruptor.Sequence;
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
@@ -158,6 +159,7 @@ public final class ApplyStage {
   }
 
   private void onRestored(StateSnapshot snapshot) {
+    Invariants.check(snapshot.header().sequence() >= lastApplied, "the state is never rolled back");
     egress.onStateRestored();
     lastApplied = snapshot.header().sequence();
     appliedRecord.set(lastApplied);
@@ -171,6 +173,7 @@ public final class ApplyStage {
 
   private void apply(RingSlot slot) {
     long sequence = slot.sequence();
+    Invariants.check(sequence == lastApplied + 1, "records are applied once and in order");
     Baseline expected = baseline;
     if (sequence > expected.sequence()) {
       state.apply(slot.kind(), slot.epoch(), slot);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
@@ -87,6 +88,7 @@ final class CommitStage {
    * are not reported as dropped, because the snapshot may contain them.
    */
   void drop() {
+    Invariants.check(protocol.isOutside(), "a snapshot never replaces a member's journal");
     discardAfter(protocol.committed(), journal.lastSequence());
   }
 

@@ -27,6 +27,7 @@ public final class DigestLog {
   }
 
   void put(long sequence, long digest) {
+    assert isDue(sequence) && sequence > lastSequence : "digests follow the applied records";
     int index = (int) ((sequence / interval) % KEPT);
     sequences.set(index, 0);
     digests.set(index, digest == NONE ? 1 : digest);

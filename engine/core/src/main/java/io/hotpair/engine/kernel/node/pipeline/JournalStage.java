@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -131,6 +132,7 @@ final class JournalStage {
       sequenced.sessions().onUndone(slot);
       return;
     }
+    Invariants.check(protocol.role() == NodeRole.PRIMARY, "only the primary sequences");
     long sequence = journal.lastSequence() + 1;
     long timestampNs = Math.max(sequenced.clock().time(), slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
@@ -144,6 +146,7 @@ final class JournalStage {
   }
 
   private void append(RingSlot slot) {
+    assert slot.sequence() > protocol.committed() : "a committed record is never written again";
     journal.append(slot.buffer(), 0, slot.recordLength());
     slot.state(SlotState.JOURNALED);
     slot.possibleRepeat(areAllRepeats || slot.epoch() != protocol.view().epoch());

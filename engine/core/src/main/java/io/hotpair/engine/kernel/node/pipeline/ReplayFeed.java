@@ -38,6 +38,7 @@ final class ReplayFeed {
 
   /** Restarts replay after the given sequence, which is the last record that a snapshot covers. */
   void startAfter(long sequence) {
+    assert sequence + 1 >= journal.firstSequence() : "the journal continues the snapshot";
     close();
     next = sequence + 1;
     end = journal.lastSequence();
@@ -65,6 +66,7 @@ final class ReplayFeed {
     int count = 0;
     while (next <= end && (count == 0 || !turn.isOver()) && advance()) {
       record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+      assert record.sequence() == next : "a replay has no gaps";
       if (!publisher.record(record, true)) {
         break;
       }

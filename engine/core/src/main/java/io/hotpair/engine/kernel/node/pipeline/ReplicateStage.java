@@ -72,6 +72,7 @@ final class ReplicateStage {
               && slot.state() == SlotState.JOURNALED
               && slot.epoch() == protocol.view().epoch();
       if (isToBeSent) {
+        assert protocol.isSequencing() : "only the primary replicates";
         if (output.record(slot.buffer(), 0, slot.recordLength())) {
           observer.on(
               StageObserver.Stage.SENT, slot.sessionId(), slot.clientSequence(), slot.sequence());

@@ -75,6 +75,7 @@ public final class RulesVersionTracker {
 
   private void raise(RuleVersions next, View view) {
     if (!next.equals(journaled) && publisher.rules(next, journaled)) {
+      assert next.covers(journaled) : "rules versions only rise";
       underWay = next;
       underWayInEpoch = view.epoch();
     }

@@ -90,6 +90,7 @@ public final class RingSlot implements Operation {
   }
 
   public void state(SlotState next) {
+    assert state.mayBecome(next) : "a slot only moves forward";
     state = next;
   }
 

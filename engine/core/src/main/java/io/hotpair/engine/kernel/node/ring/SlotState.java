@@ -22,5 +22,14 @@ public enum SlotState {
   /**
    * A discarded slot whose record is still in the journal, and will be replayed into a later slot.
    */
-  MOVED
+  MOVED;
+
+  boolean mayBecome(SlotState next) {
+    return switch (this) {
+      case UNSEQUENCED -> next == this || next == LOCAL || next == JOURNALED || next == DROPPED;
+      case SEQUENCED, REPLAYED -> next == JOURNALED;
+      case JOURNALED -> next == MOVED || next == DROPPED;
+      case LOCAL, SNAPSHOT, DROPPED, MOVED -> false;
+    };
+  }
 }

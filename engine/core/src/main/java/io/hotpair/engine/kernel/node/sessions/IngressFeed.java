@@ -183,6 +183,7 @@ public final class IngressFeed implements LinkIngress {
 
   private boolean publish(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    assert protocol.isSequencing() : "only the primary sequences operations";
     if (!publisher.operation(sessionId, clientSequence, buffer, offset, length)) {
       return false;
     }

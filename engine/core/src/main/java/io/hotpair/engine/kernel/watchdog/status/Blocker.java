@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog.status;
 
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import java.util.ArrayList;
 import java.util.List;

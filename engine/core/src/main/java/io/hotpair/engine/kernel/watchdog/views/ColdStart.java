@@ -43,6 +43,7 @@ public final class ColdStart {
    * @param isRollCalled whether the view was granted after the last member died
    */
   Verdict judge(View view, List<Member> former, boolean isRollCalled, long nowNs) {
+    assert view.version() > 0 : "a cold start follows an earlier view";
     NodeWatch last = nodes.get(view.primaryId());
     Member primary = new Member(last.nodeId(), view.incarnationOf(last.nodeId()));
     if (nodes.isEveryoneHeard()

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.watchdog.views;
 
 import io.hotpair.engine.kernel.model.Ballot;
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.watchdog.status.GrantReason;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -39,20 +40,25 @@ public final class NextView {
   }
 
   static Verdict.Grant coldStart(View view, long epoch, Member primary, boolean mayLose) {
+    assert epoch > view.epoch() : "a cold start begins an epoch";
     View next = new View(view.version() + 1, epoch, primary.nodeId(), List.of(primary));
     return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId(), mayLose);
   }
 
   static Verdict.Grant dropped(View view, List<Member> kept, int droppedId) {
+    assert view.members().containsAll(kept) : "a drop adds no member";
     return new Verdict.Grant(view.nextWith(kept), GrantReason.MEMBER_DROPPED, droppedId);
   }
 
   static Verdict.Grant replaced(View view, List<Member> kept, int successorId) {
+    Invariants.check(view.members().containsAll(kept), "only a member is promoted");
+    assert successorId != view.primaryId() : "the failed primary is not its own successor";
     View next = withNextEpoch(view, successorId, kept);
     return new Verdict.Grant(next, GrantReason.PRIMARY_REPLACED, view.primaryId());
   }
 
   static Verdict.Grant moved(View view, int toId) {
+    assert toId != view.primaryId() : "a switchover changes the primary";
     return new Verdict.Grant(withNextEpoch(view, toId, view.members()), GrantReason.MOVED, toId);
   }
 
@@ -83,6 +89,7 @@ public final class NextView {
    * never had a view, returns the empty view unchanged.
    */
   public static View takenOver(long base, View view) {
+    assert base >= view.version() : "a takeover outnumbers the view that it inherits";
     return view.version() == 0
         ? view
         : new View(base + 1, view.epoch(), view.primaryId(), view.members(), view.isForced());

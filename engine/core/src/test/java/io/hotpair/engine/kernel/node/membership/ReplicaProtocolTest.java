@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.LogRig;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -30,7 +31,7 @@ class ReplicaProtocolTest {
     Member self = new Member(SELF, INCARNATION);
     rig.alignReply(
         new PeerMessage.AlignReply(
-            fromId, self, epoch, askedEpoch, asked, prefixEpoch, prefixEnd, 1));
+            fromId, self, epoch, askedEpoch, asked, prefixEpoch, prefixEnd, 1, SkipRow.ABSENT));
   }
 
   private void primaryAlone() {

@@ -166,7 +166,7 @@ class ClientRelayTest {
 
     pair.openName(2, "gateway", 0);
     pair.pass(HOPS_NS);
-    assertAnswered("SESSION_NAME 2.0");
+    assertAnswered("SESSION_NAME 2");
   }
 
   @Test
@@ -178,7 +178,7 @@ class ClientRelayTest {
 
     pair.openName(1, "gateway", 0);
     pair.pass(HOPS_NS);
-    assertAnswered("SESSION_NAME 1.0");
+    assertAnswered("SESSION_NAME 1");
   }
 
   @ParameterizedTest
