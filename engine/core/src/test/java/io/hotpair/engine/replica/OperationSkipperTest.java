@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.internal.snapshot.EarlierRelease;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
+import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.Operation;

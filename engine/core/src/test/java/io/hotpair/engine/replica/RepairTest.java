@@ -13,7 +13,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.SetAside;

@@ -2,16 +2,18 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.adapter.AdapterLog;
-import io.hotpair.engine.internal.adapter.AdapterParts;
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.HeartbeatSender;
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.repair.RepairNeededException;
-import io.hotpair.engine.internal.repair.RepairTrigger;
+import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
@@ -254,17 +256,19 @@ final class SimNode {
   private void connect(TransportPeerOutput output) {
     disk.leaveClusterIfUnused();
     SimDirectory directory = new SimDirectory(sim, this);
-    keeper = new MembershipKeeper(directory, pipeline);
+    ClusterId cluster = new ClusterId((other, source) -> {});
+    keeper = new MembershipKeeper(directory, pipeline, cluster);
     SimStoredRegister found = disk.kept();
     pipeline.keep(new StoredRegister(keeper.register(), directory, found.view(), found.newcomer()));
-    ClusterId cluster = new ClusterId((other, source) -> {});
     AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
+    AdapterSettings own = sim.parameters().adapterSettings();
     adapters =
         new NodeAdapters(
-            sim.parameters().adapterSettings(),
-            directory.open(random.anyLong()),
-            new AdapterParts(
-                pipeline, journal, keeper, output, cluster, clocks, this::monotonicNs, log),
+            pipeline,
+            new Registration(own, directory.open(random.anyLong()), pipeline, journal, keeper, log),
+            new HeartbeatSender(own, pipeline, journal, keeper, clocks),
+            output,
+            clocks,
             (primaryId, sequence) -> {}); // NodeTrace has failed the run by then
     streams = new SimStreams(sim, this, cluster, adapters.handlers());
     output.open(streams, pipeline.protocol());
@@ -341,7 +345,7 @@ final class SimNode {
     if (corruption() != null) {
       repair.restoreIfOnlyCopy();
     }
-    repairTrigger.onDuty(monotonicNs());
+    RepairNeededException.throwIfDue(repairTrigger, monotonicNs());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.repair.RepairProbe;
+import io.hotpair.engine.internal.adapter.RepairAdapter;
+import io.hotpair.engine.kernel.node.membership.RepairProbe;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.frame.ClusterId;
@@ -110,7 +111,8 @@ final class SimRepair {
     if (disk.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(disk.clusterId());
     }
-    FrameReceiver receiver = FrameReceiver.of(new ControlAdapter(probe, sim.rejections(), cluster));
+    FrameReceiver receiver =
+        FrameReceiver.of(new ControlAdapter(new RepairAdapter(probe), sim.rejections(), cluster));
     search = new Search(disk, probe, receiver, sim.nowNs() + SEARCH_NS);
   }
 

@@ -48,12 +48,7 @@ final class WatchdogWire implements ViewSender {
     }
     inbox =
         new WatchdogInbox(
-            register.cluster(),
-            cluster,
-            new Notices(),
-            RunParameters.DISCOVERY_NS,
-            clocks,
-            monotonic);
+            register.cluster(), cluster, new Notices(), RunParameters.DISCOVERY_NS, clocks);
     receiver = FrameReceiver.of(new ControlAdapter(inbox, sim.rejections(), cluster));
     SimSink sink =
         new SimSink(
@@ -65,7 +60,7 @@ final class WatchdogWire implements ViewSender {
               return SendResult.SENT;
             });
     control = new ControlPublisher(sink);
-    writer = new ViewWriter(control, register, roster, cluster, clocks, monotonic, () -> {});
+    writer = new ViewWriter(control, register, roster, cluster, clocks, () -> {});
   }
 
   void deliverTo(WatchdogProtocol protocol) {

@@ -2,7 +2,7 @@ package io.hotpair.engine.recovery;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;

@@ -43,15 +43,20 @@ public final class HeartbeatSender {
   private long nextNs;
   private long beats;
 
-  HeartbeatSender(int nodeId, AdapterSettings settings, AdapterParts parts) {
-    this.nodeId = nodeId;
+  public HeartbeatSender(
+      AdapterSettings settings,
+      Node node,
+      Journal journal,
+      MembershipKeeper keeper,
+      HostClocks clocks) {
+    nodeId = node.protocol().self().nodeId();
     peerIds = settings.nodeIds().stream().mapToInt(id -> id).filter(id -> id != nodeId).toArray();
     intervalNs = settings.heartbeatIntervalNs();
-    node = parts.node();
-    journal = parts.journal();
-    keeper = parts.keeper();
-    clocks = parts.hostClocks();
-    nextNs = parts.clock().nanoTime();
+    this.node = node;
+    this.journal = journal;
+    this.keeper = keeper;
+    this.clocks = clocks;
+    nextNs = clocks.monotonic().nanoTime();
   }
 
   /** Sends a heartbeat if one is due. Returns whether it was sent. */

@@ -15,6 +15,7 @@ public final class MembershipKeeper {
   private final Store store;
   private final FollowedRegister register;
   private final Node node;
+  private final ClusterId cluster;
 
   /**
    * The cluster id, register id and view version that are stored in a node's directory. Any thread
@@ -45,10 +46,15 @@ public final class MembershipKeeper {
     long forced();
   }
 
-  public MembershipKeeper(Store store, Node node) {
+  /** Keeps {@code cluster}, by which frames are filtered, equal to the stored cluster id. */
+  public MembershipKeeper(Store store, Node node, ClusterId cluster) {
+    this.cluster = cluster;
     this.store = store;
     this.node = node;
     register = new FollowedRegister(store.registerId());
+    if (store.clusterId() != ClusterId.UNKNOWN) {
+      cluster.set(store.clusterId());
+    }
   }
 
   /** Writes any change in the register id or the view version to disk. This method may block. */
@@ -69,6 +75,7 @@ public final class MembershipKeeper {
    */
   void join(long clusterId, long registerId) {
     store(clusterId, registerId, 0);
+    cluster.set(clusterId);
   }
 
   /**

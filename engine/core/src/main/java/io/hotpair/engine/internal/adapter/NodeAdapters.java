@@ -1,14 +1,14 @@
 package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.kernel.model.RegistrationRequest;
+import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.streams.NodeHandlers;
 import org.agrona.CloseHelper;
 
 /**
- * Creates and connects all adapters of one node, in the same way for a replica and for the
- * simulator. Used on the sequencing thread.
+ * Connects all adapters of one node, in the same way for a replica and for the simulator. Used on
+ * the sequencing thread.
  */
 public final class NodeAdapters implements AutoCloseable {
   private final Node node;
@@ -16,43 +16,27 @@ public final class NodeAdapters implements AutoCloseable {
   private final HeartbeatSender heartbeats;
   private final NodeHandlers handlers;
 
-  /**
-   * Tells clients why this node does not serve them. Null on an observer, which sends no such
-   * notifications.
-   */
+  /** Null on an observer. */
   private final UnservedClients unserved;
 
-  /**
-   * Creates and connects the adapters of a node. The node must already have its copy of the
-   * register ({@link Node#keptRegister}).
-   *
-   * @param request the identity with which this process registers.
-   */
   public NodeAdapters(
-      AdapterSettings settings,
-      RegistrationRequest request,
-      AdapterParts parts,
+      Node node,
+      Registration registration,
+      HeartbeatSender heartbeats,
+      TransportPeerOutput output,
+      HostClocks clocks,
       PeerAdapter.DivergenceHandler onDivergence) {
-    node = parts.node();
-    registration = new Registration(settings, request, parts);
-    heartbeats = new HeartbeatSender(request.nodeId(), settings, parts);
+    this.node = node;
+    this.registration = registration;
+    this.heartbeats = heartbeats;
     PeerAdapter peers =
         new PeerAdapter(
-            request.nodeId(),
-            node,
-            parts.keeper().register(),
-            registration::onWelcome,
-            onDivergence,
-            parts.hostClocks(),
-            parts.clock());
-    unserved =
-        request.isObserver()
-            ? null
-            : new UnservedClients(settings.clusterName(), parts.output()::openAnswers, parts.log());
+            node, registration.register(), registration::onWelcome, onDivergence, clocks);
+    unserved = registration.newUnservedClients(output);
     IngressHandler clients =
-        request.isObserver()
+        unserved == null
             ? new ObserverIngress(node)
-            : new ClientAdapter(node, unserved, parts.clock());
+            : new ClientAdapter(node, unserved, clocks.monotonic());
     peers.passRelayedTo(clients);
     handlers = new NodeHandlers(peers, peers, peers, clients);
   }

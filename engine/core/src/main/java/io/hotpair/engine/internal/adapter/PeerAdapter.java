@@ -50,20 +50,18 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   }
 
   public PeerAdapter(
-      int nodeId,
       Node node,
       FollowedRegister register,
       Consumer<WelcomeDecoder> welcomes,
       DivergenceHandler onDivergence,
-      HostClocks hostClocks,
-      NanoClock clock) {
-    this.nodeId = nodeId;
+      HostClocks hostClocks) {
+    nodeId = node.protocol().self().nodeId();
     this.register = register;
     this.welcomes = welcomes;
     this.node = node;
     this.onDivergence = onDivergence;
     this.hostClocks = hostClocks;
-    this.clock = clock;
+    clock = hostClocks.monotonic();
   }
 
   /**

@@ -42,7 +42,6 @@ public final class Registration {
   private final MembershipKeeper keeper;
   private final MembershipKeeper.Store membership;
   private final FollowedRegister register;
-  private final ClusterId cluster;
   private final Node node;
   private final Journal journal;
   private final AdapterLog log;
@@ -59,24 +58,43 @@ public final class Registration {
   private long knownTo;
   private String outageReason = "";
 
-  Registration(AdapterSettings settings, RegistrationRequest own, AdapterParts parts) {
-    keeper = parts.keeper();
+  /**
+   * The node must already have its copy of the register ({@link Node#keptRegister}).
+   *
+   * @param own the identity with which this process registers.
+   */
+  public Registration(
+      AdapterSettings settings,
+      RegistrationRequest own,
+      Node node,
+      Journal journal,
+      MembershipKeeper keeper,
+      AdapterLog log) {
+    this.keeper = keeper;
     membership = keeper.stored();
     register = keeper.register();
-    cluster = parts.cluster();
-    node = parts.node();
-    journal = parts.journal();
+    this.node = node;
+    this.journal = journal;
     kept = node.keptRegister();
-    log = parts.log();
+    this.log = log;
     timelineNotices = new TimelineNotices(node.timeline(), log.notices(), own.startedNs());
     timings = settings.registration();
     request = new RegistrationRequestFrame(settings.clusterName(), own);
-    if (membership.clusterId() != ClusterId.UNKNOWN) {
-      cluster.set(membership.clusterId());
-    } else {
+    if (membership.clusterId() == ClusterId.UNKNOWN) {
       kept.clear();
     }
     versionsSentAtNs = own.startedNs();
+  }
+
+  FollowedRegister register() {
+    return register;
+  }
+
+  /** Creates what tells clients why this node does not serve them, or null on an observer. */
+  UnservedClients newUnservedClients(TransportPeerOutput output) {
+    return own().isObserver()
+        ? null
+        : new UnservedClients(request.clusterName(), output::openAnswers, log);
   }
 
   public boolean isRegistered() {
@@ -232,7 +250,6 @@ public final class Registration {
 
     // The directory's cluster id must be on disk before the node takes part.
     keeper.join(answer.clusterId(), answer.registerId());
-    cluster.set(answer.clusterId());
     knownTo = answer.registerId();
     isRefused = false;
     outageReason = "";

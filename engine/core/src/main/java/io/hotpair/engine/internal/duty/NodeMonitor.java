@@ -5,12 +5,13 @@ import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
-import io.hotpair.engine.internal.repair.RepairTrigger;
 import io.hotpair.engine.internal.storage.NodeStorage;
+import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.storage.Upkeep;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -57,7 +58,7 @@ public final class NodeMonitor {
     counters.state(node);
     node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
     upkeep.show(counters);
-    repair.onDuty(nowNs);
+    RepairNeededException.throwIfDue(repair, nowNs);
     if (registration.isRegistered()) {
       clockNotices.onDuty(nowNs);
     }

@@ -174,18 +174,12 @@ public final class ReplicaThreads implements AutoCloseable {
    * exited.
    */
   public void startLivenessConnections(ClusterId cluster, SharedRole sharedRole) {
+    var self = new LivenessClient.Identity(cluster::get, settings.nodeId, sharedRole::incarnation);
     for (InetSocketAddress watchdog : settings.host.lifelines()) {
       String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
-      LivenessClient lifeline =
-          new LivenessClient(
-              watchdog.getHostString(),
-              watchdog.getPort(),
-              cluster::get,
-              settings.nodeId,
-              sharedRole::incarnation,
-              new LoggedLiveness(plan.log(), notice),
-              SystemNanoClock.INSTANCE,
-              driver.keys());
+      LivenessListener logged = new LoggedLiveness(plan.log(), notice);
+      Agent lifeline =
+          new LivenessClient(watchdog, self, logged, SystemNanoClock.INSTANCE, driver.keys());
       startIsolated(lifeline, UPKEEP_IDLE_NS);
     }
   }

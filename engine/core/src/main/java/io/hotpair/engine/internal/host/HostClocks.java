@@ -72,6 +72,11 @@ public final class HostClocks implements EpochNanoClock {
     return nanoClock.nanoTime() + offsetNs;
   }
 
+  /** Returns this host's monotonic clock. */
+  public NanoClock monotonic() {
+    return nanoClock;
+  }
+
   /** Returns what {@link #nanoTime} adds to the monotonic clock. */
   public long offsetNs() {
     return offsetNs;

@@ -65,9 +65,10 @@ public record SnapshotSettings(
     long seconds = settings.getLong(Setting.SNAPSHOT_INTERVAL_S);
     boolean isOff = operations == 0 && bytes == 0 && seconds == 0;
     long replayRecords = settings.getLong(Setting.SNAPSHOT_REPLAY_RECORDS);
+    long intervalNs = TimeUnit.SECONDS.toNanos(seconds);
+    long digests = settings.getLong(Setting.DIGEST_INTERVAL);
     return new SnapshotSettings(
-        new SnapshotSchedule(
-            operations, bytes, TimeUnit.SECONDS.toNanos(seconds), isOff ? 0 : replayRecords),
+        new SnapshotSchedule(operations, bytes, intervalNs, isOff ? 0 : replayRecords, digests),
         settings.getInt(Setting.SNAPSHOT_PRIMARY_FACTOR),
         settings.getInt(Setting.SNAPSHOT_CPU_PERCENT),
         settings.getInt(Setting.SNAPSHOT_KEEP),

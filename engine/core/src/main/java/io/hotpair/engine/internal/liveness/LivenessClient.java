@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.liveness;
 
 import io.hotpair.transport.channel.UncachedHostLookup;
 import io.hotpair.transport.keys.KeyRing;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,9 +18,7 @@ public final class LivenessClient implements Agent {
 
   private final String host;
   private final int port;
-  private final LongSupplier clusterId;
-  private final int nodeId;
-  private final LongSupplier incarnation;
+  private final Identity self;
   private final LivenessListener listener;
   private final NanoClock clock;
 
@@ -35,27 +34,24 @@ public final class LivenessClient implements Agent {
   private boolean isMissingReported;
   private boolean isRefused;
 
+  /** The process that connects. Its cluster id is known once it has an incarnation. */
+  public record Identity(LongSupplier clusterId, int nodeId, LongSupplier incarnation) {}
+
   /**
    * Creates the agent without connecting.
    *
-   * @param clusterId supplies the cluster id, which is known once there is an incarnation
    * @param keys the keys, or null if messages are not signed
    */
   public LivenessClient(
-      String host,
-      int port,
-      LongSupplier clusterId,
-      int nodeId,
-      LongSupplier incarnation,
+      InetSocketAddress watchdog,
+      Identity self,
       LivenessListener listener,
       NanoClock clock,
       KeyRing keys) {
     this.keys = keys;
-    this.host = host;
-    this.port = port;
-    this.clusterId = clusterId;
-    this.nodeId = nodeId;
-    this.incarnation = incarnation;
+    host = watchdog.getHostString();
+    port = watchdog.getPort();
+    this.self = self;
     this.listener = listener;
     this.clock = clock;
   }
@@ -67,7 +63,7 @@ public final class LivenessClient implements Agent {
 
   @Override
   public int doWork() {
-    if (isRefused || incarnation.getAsLong() == 0 || clock.nanoTime() - nextNs < 0) {
+    if (isRefused || self.incarnation().getAsLong() == 0 || clock.nanoTime() - nextNs < 0) {
       return 0;
     }
     nextNs = clock.nanoTime() + RETRY_NS;
@@ -79,7 +75,7 @@ public final class LivenessClient implements Agent {
       case CONNECTING -> {}
       case HELD -> {
         reportConnected();
-        if (named != incarnation.getAsLong()) {
+        if (named != self.incarnation().getAsLong()) {
           connection.release(); // The process has registered again.
         }
       }
@@ -102,14 +98,14 @@ public final class LivenessClient implements Agent {
       isRefused = true;
       return;
     }
-    named = incarnation.getAsLong();
+    named = self.incarnation().getAsLong();
     try {
       connection =
           new LivenessConnection(
               UncachedHostLookup.addressesOf(host)[0],
               port,
-              clusterId.getAsLong(),
-              nodeId,
+              self.clusterId().getAsLong(),
+              self.nodeId(),
               named,
               keys == null ? null : keys.signing());
     } catch (UnknownHostException e) {

@@ -39,7 +39,6 @@ public final class SnapshotManager {
   private final JournalSource source;
   private final Retention retention;
   private final SnapshotSchedule schedule;
-  private final long digestInterval;
   private final IntSupplier factor;
   private final SnapshotEvents events;
   private final NanoClock clock;
@@ -71,7 +70,6 @@ public final class SnapshotManager {
       Snapshotter snapshotter,
       Retention retention,
       SnapshotSchedule schedule,
-      long digestInterval,
       IntSupplier factor,
       SnapshotEvents events,
       NanoClock clock) {
@@ -80,7 +78,6 @@ public final class SnapshotManager {
     source = snapshotter.source;
     this.retention = retention;
     this.schedule = schedule;
-    this.digestInterval = digestInterval;
     this.factor = factor;
     this.events = events;
     this.clock = clock;
@@ -150,6 +147,7 @@ public final class SnapshotManager {
    */
   private long target() {
     long committed = source.committed();
+    long digestInterval = schedule.digestInterval();
     return committed < digestInterval ? committed : committed / digestInterval * digestInterval;
   }
 

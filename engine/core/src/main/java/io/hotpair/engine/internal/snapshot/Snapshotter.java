@@ -6,7 +6,6 @@ import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.ref.SoftReference;
 import java.util.function.Supplier;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * Takes snapshots in the background. Replays the node's own journal into a second service instance,
@@ -17,13 +16,10 @@ import org.agrona.concurrent.NanoClock;
 public final class Snapshotter {
   final SnapshotStore store;
   final JournalSource source;
-  private final Supplier<ReplicatedService> services;
-  private final String cluster;
-  private final int sessionWindow;
+  private final Subject subject;
   private final Pacer pacer;
   private final Pacer guarded;
   private final Pacer leisurely;
-  private final NanoClock clock;
   private final HeapGuard heap;
 
   /**
@@ -50,44 +46,26 @@ public final class Snapshotter {
       long sequence, long epoch, long bytes, long replayed, long replayNs, long writeNs) {}
 
   /**
-   * Creates a snapshotter. Nothing is read until the first snapshot.
+   * The state machine of which snapshots are taken.
    *
    * @param services a supplier of new, empty instances of the service
    */
-  public Snapshotter(
-      SnapshotStore store,
-      JournalSource source,
-      Supplier<ReplicatedService> services,
-      String cluster,
-      int sessionWindow,
-      Pacer pacer,
-      NanoClock clock) {
-    this(store, source, services, cluster, sessionWindow, pacer, new HeapGuard(0), clock);
-  }
+  public record Subject(Supplier<ReplicatedService> services, String cluster, int sessionWindow) {}
 
   /**
-   * Creates a snapshotter with a heap guard. The guard must have been created before the serving
-   * instance had any state.
+   * Creates a snapshotter. Nothing is read until the first snapshot.
+   *
+   * @param heap a guard that was created before the serving instance had any state
    */
   public Snapshotter(
-      SnapshotStore store,
-      JournalSource source,
-      Supplier<ReplicatedService> services,
-      String cluster,
-      int sessionWindow,
-      Pacer pacer,
-      HeapGuard heap,
-      NanoClock clock) {
+      SnapshotStore store, JournalSource source, Subject subject, Pacer pacer, HeapGuard heap) {
     this.store = store;
     this.source = source;
-    this.services = services;
-    this.cluster = cluster;
-    this.sessionWindow = sessionWindow;
+    this.subject = subject;
     this.pacer = pacer;
     this.heap = heap;
     guarded = pacer.checking(heap::check);
     leisurely = guarded.leisurely();
-    this.clock = clock;
   }
 
   /**
@@ -122,13 +100,13 @@ public final class Snapshotter {
   }
 
   private ShadowState advance(long sequence, long most, Pacer pace) {
-    long startNs = clock.nanoTime();
+    long startNs = System.nanoTime();
     ShadowState shadow = shadowBefore(sequence);
     long from = shadow.sequence();
     long to = from + Math.min(sequence - from, most);
     shadow.replay(source.journal(), to, pace, at -> check(shadow, source.digest(at)));
     replayed += to - from;
-    replayNs += clock.nanoTime() - startNs;
+    replayNs += System.nanoTime() - startNs;
     return shadow;
   }
 
@@ -160,11 +138,11 @@ public final class Snapshotter {
 
   private Taken write(ShadowState shadow, long liveDigest) {
     check(shadow, liveDigest);
-    long startNs = clock.nanoTime();
+    long startNs = System.nanoTime();
     source.forceUpTo(shadow.sequence());
-    SnapshotHeader header = shadow.header(cluster);
+    SnapshotHeader header = shadow.header(subject.cluster());
     long bytes = store.write(header, shadow.state(), guarded);
-    long writeNs = clock.nanoTime() - startNs;
+    long writeNs = System.nanoTime() - startNs;
     Taken taken = new Taken(shadow.sequence(), header.epoch(), bytes, replayed, replayNs, writeNs);
     replayed = 0;
     replayNs = 0;
@@ -176,9 +154,9 @@ public final class Snapshotter {
     if (shadow == null || shadow.sequence() > sequence) {
       heap.onCreating();
       heap.check();
-      ReplicatedService service = services.get();
-      shadow = new ShadowState(service, sessionWindow);
-      if (services instanceof CheckedServiceFactory factory) {
+      ReplicatedService service = subject.services().get();
+      shadow = new ShadowState(service, subject.sessionWindow());
+      if (subject.services() instanceof CheckedServiceFactory factory) {
         factory.sharedState().check(service);
       }
       retained = new SoftReference<>(shadow);

@@ -15,7 +15,6 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
-import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
@@ -125,24 +124,14 @@ public final class NodeSnapshots implements AutoCloseable {
     if (factory == null) {
       return;
     }
-    ClusterConfiguration configuration = plan.settings().pipeline.configuration();
-    JournalSource source = new LiveJournal(journal, node);
-    snapshotter =
-        new Snapshotter(
-            store,
-            source,
-            factory,
-            cluster,
-            configuration.sessionWindow(),
-            pacer,
-            heap,
-            SystemNanoClock.INSTANCE);
+    int window = plan.settings().pipeline.configuration().sessionWindow();
+    var subject = new Snapshotter.Subject(factory, cluster, window);
+    snapshotter = new Snapshotter(store, new LiveJournal(journal, node), subject, pacer, heap);
     keeper =
         new SnapshotManager(
             snapshotter,
             new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
             settings.schedule(),
-            configuration.digestInterval(),
             () -> factor(node.sharedRole().role()),
             events,
             SystemNanoClock.INSTANCE);

@@ -1,12 +1,13 @@
 package io.hotpair.engine.internal.storage;
 
+import io.hotpair.engine.internal.adapter.RepairAdapter;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
-import io.hotpair.engine.internal.repair.RepairProbe;
 import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.node.membership.RepairProbe;
 import io.hotpair.journal.directory.Membership;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
@@ -89,7 +90,11 @@ final class PeerSearch {
 
   private ControlListener listen(MediaDriverLauncher driver, RepairProbe probe, ClusterId cluster) {
     return new ControlListener(
-        driver.aeron(), settings.host.topology(), settings.nodeId, probe, cluster);
+        driver.aeron(),
+        settings.host.topology(),
+        settings.nodeId,
+        new RepairAdapter(probe),
+        cluster);
   }
 
   private static boolean await(RepairProbe probe, Runnable poll) {

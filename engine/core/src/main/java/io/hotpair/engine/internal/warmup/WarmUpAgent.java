@@ -145,13 +145,7 @@ public final class WarmUpAgent implements Agent {
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
     ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
     new PeerAdapter(
-            member.nodeId(),
-            node,
-            new FollowedRegister(0),
-            welcome -> {},
-            (primaryId, sequence) -> {},
-            clocks,
-            SystemNanoClock.INSTANCE)
+            node, new FollowedRegister(0), welcome -> {}, (primaryId, sequence) -> {}, clocks)
         .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
   }
 

@@ -95,8 +95,9 @@ public final class RunningWatchdog implements AutoCloseable {
       }
       MediaDriverLauncher driver = ownDriver == null ? process.driver() : ownDriver;
       String group = process == null ? "" : register.cluster();
+      var placement = new WatchdogAgent.Placement(group, preference);
       Callable<WatchdogAgent> opening =
-          () -> new WatchdogAgent(settings, log, errors, driver, register, group, preference);
+          () -> new WatchdogAgent(settings, log, errors, driver, register, placement);
       WatchdogAgent agent = process == null ? HostProcess.inPlace(opening) : process.call(opening);
       logStart(log, register);
       AutoCloseable turns =
@@ -134,7 +135,7 @@ public final class RunningWatchdog implements AutoCloseable {
     try {
       driver = settings.host().driver().forWatchdog(errors);
       WatchdogAgent agent =
-          new WatchdogAgent(settings, log, errors, driver, register, "", SuccessorPreference.NONE);
+          new WatchdogAgent(settings, log, errors, driver, register, WatchdogAgent.Placement.ALONE);
       AgentThread turns = new AgentThread(agent, settings.idle().newStrategy(driver), errors);
       return new RunningWatchdog(agent, driver, turns, driver);
     } catch (RuntimeException e) {

@@ -48,11 +48,10 @@ public final class ViewWriter implements ViewSender {
       Roster roster,
       ClusterId cluster,
       HostClocks clocks,
-      NanoClock clock,
       Runnable flush) {
     this.cluster = cluster;
     this.clocks = clocks;
-    this.clock = clock;
+    clock = clocks.monotonic();
     this.control = control;
     this.register = register;
     this.roster = roster;

@@ -27,7 +27,6 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -79,19 +78,21 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   private volatile boolean isClosed;
 
   /**
-   * Creates the agent.
+   * A watchdog's place among those that share a process.
    *
-   * @param group distinguishes this watchdog's counters if several watchdogs share the driver;
-   *     empty otherwise
+   * @param label distinguishes this watchdog's counters
    */
+  record Placement(String label, SuccessorPreference preference) {
+    static final Placement ALONE = new Placement("", SuccessorPreference.NONE);
+  }
+
   WatchdogAgent(
       WatchdogSettings settings,
       EventLog log,
       ErrorHandler errors,
       MediaDriverLauncher driver,
       FileRegister register,
-      String group,
-      SuccessorPreference preference) {
+      Placement placement) {
     this.log = log;
     this.errors = errors;
     this.driver = driver;
@@ -104,12 +105,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
     }
     WatchdogInbox inbox =
         new WatchdogInbox(
-            register.cluster(),
-            cluster,
-            log.notices(),
-            WatchdogInbox.DISCOVERY_NS,
-            clocks,
-            SystemNanoClock.INSTANCE);
+            register.cluster(), cluster, log.notices(), WatchdogInbox.DISCOVERY_NS, clocks);
     transport =
         new WatchdogTransport(
             driver.aeron(),
@@ -120,22 +116,18 @@ final class WatchdogAgent implements Agent, LivenessHandler {
     try {
       counters =
           new WatchdogCounters(
-              driver.aeron(), group, register.nodeIds(), topology.observerIds(), log.notices());
+              driver.aeron(),
+              placement.label(),
+              register.nodeIds(),
+              topology.observerIds(),
+              log.notices());
       Roster roster = settings.roster();
       events = new LoggedEvents(log, register, counters.tallies(), roster);
-      writer =
-          new ViewWriter(
-              transport.control(),
-              register,
-              roster,
-              cluster,
-              clocks,
-              SystemNanoClock.INSTANCE,
-              this::flush);
+      writer = new ViewWriter(transport.control(), register, roster, cluster, clocks, this::flush);
       protocol =
           new WatchdogProtocol(
               register, roster, writer, events, settings.timings(), System.nanoTime());
-      protocol.prefer(preference);
+      protocol.prefer(placement.preference());
       inbox.deliverTo(protocol);
     } catch (RuntimeException e) {
       transport.close();

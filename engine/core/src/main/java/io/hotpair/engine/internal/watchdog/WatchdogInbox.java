@@ -36,16 +36,11 @@ public final class WatchdogInbox implements ControlHandler {
   private WatchdogProtocol protocol;
 
   public WatchdogInbox(
-      String clusterName,
-      ClusterId cluster,
-      Notices notices,
-      long discoveryNs,
-      HostClocks clocks,
-      NanoClock clock) {
+      String clusterName, ClusterId cluster, Notices notices, long discoveryNs, HostClocks clocks) {
     this.clusterName = clusterName;
     pairs = new ClusterDiscovery(cluster, notices, clusterName, discoveryNs);
     this.clocks = clocks;
-    this.clock = clock;
+    clock = clocks.monotonic();
   }
 
   /** Sets the receiver of the messages. Call it before the first frame is polled. */

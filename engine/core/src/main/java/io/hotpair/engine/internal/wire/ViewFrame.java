@@ -128,11 +128,6 @@ public final class ViewFrame {
         .volumeId(storage.volumeId());
   }
 
-  /** Decodes the view from a frame whose members have not been read yet. */
-  public static View decode(ViewDecoder decoder) {
-    return decodeKept(decoder).view();
-  }
-
   /**
    * Decodes the view and its metadata from a frame. The frame's list of members must not have been
    * read yet.

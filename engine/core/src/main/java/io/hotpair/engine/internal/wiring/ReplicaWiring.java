@@ -2,11 +2,12 @@ package io.hotpair.engine.internal.wiring;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.AdapterLog;
-import io.hotpair.engine.internal.adapter.AdapterParts;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.HeartbeatSender;
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.PeerAdapter;
+import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.WaitTimes;
@@ -33,6 +34,7 @@ import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.storage.Upkeep;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
@@ -173,9 +175,9 @@ public final class ReplicaWiring {
     files.restore(node, log);
     Topology topology = settings.host.topology();
     NodeDirectory directory = new NodeDirectory(settings.directory, journal);
-    MembershipKeeper keeper = new MembershipKeeper(directory, node);
     ClusterId cluster = new ClusterId(new OtherClusters(log));
-    NodeAdapters adapters = opened(newAdapters(directory, keeper, cluster, onDivergence));
+    MembershipKeeper keeper = new MembershipKeeper(directory, node, cluster);
+    NodeAdapters adapters = opened(newAdapters(directory, keeper, onDivergence));
     NodeTransport transport = connect(adapters.handlers(), cluster);
     int nodes = topology.nodeIds().size();
     NodeCounters counters =
@@ -208,27 +210,21 @@ public final class ReplicaWiring {
   private NodeAdapters newAdapters(
       NodeDirectory directory,
       MembershipKeeper keeper,
-      ClusterId cluster,
       PeerAdapter.DivergenceHandler onDivergence) {
     StoredViewFile file = StoredViewFile.open(settings.directory);
     node.keep(new StoredRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
-    return new NodeAdapters(
+    AdapterSettings own =
         new AdapterSettings(
             settings.clusterName,
             settings.host.topology().nodeIds(),
             settings.heartbeatIntervalNs,
-            plan.profile().registration()),
-        directory.registrationRequest(settings, plan.profile().systemRoot()),
-        new AdapterParts(
-            node,
-            journal,
-            keeper,
-            output,
-            cluster,
-            clocks,
-            SystemNanoClock.INSTANCE,
-            AdapterLog.of(log)),
-        onDivergence);
+            plan.profile().registration());
+    RegistrationRequest request =
+        directory.registrationRequest(settings, plan.profile().systemRoot());
+    Registration registration =
+        new Registration(own, request, node, journal, keeper, AdapterLog.of(log));
+    HeartbeatSender heartbeats = new HeartbeatSender(own, node, journal, keeper, clocks);
+    return new NodeAdapters(node, registration, heartbeats, output, clocks, onDivergence);
   }
 
   private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.liveness;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -15,11 +16,8 @@ final class HoldingProcess {
     InetAddress host = InetAddress.getLoopbackAddress();
     LivenessClient lifeline =
         new LivenessClient(
-            host.getHostAddress(),
-            Integer.parseInt(args[0]),
-            () -> 9,
-            0,
-            () -> 1,
+            new InetSocketAddress(host, Integer.parseInt(args[0])),
+            new LivenessClient.Identity(() -> 9, 0, () -> 1),
             System.err::println,
             SystemNanoClock.INSTANCE,
             null);

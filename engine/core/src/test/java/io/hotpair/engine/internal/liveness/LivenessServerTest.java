@@ -56,16 +56,8 @@ class LivenessServerTest {
   }
 
   private LivenessClient node(int id, long incarnation) {
-    LivenessClient lifeline =
-        new LivenessClient(
-            address.getHostString(),
-            address.getPort(),
-            () -> CLUSTER,
-            id,
-            () -> incarnation,
-            missing::add,
-            nowNs::get,
-            keys);
+    var self = new LivenessClient.Identity(() -> CLUSTER, id, () -> incarnation);
+    LivenessClient lifeline = new LivenessClient(address, self, missing::add, nowNs::get, keys);
     lifeline.onStart();
     return lifeline;
   }

@@ -7,7 +7,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore.Newest;
 import org.junit.jupiter.api.Test;
 
 class SnapshotScheduleTest {
-  private final SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 200);
+  private final SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 200, 100);
 
   @Test
   void shouldSnapshotWhenAReplayWouldCostMore() {

@@ -68,7 +68,7 @@ final class HeartbeatingNode implements ControlHandler, AutoCloseable {
     if (told.targetId() == id
         && told.targetIncarnation() == incarnation
         && told.version() > view.version()) {
-      view = ViewFrame.decode(told);
+      view = ViewFrame.decodeKept(told).view();
     }
   }
 

@@ -6,7 +6,6 @@ import io.aeron.driver.ThreadingMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -45,7 +44,7 @@ final class WatchdogRig implements AutoCloseable {
     FileRegister register = RunningWatchdog.openRegister(read);
     RunningWatchdog.rehearse(read, log);
     WatchdogAgent agent =
-        new WatchdogAgent(read, log, errors::add, driver, register, "", SuccessorPreference.NONE);
+        new WatchdogAgent(read, log, errors::add, driver, register, WatchdogAgent.Placement.ALONE);
     RunningWatchdog.logStart(log, register);
     turns = new AgentInvoker(errors::add, null, agent);
     turns.start();

@@ -63,21 +63,13 @@ class SnapshotFailureTest implements SnapshotEvents {
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
     store = new SnapshotStore(directory, () -> freeBytes);
+    var subject = new Snapshotter.Subject(Flaky::new, "test", SnapshotFixture.WINDOW);
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =
         new SnapshotManager(
-            new Snapshotter(
-                store,
-                node,
-                Flaky::new,
-                "test",
-                SnapshotFixture.WINDOW,
-                Pacer.none(),
-                heap,
-                () -> nowNs),
+            new Snapshotter(store, node, subject, Pacer.none(), heap),
             new Retention(store, node.journal(), 1, this::heldFrom, Pacer.none(), this),
-            new SnapshotSchedule(INTERVAL_RECORDS, 0, 0, 0),
-            1,
+            new SnapshotSchedule(INTERVAL_RECORDS, 0, 0, 0, 1),
             () -> 1,
             this,
             () -> nowNs);

@@ -256,7 +256,6 @@ class SnapshotFileTest {
         node.snapshotter(),
         new Retention(node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),
         schedule,
-        100,
         factor,
         events,
         clock);
@@ -267,7 +266,7 @@ class SnapshotFileTest {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       long[] nowNs = {0};
       int[] factor = {1};
-      SnapshotSchedule schedule = new SnapshotSchedule(1000, 0, 1_000_000, 0);
+      SnapshotSchedule schedule = new SnapshotSchedule(1000, 0, 1_000_000, 0, 100);
       SnapshotManager keeper =
           keeper(node, schedule, () -> factor[0], SnapshotEvents.NONE, () -> nowNs[0]);
       node.append(900);
@@ -297,7 +296,7 @@ class SnapshotFileTest {
   @Test
   void shouldTakeASnapshotForAStartThatWouldReplayForLong() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
-      SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 200);
+      SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 200, 100);
       SnapshotManager keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> 0);
       node.append(100);
       keeper.work();
@@ -321,7 +320,7 @@ class SnapshotFileTest {
             }
           };
       SnapshotManager keeper =
-          keeper(node, new SnapshotSchedule(150_000, 0, 0, 0), () -> 1, events, () -> 0);
+          keeper(node, new SnapshotSchedule(150_000, 0, 0, 0, 100), () -> 1, events, () -> 0);
       node.append(160_000);
       keeper.work();
       Path request = node.store.directory().resolve(SnapshotManager.REQUEST_NAME);
@@ -349,8 +348,7 @@ class SnapshotFileTest {
               node.snapshotter(),
               new Retention(
                   node.store, node.journal(), 1, () -> held[0], Pacer.none(), SnapshotEvents.NONE),
-              new SnapshotSchedule(0, 0, 0, 0),
-              100,
+              new SnapshotSchedule(0, 0, 0, 0, 100),
               () -> 1,
               SnapshotEvents.NONE,
               () -> 0);

@@ -10,7 +10,6 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.function.Supplier;
-import org.agrona.concurrent.SystemNanoClock;
 
 /** A node's directory with a journal of generated operations, and the means to snapshot it. */
 final class SnapshotFixture implements AutoCloseable, JournalSource {
@@ -62,8 +61,12 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   }
 
   Snapshotter snapshotter() {
-    return new Snapshotter(
-        store, this, services(), "test", WINDOW, Pacer.none(), SystemNanoClock.INSTANCE);
+    return snapshotter(services(), Pacer.none());
+  }
+
+  Snapshotter snapshotter(Supplier<ReplicatedService> services, Pacer pacer) {
+    var subject = new Snapshotter.Subject(services, "test", WINDOW);
+    return new Snapshotter(store, this, subject, pacer, new HeapGuard(0));
   }
 
   /**

@@ -57,9 +57,7 @@ class SnapshotHeapIT {
     public static void main(String[] arguments) {
       try (SnapshotFixture node = new SnapshotFixture(Path.of(arguments[0]), FlowKind.KEY_VALUES)) {
         node.append(1500);
-        new Snapshotter(
-                node.store, node, Hog::new, "test", SnapshotFixture.WINDOW, Pacer.none(), () -> 0)
-            .take(node.committed());
+        node.snapshotter(Hog::new, Pacer.none()).take(node.committed());
       } catch (SnapshotException e) {
         System.out.println(e.getMessage());
       }

@@ -44,22 +44,13 @@ class SnapshotManagerTest {
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
     Pacer pacer = new Pacer(PERCENT, () -> nowNs += SLICE_NS, rests::add);
-    Snapshotter snapshotter =
-        new Snapshotter(
-            node.store,
-            node,
-            node.services(),
-            "test",
-            SnapshotFixture.WINDOW,
-            pacer,
-            SystemNanoClock.INSTANCE);
+    Snapshotter snapshotter = node.snapshotter(node.services(), pacer);
     keeper =
         new SnapshotManager(
             snapshotter,
             new Retention(
                 node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),
-            new SnapshotSchedule(OPERATIONS, 0, 0, REPLAY_RECORDS),
-            1,
+            new SnapshotSchedule(OPERATIONS, 0, 0, REPLAY_RECORDS, 1),
             () -> 1,
             SnapshotEvents.NONE,
             SystemNanoClock.INSTANCE);

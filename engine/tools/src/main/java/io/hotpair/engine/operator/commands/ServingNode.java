@@ -4,7 +4,7 @@ import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
 import io.hotpair.engine.process.Lifetime;

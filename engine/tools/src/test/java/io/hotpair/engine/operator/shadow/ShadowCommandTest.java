@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,14 +59,9 @@ class ShadowCommandTest {
     SnapshotStore store = new SnapshotStore(journal);
     store.prepare();
     try (JournalMaker maker = JournalMaker.open(journal, 0)) {
-      new Snapshotter(
-              store,
-              new Recorded(maker.journal()),
-              ServiceKind.of(ServiceJar.TALLY, jar)::newService,
-              "test",
-              64,
-              Pacer.none(),
-              SystemNanoClock.INSTANCE)
+      var subject =
+          new Snapshotter.Subject(ServiceKind.of(ServiceJar.TALLY, jar)::newService, "test", 64);
+      new Snapshotter(store, new Recorded(maker.journal()), subject, Pacer.none(), new HeapGuard(0))
           .take(sequence);
     }
   }

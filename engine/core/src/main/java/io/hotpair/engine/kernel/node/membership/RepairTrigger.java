@@ -1,14 +1,13 @@
-package io.hotpair.engine.internal.repair;
+package io.hotpair.engine.kernel.node.membership;
 
-import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.View;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a node for repair after a background reader has found corrupt data. The node stops only
- * when another node can serve, and keeps serving from memory until then. Use this class on the
- * sequencing thread.
+ * Decides when a node stops for repair after a background reader has found corrupt data. The node
+ * stops only when another node can serve, and keeps serving from memory until then. Use this class
+ * on the sequencing thread.
  */
 public final class RepairTrigger {
   private final ReplicaProtocol protocol;
@@ -39,24 +38,18 @@ public final class RepairTrigger {
     this.primaryDelayNs = primaryDelayNs;
   }
 
-  /**
-   * Checks whether corruption has been found and the node can safely stop for repair.
-   *
-   * @throws RepairNeededException if the node must stop now.
-   */
-  public void onDuty(long nowNs) {
+  /** Returns the corruption for which the node must stop now, or null if it keeps running. */
+  public @Nullable RuntimeException due(long nowNs) {
     RuntimeException found = corruption.get();
     boolean wasCovered = isCovered;
     isCovered = found != null && canStop(nowNs);
     if (!isCovered) {
-      return;
+      return null;
     }
     if (!wasCovered) {
       coveredSinceNs = nowNs;
     }
-    if (!isPrimary() || nowNs - coveredSinceNs >= primaryDelayNs) {
-      throw new RepairNeededException(found, false);
-    }
+    return !isPrimary() || nowNs - coveredSinceNs >= primaryDelayNs ? found : null;
   }
 
   /**

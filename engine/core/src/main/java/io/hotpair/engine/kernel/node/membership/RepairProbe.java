@@ -1,13 +1,9 @@
-package io.hotpair.engine.internal.repair;
+package io.hotpair.engine.kernel.node.membership;
 
-import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.message.ControlHandler;
-import io.hotpair.transport.sbe.HeartbeatDecoder;
-import io.hotpair.transport.sbe.ViewDecoder;
-import io.hotpair.transport.sbe.WireRole;
 
 /**
  * Determines whether the cluster is serving without this node, in which case the node may abandon
@@ -20,7 +16,7 @@ import io.hotpair.transport.sbe.WireRole;
  * committed records (P7). The view cannot have been superseded, because a later register would have
  * needed the primary's promise (W3).
  */
-public final class RepairProbe implements ControlHandler {
+public final class RepairProbe {
   /** What the probe has learned. */
   public enum Finding {
     /**
@@ -58,32 +54,29 @@ public final class RepairProbe implements ControlHandler {
     this.version = Math.max(version, stored.view().version());
   }
 
-  @Override
-  public void onView(ViewDecoder frame) {
-    Timeline ofFrame = Timeline.read(frame::timeline);
+  /** Receives a view from a watchdog. A view that a node relayed proves nothing. */
+  public void onView(StoredView sent) {
     boolean isNewer =
-        ofFrame.is(timeline)
-            ? frame.registerId() >= registerId
-                && frame.version() >= version
-                && frame.version() > view.version()
-            : ofFrame.descendsFrom(timeline);
-    if (frame.edition() != ViewFrame.RELAYED && isNewer) {
-      timeline = ofFrame;
-      registerId = frame.registerId();
-      version = frame.version();
-      view = ViewFrame.decode(frame);
+        sent.timeline().is(timeline)
+            ? sent.registerId() >= registerId
+                && sent.view().version() >= version
+                && sent.view().version() > view.version()
+            : sent.timeline().descendsFrom(timeline);
+    if (isNewer) {
+      timeline = sent.timeline();
+      registerId = sent.registerId();
+      version = sent.view().version();
+      view = sent.view();
       isServed = false;
     }
   }
 
-  @Override
-  public void onHeartbeat(HeartbeatDecoder heartbeat) {
+  public void onPrimaryHeartbeat(Member sender, long itsRegisterId, long itsVersion, long epoch) {
     isServed |=
-        heartbeat.role() == WireRole.PRIMARY
-            && view.names(heartbeat.nodeId(), heartbeat.incarnation())
-            && heartbeat.registerId() == registerId
-            && heartbeat.version() == view.version()
-            && heartbeat.epoch() == view.epoch();
+        view.names(sender.nodeId(), sender.incarnation())
+            && itsRegisterId == registerId
+            && itsVersion == view.version()
+            && epoch == view.epoch();
   }
 
   public Finding finding() {

@@ -1,6 +1,7 @@
-package io.hotpair.engine.internal.repair;
+package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 
 /**
  * Thrown when a running node stops because its files are corrupt. The next launch repairs the
@@ -28,5 +29,13 @@ public final class RepairNeededException extends RuntimeException {
 
   public boolean isFatal() {
     return isFatal;
+  }
+
+  /** Stops the node if the trigger says so. */
+  public static void throwIfDue(RepairTrigger trigger, long nowNs) {
+    RuntimeException corruption = trigger.due(nowNs);
+    if (corruption != null) {
+      throw new RepairNeededException(corruption, false);
+    }
   }
 }
