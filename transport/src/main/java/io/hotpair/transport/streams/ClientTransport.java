@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentInvoker;
 
 /** Owns the publications and subscriptions of a client. Not thread-safe. */
-public final class ClientTransport implements AutoCloseable {
+public final class ClientTransport implements ClientStreams {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final Opener opener;
@@ -67,6 +67,7 @@ public final class ClientTransport implements AutoCloseable {
    *
    * @param length the operation length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
    */
+  @Override
   public void carryOperations(int length) {
     if (length > ingress.maxLength()) {
       ingress.close();
@@ -118,6 +119,7 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /** Returns the publisher that sends to all nodes. */
+  @Override
   public IngressPublisher ingress() {
     return ingress;
   }
@@ -129,6 +131,7 @@ public final class ClientTransport implements AutoCloseable {
    * @return a publisher that may still be connecting. Closing this transport closes the publisher.
    * @throws TransportException if there is no such observer.
    */
+  @Override
   public IngressPublisher toObserver(int observerId, int length) {
     ChannelSpec spec = channels.observerPublication(observerId).carrying(length);
     return new IngressPublisher(opener.publication(spec, cluster));
@@ -138,11 +141,13 @@ public final class ClientTransport implements AutoCloseable {
    * Returns the response channel to send in SessionOpen. It includes the port that the operating
    * system chose.
    */
+  @Override
   public String responseChannel() {
     return responseChannel;
   }
 
   /** Returns the response stream id to send in SessionOpen. */
+  @Override
   public int responseStreamId() {
     return responseStreamId;
   }
@@ -150,6 +155,7 @@ public final class ClientTransport implements AutoCloseable {
   /**
    * Returns the cluster id of the current answer. Call this from {@link AnswerHandler#onAnswer}.
    */
+  @Override
   public long answeringCluster() {
     return adapter.clusterId();
   }
@@ -158,6 +164,7 @@ public final class ClientTransport implements AutoCloseable {
    * Returns the address and port of the node that sent the current answer. Call this from {@link
    * AnswerHandler#onAnswer}.
    */
+  @Override
   public String answeringSource() {
     return adapter.source();
   }
@@ -166,6 +173,7 @@ public final class ClientTransport implements AutoCloseable {
    * Passes up to {@code limit} fragments to the answer handler, and returns the number of fragments
    * read.
    */
+  @Override
   public int poll(int limit) {
     return answers.controlledPoll(adapter, limit);
   }

@@ -3,6 +3,8 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.client.ClientStatus.State;
 import io.hotpair.engine.client.NotAppliedException.Reason;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.client.SilenceNotices;
+import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
 import java.util.concurrent.CompletableFuture;
@@ -278,7 +280,7 @@ final class AsyncSession {
     }
     // The connection's silence excludes the start of its media driver, which can be slow.
     boolean isSilent = connection != null && connection.silenceNs() >= Silence.LONG_NS;
-    return isSilent ? Silence.NO_PRIMARY : operations.problem(nowNs);
+    return isSilent ? SilenceNotices.NO_PRIMARY : operations.problem(nowNs);
   }
 
   private void endWith(State next, long lastApplied, String problem) {

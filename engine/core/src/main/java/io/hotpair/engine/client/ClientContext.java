@@ -3,17 +3,19 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.kernel.client.ClientTimings;
+import io.hotpair.engine.kernel.client.ClusterPort;
+import io.hotpair.engine.kernel.client.SessionOptions;
+import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.session.SessionName;
-import io.hotpair.transport.streams.ClientTransport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /** The settings and listeners for connecting a {@link HotpairClient}. Not thread-safe. */
 public final class ClientContext {
   static final long NO_OWNER = -1;
-  private static final int NO_OBSERVER = -1;
 
   Settings settings = Settings.defaults();
   ClientDriver driver;
@@ -23,7 +25,7 @@ public final class ClientContext {
   long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
   private long owner = NO_OWNER;
   private OutputListener outputListener;
-  private int observerId = NO_OBSERVER;
+  private int observerId = SessionOptions.NO_OBSERVER;
   private long lastNumber;
   private long lastEpoch;
   ErrorHandler errorHandler = error -> System.err.println("hotpair client: " + error.getMessage());
@@ -177,7 +179,7 @@ public final class ClientContext {
       throw new IllegalArgumentException(
           "the owner, output number and output epoch must not be negative");
     }
-    if (observerId != NO_OBSERVER
+    if (observerId != SessionOptions.NO_OBSERVER
         && !TopologySettings.observersOf(settings).containsKey(observerId)) {
       throw settings.refuse(
           Setting.OBSERVERS,
@@ -191,26 +193,22 @@ public final class ClientContext {
     return settings.isGiven(Setting.CLUSTER) ? settings.get(Setting.CLUSTER) : "";
   }
 
-  /** Returns the observer that receives this client's queries, or null if none is configured. */
-  ObserverQueries observer(ClientTransport transport, int maxQueryLength) {
-    return observerId == NO_OBSERVER
-        ? null
-        : new ObserverQueries(
-            observerId, transport.toObserver(observerId, maxQueryLength), sendAgainAfterNs);
+  SessionOptions sessionOptions() {
+    return new SessionOptions(
+        sessionName,
+        observerId,
+        settings.getLong(Setting.SECOND_ANSWER_US) > 0,
+        TimeUnit.MILLISECONDS.toNanos(settings.getLong(Setting.SESSION_TIMEOUT_MS)),
+        ClientTimings.withResendAfter(sendAgainAfterNs));
   }
 
   /** Returns the subscription to the owner's outputs, or null if no owner is configured. */
-  Following following(
-      long sessionId, long startedNs, ClientTransport transport, Deliveries deliveries) {
+  Subscription subscribe(long sessionId, long startedNs, ClusterPort port, Deliveries deliveries) {
     if (outputListener == null) {
       return null;
     }
-    String pair = clusterName(settings);
-    OutputListenerAdapter taker = new OutputListenerAdapter(outputListener, deliveries);
-    Following following =
-        new Following(
-            sessionId, startedNs, owner, "", pair, lastNumber, lastEpoch, taker, transport);
-    taker.existing(following.merge()::existing);
-    return following;
+    OutputMerge merge =
+        OutputListenerAdapter.merge(lastNumber, lastEpoch, outputListener, deliveries);
+    return new Subscription(new Subscription.Request(sessionId, startedNs, owner, ""), merge, port);
   }
 }

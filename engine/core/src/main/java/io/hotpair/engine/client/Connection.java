@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.kernel.client.SessionConfig;
 import org.agrona.DirectBuffer;
 
 /**

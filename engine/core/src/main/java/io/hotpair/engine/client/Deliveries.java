@@ -25,6 +25,9 @@ final class Deliveries {
   private final BooleanSupplier isClosed;
   private Throwable failure;
 
+  /** The number of a queued output, and the epoch of the output before it. */
+  record WaitingOutput(long number, long previousEpoch) {}
+
   /** What a call delivers. */
   enum Kind {
     ANSWER,
@@ -38,7 +41,7 @@ final class Deliveries {
    * A queued listener call, with a copy of its arguments. {@code output} is null unless the call
    * delivers an output.
    */
-  private record Call(Kind kind, OutputCopy output, Runnable invocation) {}
+  private record Call(Kind kind, WaitingOutput output, Runnable invocation) {}
 
   /**
    * Creates an empty queue. Once {@code isClosed} returns true, no more listener calls are made.
@@ -84,8 +87,8 @@ final class Deliveries {
     counts.merge(kind, 1, Integer::sum);
   }
 
-  void keep(OutputCopy copy, OutputListener listener) {
-    waiting.addLast(new Call(Kind.OUTPUT, copy, () -> listener.onOutput(copy)));
+  void keep(WaitingOutput output, Runnable invocation) {
+    waiting.addLast(new Call(Kind.OUTPUT, output, invocation));
     counts.merge(Kind.OUTPUT, 1, Integer::sum);
   }
 
@@ -122,7 +125,7 @@ final class Deliveries {
   }
 
   /** Returns the oldest output that the listener has not accepted, or null. */
-  OutputCopy firstOutput() {
+  WaitingOutput firstOutput() {
     if (count(Kind.OUTPUT) > 0) {
       for (Call call : waiting) {
         if (call.output() != null) {

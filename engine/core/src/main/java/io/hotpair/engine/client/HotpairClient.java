@@ -1,12 +1,24 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.client.ClientWire;
+import io.hotpair.engine.internal.client.SilenceNotices;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.threads.UseGuard;
+import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SessionConfig;
+import io.hotpair.engine.kernel.client.SessionOptions;
+import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.session.NamedSession;
+import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.streams.ClientTransport;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
@@ -28,13 +40,20 @@ public final class HotpairClient implements AutoCloseable {
    * Returned by {@link #offer} when the send buffer or the session window is full. Poll, and then
    * try again.
    */
-  public static final long BACK_PRESSURED = -1;
+  public static final long BACK_PRESSURED = ClientSession.BACK_PRESSURED;
 
   /** Returned by {@link #offer} when the session is not open yet. Poll, and then try again. */
-  public static final long NOT_OPEN = -2;
+  public static final long NOT_OPEN = ClientSession.NOT_OPEN;
 
   /** Returned by {@link #offer} when the session has ended. */
-  public static final long CLOSED = -3;
+  public static final long CLOSED = ClientSession.CLOSED;
+
+  /**
+   * The maximum number of answers to read in one poll, from all nodes together. The limit must be
+   * high enough for the answers that arrive while this thread is descheduled. A client with many
+   * unanswered operations polls at most once per {@link PollPace} interval.
+   */
+  private static final int POLL_LIMIT = 1024;
 
   private static final String WHAT_TO_CHECK =
       "check that the watchdog and the nodes are running, and that they use the same cluster,"
@@ -43,24 +62,50 @@ public final class HotpairClient implements AutoCloseable {
   private final UseGuard guard = new UseGuard();
   private final CloseOnce closer = new CloseOnce(this::release);
   private final Deliveries deliveries = new Deliveries(guard::isShut);
-  private final ClientContext context;
+  private final SessionOptions options;
   private final IdleStrategy idle;
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final PollPace pace = new PollPace(clock.nanoTime());
   private final ClientDriver usedDriver;
+  private final ClientWire wire;
   private final ClientSession session;
 
   private HotpairClient(ClientContext context) {
-    this.context = context;
+    options = context.sessionOptions();
     Host host = Host.ofClient(context.settings);
     idle = host.threads().idle().newStrategy();
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     try {
-      session = new ClientSession(context, host, usedDriver.launcher(), deliveries);
+      long claimedNs = context.nextStartedNs(); // sessions may open in another order
+      ClientWire port =
+          new ClientWire(
+              ClientContext.clusterName(context.settings),
+              this::onReply,
+              (handler, cluster) ->
+                  ClientTransport.launch(
+                      driver().aeron(),
+                      host.topology(),
+                      context.settings.get(Setting.INTERFACE),
+                      handler,
+                      new FrameRejections(),
+                      cluster));
+      wire = port;
+      session =
+          new ClientSession(
+              options,
+              port,
+              clock,
+              driver()::newClientId,
+              new RedeliveredAnswers(context.listener, deliveries),
+              id -> context.subscribe(id, claimedNs, port, deliveries));
     } catch (RuntimeException e) {
       usedDriver.remove(this);
       throw e;
     }
+  }
+
+  private void onReply(Reply reply) {
+    session.onReply(reply);
   }
 
   /**
@@ -186,11 +231,26 @@ public final class HotpairClient implements AutoCloseable {
       return 0;
     }
     try {
-      int work = session.poll();
+      int work = deliveries.redeliver(POLL_LIMIT) + invokeDriver();
+      if (deliveries.isClear()) {
+        work += wire.poll(POLL_LIMIT);
+      } else {
+        session.onListenerBlocked();
+      }
+      session.onTime();
       deliveries.throwFailure();
       return work;
     } finally {
       guard.exit();
+    }
+  }
+
+  private int invokeDriver() {
+    try {
+      return driver().invokeInARow();
+    } catch (TransportException e) {
+      session.lose(e.getMessage());
+      return 0;
     }
   }
 
@@ -214,7 +274,14 @@ public final class HotpairClient implements AutoCloseable {
    * @return the cause and the remedy, or null if no stall is known.
    */
   public String standstill() {
-    return session.standstill();
+    String stall = session.stall();
+    if (stall != null) {
+      return stall;
+    }
+    if (session.isDiscovering()) {
+      return driver().unheard();
+    }
+    return session.isOpen() && silenceNs() >= Silence.LONG_NS ? SilenceNotices.NO_PRIMARY : null;
   }
 
   /**
@@ -288,12 +355,16 @@ public final class HotpairClient implements AutoCloseable {
    * @throws IllegalStateException if the session is anonymous.
    */
   public boolean releaseName() {
-    if (context.sessionName == null) {
+    if (options.name() == null) {
       throw new IllegalStateException(
           "This session has no name to release. Use close() to end an anonymous session.");
     }
-    if (isOpen() && unanswered() == 0 && openQueries() == 0) {
-      session.releaseName();
+    if (isOpen() && unanswered() == 0 && openQueries() == 0 && guard.enter()) {
+      try {
+        session.releaseName();
+      } finally {
+        guard.exit();
+      }
     }
     return session.isReleasing();
   }
@@ -314,8 +385,11 @@ public final class HotpairClient implements AutoCloseable {
   private void release() {
     guard.awaitIdle();
     try {
-      session.close();
+      if (session.close()) {
+        invokeDriver();
+      }
     } finally {
+      CloseHelper.quietClose(wire);
       usedDriver.remove(this);
     }
   }

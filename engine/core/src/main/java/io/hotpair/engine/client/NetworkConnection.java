@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;

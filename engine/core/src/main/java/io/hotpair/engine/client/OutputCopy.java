@@ -2,11 +2,10 @@ package io.hotpair.engine.client;
 
 import org.agrona.DirectBuffer;
 
-/** A copy of an output that waits for redelivery, with the epoch of the output before it. */
+/** A copy of an output that waits for redelivery. */
 record OutputCopy(
     long number,
     long epoch,
-    long previousEpoch,
     long sequence,
     long timestampNs,
     boolean possibleRepeat,
@@ -17,11 +16,10 @@ record OutputCopy(
    * Copies an output. If the listener has already seen the output, the copy is marked as a possible
    * repeat.
    */
-  static OutputCopy of(Output output, long previousEpoch, boolean wasSeen) {
+  static OutputCopy of(Output output, boolean wasSeen) {
     return new OutputCopy(
         output.number(),
         output.epoch(),
-        previousEpoch,
         output.sequence(),
         output.timestampNs(),
         wasSeen || output.possibleRepeat(),

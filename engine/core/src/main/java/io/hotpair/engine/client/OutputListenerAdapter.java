@@ -2,7 +2,6 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.outputs.OutputRecord;
-import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,18 +12,20 @@ final class OutputListenerAdapter implements OutputMerge.Taker, Output {
   private final OutputListener listener;
   private final Deliveries deliveries;
 
-  /** Supplies the number of the last output that existed when the subscription started. */
-  private LongSupplier existing = () -> 0;
-
+  private final OutputMerge merge;
   private OutputRecord record;
 
-  OutputListenerAdapter(OutputListener listener, Deliveries deliveries) {
+  private OutputListenerAdapter(
+      long number, long epoch, OutputListener listener, Deliveries deliveries) {
     this.listener = listener;
     this.deliveries = deliveries;
+    merge = new OutputMerge(number, epoch, this);
   }
 
-  void existing(LongSupplier value) {
-    existing = value;
+  /** Returns a merge that passes the outputs after the given position to a listener. */
+  static OutputMerge merge(
+      long number, long epoch, OutputListener listener, Deliveries deliveries) {
+    return new OutputListenerAdapter(number, epoch, listener, deliveries).merge;
   }
 
   @Override
@@ -39,7 +40,10 @@ final class OutputListenerAdapter implements OutputMerge.Taker, Output {
         deliveries.onFailure(e);
       }
     }
-    deliveries.keep(OutputCopy.of(this, output.previousEpoch(), isOffered), listener);
+    Output copy = OutputCopy.of(this, isOffered);
+    deliveries.keep(
+        new Deliveries.WaitingOutput(number(), output.previousEpoch()),
+        () -> listener.onOutput(copy));
   }
 
   /**
@@ -91,7 +95,7 @@ final class OutputListenerAdapter implements OutputMerge.Taker, Output {
 
   @Override
   public boolean possibleRepeat() {
-    return record.number() <= existing.getAsLong();
+    return record.number() <= merge.existing();
   }
 
   @Override

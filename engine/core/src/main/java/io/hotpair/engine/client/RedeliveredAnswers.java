@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.Deliveries.Kind;
+import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;
 
@@ -8,7 +9,7 @@ import org.agrona.DirectBuffer;
  * Passes answers to the application's listener. If the listener throws, queues the answers for
  * redelivery.
  */
-final class RedeliveredAnswers implements AnswerListener {
+final class RedeliveredAnswers implements SessionListener {
   private final AnswerListener listener;
   private final Deliveries deliveries;
 

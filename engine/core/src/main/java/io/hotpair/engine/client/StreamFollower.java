@@ -1,21 +1,21 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.client.ClusterFinder;
-import io.hotpair.engine.internal.client.Following;
+import io.hotpair.engine.internal.client.ClientWire;
+import io.hotpair.engine.internal.client.SilenceNotices;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.threads.UseGuard;
-import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.engine.kernel.client.ClusterFinder;
+import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.Subscriber;
+import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.transport.driver.MediaDriverLauncher;
-import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.streams.ClientTransport;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -47,65 +47,56 @@ public final class StreamFollower implements AutoCloseable {
   private final CloseOnce closer = new CloseOnce(this::release);
   private final Deliveries deliveries = new Deliveries(guard::isShut);
   private final NanoClock clock = SystemNanoClock.INSTANCE;
-  private final Silence silence = new Silence(clock.nanoTime());
-  private final ClusterFinder finder = new ClusterFinder();
-  private final ClusterId cluster = new ClusterId((other, source) -> {});
-  private final long followerId;
-  private final OutputListenerAdapter taker;
+
   private final ClientDriver usedDriver;
   private final MediaDriverLauncher driver;
-  private final ClientTransport transport;
-  private final Following following;
+  private final ClientWire wire;
+  private final Subscription subscription;
+  private final Subscriber subscriber;
   private final OutputMerge merge;
   private final PositionFile positionFile;
 
-  /** The id of the cluster to which this subscriber's position refers, or 0 if it is unknown. */
-  private long clusterId;
-
-  private boolean isFound;
-  private boolean isAmbiguous;
-  private String standstill;
-
   private StreamFollower(FollowerContext context) {
     long startedNs = context.nextStartedNs();
-    taker = new OutputListenerAdapter(context.listener, deliveries);
+
     String what = context.stream.isEmpty() ? "owner-" + context.owner : context.stream;
     positionFile =
         context.positionFile == null ? null : new PositionFile(context.positionFile, what);
     boolean isKept =
         positionFile != null && positionFile.number() > Math.max(0, context.lastNumber);
-    clusterId = isKept ? positionFile.clusterId() : context.lastClusterId;
+    long clusterId = isKept ? positionFile.clusterId() : context.lastClusterId;
     Host host = Host.ofClient(context.settings);
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     driver = usedDriver.launcher();
-    followerId = driver.newClientId();
+    Subscription.Request request =
+        new Subscription.Request(driver.newClientId(), startedNs, context.owner, context.stream);
     try {
-      transport =
-          ClientTransport.launchFollower(
-              driver.aeron(),
-              host.topology(),
-              context.settings.get(Setting.INTERFACE),
-              this::onFrame,
-              new FrameRejections(),
-              cluster);
+      wire =
+          new ClientWire(
+              ClientContext.clusterName(context.settings),
+              this::onReply,
+              (handler, cluster) ->
+                  ClientTransport.launchFollower(
+                      driver().aeron(),
+                      host.topology(),
+                      context.settings.get(Setting.INTERFACE),
+                      handler,
+                      new FrameRejections(),
+                      cluster));
     } catch (RuntimeException e) {
       CloseHelper.quietClose(positionFile);
       usedDriver.remove(this);
       throw e;
     }
-    following =
-        new Following(
-            followerId,
-            startedNs,
-            context.owner,
-            context.stream,
-            ClientContext.clusterName(context.settings),
+    merge =
+        OutputListenerAdapter.merge(
             isKept ? positionFile.number() : context.lastNumber,
             isKept ? positionFile.epoch() : context.lastEpoch,
-            taker,
-            transport);
-    merge = following.merge();
-    taker.existing(merge::existing);
+            context.listener,
+            deliveries);
+    subscription = new Subscription(request, merge, wire);
+    subscriber =
+        new Subscriber(subscription, clusterId, wire, ClusterFinder.LISTEN_NS, clock.nanoTime());
   }
 
   /**
@@ -144,9 +135,9 @@ public final class StreamFollower implements AutoCloseable {
     }
     try {
       int work = driver.invokeInARow() + receive(Math.min(limit, POLL_LIMIT));
-      onTime(clock.nanoTime());
+      subscriber.onTime(clock.nanoTime());
       if (positionFile != null) {
-        positionFile.write(number(), epoch(), clusterId);
+        positionFile.write(number(), epoch(), clusterId());
       }
       deliveries.throwFailure();
       return work;
@@ -158,49 +149,19 @@ public final class StreamFollower implements AutoCloseable {
   private int receive(int limit) {
     int count = deliveries.redeliver(limit);
     if (!deliveries.isClear()) {
-      silence.reset(); // frames wait unread because of the listener
+      subscriber.onListenerBlocked();
     }
     // A frame may hold more outputs than the limit allows, so frames are read one at a time.
     while (count < limit && deliveries.isClear()) {
-      if (following.hasUndelivered()) {
-        count += following.deliver(limit - count, clock.nanoTime());
-      } else if (transport.poll(1) == 0) {
+      if (subscription.hasUndelivered()) {
+        count += subscription.deliver(limit - count, clock.nanoTime());
+      } else if (wire.poll(1) == 0) {
         break;
-      } else if (!following.hasUndelivered()) {
+      } else if (!subscription.hasUndelivered()) {
         count++;
       }
     }
     return count;
-  }
-
-  private void onTime(long nowNs) {
-    silence.onPoll(nowNs);
-    if (!isFound && finder.isDone(nowNs) && !isAmbiguous) {
-      if (finder.isAmbiguous()) {
-        isAmbiguous = true;
-        taker.onStopped(finder.ambiguity());
-      } else {
-        onFound(finder.clusterId());
-      }
-    }
-    if (!isAmbiguous) {
-      following.onTime(nowNs);
-    }
-  }
-
-  private void onFound(long foundId) {
-    cluster.set(foundId);
-    isFound = true;
-    if (clusterId != 0 && merge.number() > 0 && Lineage.of(clusterId) != Lineage.of(foundId)) {
-      merge.onRefused(
-          "history differs from output 1 on: the position is from cluster "
-              + ClusterId.text(clusterId)
-              + ", and cluster "
-              + ClusterId.text(foundId)
-              + " is a new cluster that does not continue it. Check the settings. If that cluster is"
-              + " the right one, undo the effects of all outputs, and start without a position");
-    }
-    clusterId = foundId;
   }
 
   /**
@@ -209,7 +170,7 @@ public final class StreamFollower implements AutoCloseable {
    * the id from the stored position, or 0 if there is none.
    */
   public long clusterId() {
-    return clusterId;
+    return subscriber.clusterId();
   }
 
   /**
@@ -221,46 +182,25 @@ public final class StreamFollower implements AutoCloseable {
    * @param epoch the epoch of that output, or 0 if it is unknown.
    */
   public void goOnBehind(long number, long epoch) {
-    if (!isAmbiguous) {
+    if (!subscriber.isAmbiguous()) {
       deliveries.clear();
     }
-    following.restart(number, epoch);
+    subscription.restart(number, epoch);
   }
 
-  private void onFrame(
-      int nodeId,
-      AnswerStatus status,
-      long toId,
-      long number,
-      long sequence,
-      DirectBuffer payload,
-      int offset,
-      int length) {
-    if (toId == followerId && status == AnswerStatus.TAKES_NOTHING) {
-      standstill = payload.getStringWithoutLengthUtf8(offset, length);
-    }
-    if (toId != followerId || !Following.isAbout(status)) {
-      return;
-    }
-    standstill = null;
-    silence.reset();
-    long nowNs = clock.nanoTime();
-    if (isFound || status == AnswerStatus.OUTPUTS_REFUSED) {
-      following.onFrame(nodeId, status, number, payload, offset, length, nowNs);
-    } else {
-      finder.onOpened(transport.answeringCluster(), transport.answeringSource(), nowNs);
-    }
+  private void onReply(Reply reply) {
+    subscriber.onReply(reply, clock.nanoTime());
   }
 
   /** Returns the number of the last delivered output, or 0 if there is none. */
   public long number() {
-    OutputCopy next = deliveries.firstOutput();
+    Deliveries.WaitingOutput next = deliveries.firstOutput();
     return next == null ? merge.number() : next.number() - 1;
   }
 
   /** Returns the epoch of the last delivered output, or 0 if it is unknown. */
   public long epoch() {
-    OutputCopy next = deliveries.firstOutput();
+    Deliveries.WaitingOutput next = deliveries.firstOutput();
     return next == null ? merge.epoch() : next.previousEpoch();
   }
 
@@ -278,13 +218,13 @@ public final class StreamFollower implements AutoCloseable {
    * @return the cause and the remedy, or null if no stall is known.
    */
   public String standstill() {
-    if (standstill != null) {
-      return standstill;
+    if (subscriber.stall() != null) {
+      return subscriber.stall();
     }
     if (!isConnected()) {
       return driver.unheard();
     }
-    return silence.isLong() && !isStopped() ? Silence.NO_NODE : null;
+    return subscriber.isSilent() && !isStopped() ? SilenceNotices.NO_NODE : null;
   }
 
   MediaDriverLauncher driver() {
@@ -296,7 +236,8 @@ public final class StreamFollower implements AutoCloseable {
    * OutputListener#onStopped} has been called, and after {@link #close}.
    */
   public boolean isStopped() {
-    boolean hasEnded = (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;
+    boolean hasEnded =
+        (subscriber.isAmbiguous() || merge.isStopped()) && deliveries.firstOutput() == null;
     return hasEnded || guard.isShut();
   }
 
@@ -315,7 +256,7 @@ public final class StreamFollower implements AutoCloseable {
 
   private void release() {
     guard.awaitIdle();
-    CloseHelper.quietCloseAll(transport, positionFile);
+    CloseHelper.quietCloseAll(wire, positionFile);
     usedDriver.remove(this);
   }
 }

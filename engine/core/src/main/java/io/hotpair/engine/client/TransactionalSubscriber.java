@@ -247,7 +247,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
   private final class Listener implements OutputListener {
     @Override
     public void onOutput(Output output) {
-      received.add(OutputCopy.of(output, 0, false));
+      received.add(OutputCopy.of(output, false));
       receivedBytes += output.length();
     }
 

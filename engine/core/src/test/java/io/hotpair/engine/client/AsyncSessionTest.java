@@ -14,6 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.ClientStatus.State;
 import io.hotpair.engine.client.NotAppliedException.Reason;
 import io.hotpair.engine.client.Request.Kind;
+import io.hotpair.engine.internal.client.SilenceNotices;
+import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
 import java.sql.SQLException;
@@ -181,7 +183,7 @@ class AsyncSessionTest {
     pass(10); // a slow start is not the cluster's fault
     assertNull(session.problem(nowNs));
     connection.silenceNs = Silence.LONG_NS;
-    assertEquals(Silence.NO_PRIMARY, session.problem(nowNs));
+    assertEquals(SilenceNotices.NO_PRIMARY, session.problem(nowNs));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.outputs.OutputRecords;
 import java.util.ArrayList;
@@ -23,9 +24,8 @@ class RedeliveryTest {
   private boolean isThrowing;
   private final Deliveries deliveries = new Deliveries(() -> isClosed);
   private final Listener listener = new Listener();
-  private final AnswerListener answers = new RedeliveredAnswers(listener, deliveries);
-  private final OutputMerge merge =
-      new OutputMerge(0, 0, new OutputListenerAdapter(listener, deliveries));
+  private final SessionListener answers = new RedeliveredAnswers(listener, deliveries);
+  private final OutputMerge merge = OutputListenerAdapter.merge(0, 0, listener, deliveries);
 
   private void assertPollThrows() {
     assertSame(failure, assertThrows(AssertionError.class, deliveries::throwFailure));

@@ -371,8 +371,8 @@ final class Checks {
     }
     OutputStreams outputs =
         sim.processOf(view.members().get(0)).pipeline().replicated().outputStreams();
-    for (SimClient client : sim.clients()) {
-      SimSubscriber subscriber = client.subscriber();
+    for (ClientProcess client : sim.clients()) {
+      OutputConsumer subscriber = client.subscriber();
       if (!client.isIdle() || subscriber.number() != outputs.lastNumber(subscriber.streamId())) {
         return false;
       }
@@ -418,7 +418,7 @@ final class Checks {
       text.append(" uncommitted").append(tail(node));
       text.append(" timers ").append(node.pipeline().replicated().timers().size());
     }
-    for (SimClient client : sim.clients()) {
+    for (ClientProcess client : sim.clients()) {
       text.append("; ").append(client);
     }
     return text.toString();

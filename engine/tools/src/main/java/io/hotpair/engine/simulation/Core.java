@@ -12,7 +12,7 @@ import java.util.List;
  *     can take over (W3).
  */
 record Core(
-    SimWatchdog watchdog, SimNode node, Member member, SimClient client, boolean isTakeover) {
+    SimWatchdog watchdog, SimNode node, Member member, ClientProcess client, boolean isTakeover) {
   /**
    * Picks a random core: a healthy watchdog, member and client that together can make progress.
    * Returns null if the cluster has no core now.
@@ -28,7 +28,7 @@ record Core(
       return null;
     }
     Member member = random.oneOf(running);
-    SimClient client = random.oneOf(sim.clients());
+    ClientProcess client = random.oneOf(sim.clients());
     List<SimWatchdog> standbys =
         sim.watchdogs().stream()
             .filter(each -> prefersTakeover && each != active && canTakeOver(sim, each))

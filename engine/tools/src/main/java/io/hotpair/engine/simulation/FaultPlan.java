@@ -362,7 +362,7 @@ final class FaultPlan {
     sim.watchdogs().forEach(SimWatchdog::heal);
     mistakes.heal();
     sim.processes().forEach(SimNode::heal);
-    for (SimClient client : sim.clients()) {
+    for (ClientProcess client : sim.clients()) {
       client.heal();
     }
     sim.event(NAME, "repairs all faults");

@@ -72,7 +72,7 @@ final class LongLife {
   }
 
   private void replaceSession() {
-    SimClient client = random.oneOf(sim.clients());
+    ClientProcess client = random.oneOf(sim.clients());
     if (random.happens(0.5)) {
       client.close();
     } else {

@@ -2,7 +2,6 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.sbe.QueryDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,7 @@ final class SimRun {
   private final List<SimNode> processes = new ArrayList<>();
   private final List<SimWatchdog> watchdogs = new ArrayList<>();
   private final SimSource source;
-  private final SimClient[] clients;
+  private final ClientProcess[] clients;
   private final FaultPlan faults;
   private final SimLiveness liveness;
   private final SimRandom others;
@@ -109,11 +108,12 @@ final class SimRun {
     // Links, queries and names expect one history, which a recovery run does not have.
     boolean isLossless = kind != RunKind.RECOVERY;
     source = isLossless && seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
-    clients = new SimClient[parameters.clients()];
+    clients = new ClientProcess[parameters.clients()];
     boolean isAsking = isLossless && seed % ONE_WITH_QUERIES == 1;
     for (int i = 0; i < clients.length; i++) {
       boolean isNamed = isLossless && i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
-      clients[i] = new SimClient(this, i + 1, nodeCount + 1 + i, isAsking, isNamed, random.split());
+      clients[i] =
+          new ClientProcess(this, i + 1, nodeCount + 1 + i, isAsking, isNamed, random.split());
     }
     faults = new FaultPlan(this, random.split());
     liveness = new SimLiveness(this, random.split());
@@ -179,10 +179,15 @@ final class SimRun {
     }
   }
 
-  /** Sends a client's frame to every node process. Observers receive queries only. */
-  void sendIngress(SimInterface from, Frame frame) {
-    int exceptId = frame.is(QueryDecoder.TEMPLATE_ID) ? NOBODY : parameters.nodes();
-    sendToNodes(from, exceptId, frame, nowNs);
+  /** Sends a client's frame either to every node process or to the observer. */
+  void sendIngress(SimInterface from, Frame frame, boolean isToObserver) {
+    for (SimNode process : processes) {
+      if (process.isObserver() == isToObserver
+          && !process.isEnded()
+          && builds.canReach(from, process.endpoint())) {
+        network.send(from, process.endpoint(), frame, nowNs);
+      }
+    }
   }
 
   void sendToWatchdogs(SimInterface from, Frame frame, long atNs) {
@@ -260,7 +265,7 @@ final class SimRun {
     for (int i = 0; i < processes.size(); i++) {
       next = Math.min(next, processes.get(i).nextNs());
     }
-    for (SimClient client : clients) {
+    for (ClientProcess client : clients) {
       next = Math.min(next, client.nextNs());
     }
     return next;
@@ -301,7 +306,7 @@ final class SimRun {
         node.step();
       }
     }
-    for (SimClient client : clients) {
+    for (ClientProcess client : clients) {
       if (client.nextNs() <= nowNs) {
         client.step();
       }
@@ -333,7 +338,7 @@ final class SimRun {
     history.truncate(sequence);
 
     lastReceivedAnswer = 0;
-    for (SimClient client : clients) {
+    for (ClientProcess client : clients) {
       client.crash(0);
       client.subscriber().rewind();
     }
@@ -358,7 +363,7 @@ final class SimRun {
   }
 
   /** Returns the client that owns a response channel. */
-  SimClient client(String channel) {
+  ClientProcess client(String channel) {
     return clients[Integer.parseInt(channel.substring(0, channel.indexOf(':'))) - 1];
   }
 
@@ -464,7 +469,7 @@ final class SimRun {
     return source;
   }
 
-  SimClient[] clients() {
+  ClientProcess[] clients() {
     return clients;
   }
 

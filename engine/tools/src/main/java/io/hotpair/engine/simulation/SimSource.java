@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * An upstream component whose output stream feeds the simulated cluster. Its outputs arrive late,
  * and at a different pace on each node. The transport of outputs is not simulated here, because
- * {@link SimSubscriber} covers it.
+ * {@link OutputConsumer} covers it.
  */
 final class SimSource {
   /** The name of the link, as the service sees it. */

@@ -140,7 +140,7 @@ final class SimStreams implements NodeStreams {
   /** The stream to one client, which takes a moment to connect. */
   private final class Answers implements AnswerSender {
     private final String channel;
-    private final SimClient client;
+    private final ClientProcess client;
     private final long connectedNs = sim.nowNs() + CONNECT_NS;
     private final AnswerWriter writer =
         new AnswerWriter(node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send));
@@ -169,7 +169,7 @@ final class SimStreams implements NodeStreams {
         payload.getBytes(offset, bytes);
         sim.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);
       }
-      if (!client.channel().equals(channel)
+      if (!client.isListening(channel)
           || node.localNs() < connectedNs
           || sim.network().isLosing(node.endpoint(), client.endpoint())) {
         return SendResult.NOT_CONNECTED;

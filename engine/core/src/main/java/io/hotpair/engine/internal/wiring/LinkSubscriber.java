@@ -2,20 +2,20 @@ package io.hotpair.engine.internal.wiring;
 
 import io.aeron.Aeron;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.client.ClusterFinder;
-import io.hotpair.engine.internal.client.Following;
+import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.kernel.client.ClusterFinder;
+import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.node.links.LinkStream;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.streams.ClientTransport;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 
 /**
  * Subscribes to another component's stream over the network, through the node's own media driver.
@@ -26,10 +26,9 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
 
   private final ReplicaPlan.Link source;
   private final long followerId;
-  private final ClusterFinder finder = new ClusterFinder();
-  private final ClusterId cluster = new ClusterId((other, address) -> {});
-  private final ClientTransport transport;
-  private Following following;
+  private final ClusterFinder finder = new ClusterFinder(ClusterFinder.LISTEN_NS);
+  private final ClientWire wire;
+  private Subscription subscription;
   private long timeNs;
   private long foundId;
 
@@ -48,38 +47,41 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     followerId =
         LinkHolds.newFollowerId(
             LinkHolds.nameOf(source.stream(), taker), ThreadLocalRandom.current().nextLong());
-    transport =
-        ClientTransport.launchFollower(
-            aeron,
-            Host.of(source.settings()).topology(),
-            source.settings().get(Setting.INTERFACE),
-            this::onFrame,
-            new FrameRejections(),
-            cluster);
+    wire =
+        new ClientWire(
+            source.settings().get(Setting.CLUSTER),
+            this::onReply,
+            (handler, cluster) ->
+                ClientTransport.launchFollower(
+                    aeron,
+                    Host.of(source.settings()).topology(),
+                    source.settings().get(Setting.INTERFACE),
+                    handler,
+                    new FrameRejections(),
+                    cluster));
   }
 
   @Override
   public void follow(long number, long epoch, OutputMerge.Taker next) {
-    if (following == null) {
-      String pair = source.settings().get(Setting.CLUSTER);
-      following =
-          new Following(followerId, 0, 0, source.stream(), pair, number, epoch, next, transport);
+    if (subscription == null) {
+      Subscription.Request request = new Subscription.Request(followerId, 0, 0, source.stream());
+      subscription = new Subscription(request, new OutputMerge(number, epoch, next), wire);
     } else {
-      following.restart(number, epoch);
+      subscription.restart(number, epoch);
     }
   }
 
   @Override
   public boolean poll(long nowNs) {
     timeNs = nowNs;
-    boolean isAny = following.hasUndelivered() || transport.poll(1) > 0;
-    following.deliver(1, nowNs);
+    boolean isAny = subscription.hasUndelivered() || wire.poll(1) > 0;
+    subscription.deliver(1, nowNs);
     if (foundId == 0 && finder.isDone(nowNs)) {
       onFound();
     } else if (foundId != 0 && !isAny && nowNs - heardNs > SILENT_NS) {
       onSilence();
     }
-    following.onTime(nowNs);
+    subscription.onTime(nowNs);
     return isAny;
   }
 
@@ -90,11 +92,11 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
 
   private void onFound() {
     if (finder.isAmbiguous()) {
-      following.merge().onRefused(finder.ambiguity());
+      subscription.merge().onRefused(finder.ambiguity());
     } else {
       foundId = finder.clusterId();
       heardNs = timeNs;
-      cluster.set(foundId);
+      wire.bind(foundId);
     }
   }
 
@@ -106,9 +108,9 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
   private void onSilence() {
     heardNs = timeNs;
     if (otherId == 0) {
-      cluster.forget();
+      wire.unbind();
     } else {
-      following
+      subscription
           .merge()
           .onRefused(
               "cluster "
@@ -120,28 +122,18 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
     }
   }
 
-  private void onFrame(
-      int nodeId,
-      AnswerStatus status,
-      long toId,
-      long number,
-      long sequence,
-      DirectBuffer payload,
-      int offset,
-      int length) {
-    if (toId != followerId || !Following.isAbout(status)) {
+  private void onReply(Reply reply) {
+    if (!reply.isForSubscriber(followerId)) {
       return;
     }
-    long fromId = transport.answeringCluster();
-    if (foundId == 0 && status != AnswerStatus.OUTPUTS_REFUSED) {
-      finder.onOpened(fromId, transport.answeringSource(), timeNs);
+    long fromId = wire.answeringCluster();
+    if (foundId == 0 && reply.kind() != Reply.Kind.OUTPUTS_REFUSED) {
+      finder.onOpened(fromId, wire.answeringSource(), timeNs);
     } else if (foundId == 0 || fromId == foundId) {
       heardNs = timeNs;
       otherId = 0;
-      if (cluster.get() != foundId) {
-        cluster.set(foundId);
-      }
-      following.onFrame(nodeId, status, number, payload, offset, length, timeNs);
+      wire.bind(foundId);
+      subscription.onReply(reply, timeNs);
     } else if (otherId == 0) {
       heardNs = timeNs;
       otherId = fromId;
@@ -150,6 +142,6 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
 
   @Override
   public void close() {
-    transport.close();
+    wire.close();
   }
 }

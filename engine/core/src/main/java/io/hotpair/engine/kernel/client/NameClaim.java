@@ -8,10 +8,9 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameAction;
 
 /**
- * The client's state machine for opening and releasing a session name. Remote clients, in-process
- * clients and the simulator all use this class. It has no network and no clock: the caller keeps
- * sending the result of {@link #request}, and passes each reply to {@link #onReply}. Not
- * thread-safe.
+ * The client's state machine for opening and releasing a session name. Remote and in-process
+ * clients both use this class. It has no network and no clock: the caller keeps sending the result
+ * of {@link #request}, and passes each reply to {@link #onReply}. Not thread-safe.
  *
  * <p>A name gets a new generation number each time it is opened, and an open request must state the
  * current generation. A new process learns that number from the refusal of its first request, and

@@ -1,13 +1,9 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
-import io.hotpair.engine.kernel.client.NameClaim;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSessionListener;
-import io.hotpair.engine.session.SessionName;
-import io.hotpair.transport.message.IngressPublisher;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
@@ -15,40 +11,28 @@ import org.agrona.DirectBuffer;
  * polling thread.
  */
 final class NameExchange {
-  /**
-   * The maximum interval between resends of a request. It is longer than a typical failover,
-   * because every resent request adds a journal record.
-   */
-  private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final NameClaim claim;
   private final long sessionId;
-  private final IngressPublisher ingress;
-  private final Runnable requestConfig;
+  private final SessionPort port;
 
-  /** The actual resend interval, which is short enough for the requests to act as keep-alives. */
+  /** The resend interval, which is short enough for the requests to act as keep-alives. */
   private final long intervalNs;
 
   private boolean areNamesSupported;
   private boolean isDue = true;
   private long sentNs;
 
-  /**
-   * {@code requestConfig} makes the nodes resend the cluster configuration, which arrives in {@link
-   * #onConfig}.
-   */
   NameExchange(
-      SessionName name,
+      SessionOptions options,
       long sessionId,
       SessionConfig config,
-      IngressPublisher ingress,
-      Runnable requestConfig,
+      SessionPort port,
       NamedSessionListener listener) {
-    claim = new NameClaim(name, sessionId, config.window(), listener);
+    claim = new NameClaim(options.name(), sessionId, config.window(), listener);
     this.sessionId = sessionId;
-    this.ingress = ingress;
-    this.requestConfig = requestConfig;
-    intervalNs = Math.min(REPEAT_NS, config.keepAliveIntervalNs());
+    this.port = port;
+    intervalNs = config.keepAliveIntervalNs(options.timings().nameNs());
     onConfig(config);
   }
 
@@ -64,9 +48,9 @@ final class NameExchange {
     sentNs = nowNs;
     NameRequest request = claim.request();
     if (!areNamesSupported) {
-      requestConfig.run();
+      port.openSession(sessionId); // the nodes respond with their current configuration
     } else if (request != null) {
-      ingress.sessionName(sessionId, request.encode());
+      port.name(sessionId, request);
     }
   }
 

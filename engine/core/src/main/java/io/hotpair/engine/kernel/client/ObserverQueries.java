@@ -1,7 +1,5 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
-import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.message.IngressPublisher;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
@@ -14,7 +12,7 @@ final class ObserverQueries {
   private static final long TRIAL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final int observerId;
-  private final IngressPublisher publisher;
+  private final SessionPort port;
   private final long timeoutNs;
   private boolean isAnswering;
   private boolean isTried;
@@ -24,9 +22,9 @@ final class ObserverQueries {
    * Creates a router for one observer. {@code timeoutNs} is the time after which the client resends
    * an unanswered query.
    */
-  ObserverQueries(int observerId, IngressPublisher publisher, long timeoutNs) {
+  ObserverQueries(int observerId, SessionPort port, long timeoutNs) {
     this.observerId = observerId;
-    this.publisher = publisher;
+    this.port = port;
     this.timeoutNs = timeoutNs;
   }
 
@@ -53,8 +51,7 @@ final class ObserverQueries {
       isTried = true;
       triedNs = nowNs;
     }
-    boolean isSent =
-        publisher.query(sessionId, number, atLeast, true, buffer, length) == SendResult.SENT;
+    boolean isSent = port.queryObserver(sessionId, number, atLeast, buffer, length);
     isAnswering &= isSent;
     return isAnswering;
   }

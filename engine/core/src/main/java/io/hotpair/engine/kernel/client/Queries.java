@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.state.AnswerBuffers;
 import org.agrona.DirectBuffer;
@@ -53,6 +53,7 @@ final class Queries {
     }
     last++;
     open++;
+    assert open <= WINDOW : open;
     query.number = last;
     query.length = length;
     query.sentNs = nowNs;
@@ -76,6 +77,7 @@ final class Queries {
     query.number = 0;
     query.buffer = buffers.exchange(query.buffer, 0);
     open--;
+    assert open >= 0 : open;
     return true;
   }
 

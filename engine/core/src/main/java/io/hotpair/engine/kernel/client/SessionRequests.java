@@ -1,41 +1,33 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.kernel.client.AnswerAckPolicy;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
-import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.message.IngressHandler;
-import io.hotpair.transport.message.IngressPublisher;
-import io.hotpair.transport.streams.ClientTransport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * The operations and queries of one {@link ClientSession}. This class sends them, resends them and
  * handles their responses. Not thread-safe.
  */
-final class SessionRequests {
-  private record Sender(IngressPublisher ingress, long sessionId) implements Outbox.Sender {
+public final class SessionRequests {
+  private record Sender(SessionPort port, long sessionId) implements Outbox.Sender {
     @Override
     public boolean send(long clientSequence, DirectBuffer buffer, int offset, int length) {
-      return ingress.offer(sessionId, clientSequence, buffer, offset, length) == SendResult.SENT;
+      return port.offer(sessionId, clientSequence, buffer, offset, length);
     }
 
     @Override
     public long position() {
-      return ingress.position();
+      return port.position();
     }
   }
 
-  private final NanoClock clock = SystemNanoClock.INSTANCE;
-  private final ClientContext context;
-  private final ClientTransport transport;
-  private final AnswerListener listener;
+  private final SessionOptions options;
+  private final SessionPort port;
+  private final NanoClock clock;
+  private final SessionListener listener;
   private final long sendAgainAfterNs;
-  private final boolean isOneAnswerEnough;
   private final Queries queries;
   private Outbox outbox;
   private ObserverQueries observer;
@@ -51,12 +43,13 @@ final class SessionRequests {
   /** The sequence number of the latest state from which a query was answered. */
   private long answeredFrom;
 
-  SessionRequests(ClientContext context, ClientTransport transport, AnswerListener listener) {
-    this.context = context;
-    this.transport = transport;
+  SessionRequests(
+      SessionOptions options, SessionPort port, NanoClock clock, SessionListener listener) {
+    this.options = options;
+    this.port = port;
+    this.clock = clock;
     this.listener = listener;
-    sendAgainAfterNs = context.sendAgainAfterNs;
-    isOneAnswerEnough = context.settings.getLong(Setting.SECOND_ANSWER_US) > 0;
+    sendAgainAfterNs = options.timings().resendNs();
     queries = new Queries(sendAgainAfterNs, this::ask);
     outbox = newOutbox(1);
   }
@@ -65,9 +58,12 @@ final class SessionRequests {
   void start(long sessionId, SessionConfig config) {
     this.sessionId = sessionId;
     maxOperationLength = config.maxOperationLength();
+    port.prepare(maxOperationLength, options.observerId());
     outbox = newOutbox(config.window());
-    answered = new AnswerAckPolicy(isOneAnswerEnough ? config.secondAnswerNs() : 0);
-    observer = context.observer(transport, maxOperationLength);
+    answered = new AnswerAckPolicy(options.isOneAnswerEnough() ? config.secondAnswerNs() : 0);
+    if (options.observerId() != SessionOptions.NO_OBSERVER) {
+      observer = new ObserverQueries(options.observerId(), port, sendAgainAfterNs);
+    }
   }
 
   /** Continues the numbering of the earlier sessions that had the same name. */
@@ -84,8 +80,8 @@ final class SessionRequests {
   }
 
   private Outbox newOutbox(int window) {
-    Sender sender = new Sender(transport.ingress(), sessionId);
-    return new Outbox(window, transport.ingress().reach(), sendAgainAfterNs, sender, listener);
+    return new Outbox(
+        window, port.reach(), sendAgainAfterNs, new Sender(port, sessionId), listener);
   }
 
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
@@ -107,26 +103,23 @@ final class SessionRequests {
           "the query has " + length + " bytes, but the maximum is " + most);
     }
     long number = queries.ask(buffer, offset, length, isSequenced, clock.nanoTime());
-    return number == 0 ? HotpairClient.BACK_PRESSURED : number;
+    return number == 0 ? ClientSession.BACK_PRESSURED : number;
   }
 
   private void ask(
       long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length) {
-    boolean isLeftToObserver =
-        observer != null
-            && !isSequenced
-            && observer.ask(sessionId, number, seen, isAgain, buffer, length, clock.nanoTime());
-    if (!isLeftToObserver) {
-      long atLeast = isSequenced ? IngressHandler.SEQUENCED : seen;
-      transport.ingress().query(sessionId, number, atLeast, isAgain, buffer, length);
+    if (isSequenced) {
+      port.queryLinearizable(sessionId, number, isAgain, buffer, length);
+    } else if (observer == null
+        || !observer.ask(sessionId, number, seen, isAgain, buffer, length, clock.nanoTime())) {
+      port.query(sessionId, number, seen, isAgain, buffer, length);
     }
   }
 
   /** Acknowledges the answers received so far, so that a second node need not send them. */
   void acknowledge(boolean isOffering, long nowNs) {
     long upTo = outbox.answered();
-    if (answered.isDue(upTo, isOffering, nowNs)
-        && transport.ingress().answered(sessionId, upTo, firstNodeId) == SendResult.SENT) {
+    if (answered.isDue(upTo, isOffering, nowNs) && port.acknowledge(sessionId, upTo, firstNodeId)) {
       answered.onAcknowledged(upTo, nowNs);
     }
   }
@@ -140,50 +133,33 @@ final class SessionRequests {
   }
 
   /** Handles the response to an operation, and returns whether it is the first response to it. */
-  boolean onAnswer(
-      int nodeId,
-      boolean isRefused,
-      long clientSequence,
-      long sequence,
-      DirectBuffer payload,
-      int offset,
-      int length,
-      long nowNs) {
-    seen = Math.max(seen, sequence);
-    boolean isFirst =
-        outbox.onAnswer(
-            nodeId, clientSequence, sequence, payload, offset, length, isRefused, nowNs);
+  boolean onAnswer(Reply reply, long nowNs) {
+    onSeen(reply.sequence);
+    boolean isFirst = outbox.onAnswer(reply, nowNs);
     if (isFirst) {
-      firstNodeId = nodeId;
+      firstNodeId = reply.nodeId;
     } else {
       secondAnswers++;
     }
     return isFirst;
   }
 
-  void onQueryAnswer(
-      int nodeId,
-      long number,
-      long sequence,
-      DirectBuffer payload,
-      int offset,
-      int length,
-      long nowNs) {
+  void onQueryAnswer(Reply reply, long nowNs) {
     if (observer != null) {
-      observer.onAnswer(nodeId, nowNs);
+      observer.onAnswer(reply.nodeId, nowNs);
     }
     // Two nodes answer a resent query, and one may answer from an older state than the other did.
-    if (sequence >= answeredFrom && queries.onAnswer(number)) {
-      answeredFrom = sequence;
-      seen = Math.max(seen, sequence);
-      listener.onQueryAnswer(number, sequence, nodeId, payload, offset, length);
+    if (reply.sequence >= answeredFrom && queries.onAnswer(reply.number)) {
+      answeredFrom = reply.sequence;
+      onSeen(reply.sequence);
+      listener.onQueryAnswer(
+          reply.number, reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length);
     }
   }
 
-  void onQueryRefused(long number, DirectBuffer payload, int offset, int length) {
-    if (queries.onAnswer(number)) {
-      String reason = payload.getStringWithoutLengthUtf8(offset, length);
-      listener.onQueryRefused(number, reason);
+  void onQueryRefused(Reply reply) {
+    if (queries.onAnswer(reply.number)) {
+      listener.onQueryRefused(reply.number, reply.text());
     }
   }
 
@@ -191,19 +167,19 @@ final class SessionRequests {
     return !outbox.isEmpty();
   }
 
-  long operationsInFlight() {
+  public long operationsInFlight() {
     return outbox.size();
   }
 
-  int queriesInFlight() {
+  public int queriesInFlight() {
     return queries.open();
   }
 
-  long secondAnswers() {
+  public long secondAnswers() {
     return secondAnswers;
   }
 
-  long sentAgain() {
+  public long sentAgain() {
     return outbox.sentAgain();
   }
 }

@@ -1,6 +1,6 @@
-package io.hotpair.engine.internal.client;
+package io.hotpair.engine.kernel.client;
 
-import io.hotpair.transport.frame.ClusterId;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +16,15 @@ public final class ClusterFinder {
    * How long to wait for other clusters after the first response. A running cluster responds within
    * a few milliseconds, and the request is repeated during the wait.
    */
-  static final long LISTEN_NS = TimeUnit.MILLISECONDS.toNanos(50);
+  public static final long LISTEN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Map<Long, String> found = new TreeMap<>();
+  private final long listenNs;
   private long answeredAtNs;
+
+  public ClusterFinder(long listenNs) {
+    this.listenNs = listenNs;
+  }
 
   /** Records a response from a cluster. */
   public void onOpened(long clusterId, String source, long nowNs) {
@@ -31,7 +36,7 @@ public final class ClusterFinder {
 
   /** Returns whether every running cluster has had time to respond. */
   public boolean isDone(long nowNs) {
-    return !found.isEmpty() && nowNs - answeredAtNs >= LISTEN_NS;
+    return !found.isEmpty() && nowNs - answeredAtNs >= listenNs;
   }
 
   /** Returns whether more than one cluster has responded. */
@@ -41,6 +46,7 @@ public final class ClusterFinder {
 
   /** Returns the cluster's id. Call this only if exactly one cluster has responded. */
   public long clusterId() {
+    assert found.size() == 1 : found;
     return found.keySet().iterator().next();
   }
 
@@ -49,7 +55,10 @@ public final class ClusterFinder {
     return found.size()
         + " clusters respond at this address, so the client uses none of them: "
         + found.entrySet().stream()
-            .map(pair -> "cluster " + ClusterId.text(pair.getKey()) + " at " + pair.getValue())
+            .map(
+                pair ->
+                    String.format(
+                        Locale.ROOT, "cluster %016x at %s", pair.getKey(), pair.getValue()))
             .collect(Collectors.joining(", "))
         + ". Give each cluster its own name, multicast group or ports, and configure this client"
         + " for the right one";

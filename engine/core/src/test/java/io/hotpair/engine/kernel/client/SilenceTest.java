@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,17 +14,21 @@ class SilenceTest {
     for (long ms = 100; ms <= 5_000; ms += 100) {
       assertFalse(silence.isLong());
       silence.onPoll(TimeUnit.MILLISECONDS.toNanos(ms));
-      assertTrue(silence.isProbeDue() == (ms >= 1_000));
+      assertTrue(isProbeDue() == (ms >= 1_000));
     }
     assertTrue(silence.isLong());
     silence.reset();
-    assertFalse(silence.isProbeDue());
+    assertFalse(isProbeDue());
   }
 
   @Test
   void shouldNotBlameTheClusterForAPauseOfTheClient() {
     silence.onPoll(TimeUnit.MINUTES.toNanos(1));
     assertFalse(silence.isLong());
-    assertTrue(silence.isProbeDue());
+    assertTrue(isProbeDue());
+  }
+
+  private boolean isProbeDue() {
+    return silence.ns() >= ClientTimings.withResendAfter(1).probeAfterNs();
   }
 }

@@ -1,6 +1,5 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
-import io.hotpair.engine.kernel.client.RetransmitPolicy;
 import io.hotpair.engine.kernel.state.AnswerBuffers;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,7 +22,7 @@ final class Outbox {
   private final RetransmitPolicy policy;
   private final long reach;
   private final Sender sender;
-  private final AnswerListener listener;
+  private final SessionListener listener;
   private final AnswerBuffers buffers = new AnswerBuffers();
   private long sentAgain;
 
@@ -49,7 +48,7 @@ final class Outbox {
   }
 
   /** {@code reach} limits how many bytes may be sent after the oldest unanswered operation. */
-  Outbox(int window, long reach, long sendAgainAfterNs, Sender sender, AnswerListener listener) {
+  Outbox(int window, long reach, long sendAgainAfterNs, Sender sender, SessionListener listener) {
     entries = new Entry[window];
     policy = new RetransmitPolicy(sendAgainAfterNs);
     this.reach = reach;
@@ -76,6 +75,7 @@ final class Outbox {
    * unanswered, and are resent without a payload. The nodes respond with the cached answers.
    */
   void continueAfter(long first, long lastApplied, long nowNs) {
+    assert next == 1 : "operations were offered before the name was open";
     oldest = first;
     next = lastApplied + 1;
     for (long at = oldest; at < next; at++) {
@@ -86,14 +86,14 @@ final class Outbox {
 
   /**
    * Sends the next operation, and returns its client sequence or {@link
-   * HotpairClient#BACK_PRESSURED}.
+   * ClientSession#BACK_PRESSURED}.
    */
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
     long position = sender.position();
     long ahead = isEmpty() ? 0 : position - entry(oldest).position;
     boolean hasRoom = size() < entries.length && ahead <= reach && !policy.isUnderWay(oldest);
     if (!hasRoom || !sender.send(next, buffer, offset, length)) {
-      return HotpairClient.BACK_PRESSURED;
+      return ClientSession.BACK_PRESSURED;
     }
     if (isEmpty()) {
       policy.onProgress(nowNs);
@@ -112,6 +112,7 @@ final class Outbox {
     policy.onTime(oldest, next, nowNs);
     long from = policy.from(oldest);
     long end = Math.min(policy.end(), from + SEND_AGAIN_LIMIT);
+    assert end <= next : "a resend of an operation that was never offered";
     for (long at = from; at < end; at++) {
       Entry entry = entry(at);
       if (!entry.isAnswered) {
@@ -125,37 +126,30 @@ final class Outbox {
   }
 
   /**
-   * Handles an answer. If {@code isRefused} is true, the payload is the UTF-8 reason why the answer
-   * is unavailable. An answer that arrives out of order is kept until the earlier answers have
-   * arrived.
+   * Handles an answer, or the report that an answer is unavailable. An answer that arrives out of
+   * order is kept until the earlier answers have arrived.
    *
    * @return false if the operation was already answered.
    */
-  boolean onAnswer(
-      int nodeId,
-      long clientSequence,
-      long sequence,
-      DirectBuffer payload,
-      int offset,
-      int length,
-      boolean isRefused,
-      long nowNs) {
+  boolean onAnswer(Reply reply, long nowNs) {
+    long clientSequence = reply.number;
+    boolean isRefused = reply.kind == Reply.Kind.NO_ANSWER;
     if (clientSequence < oldest || clientSequence >= next || entry(clientSequence).isAnswered) {
       return false;
     }
     if (clientSequence != oldest) {
       Entry early = entry(clientSequence);
-      early.answer = buffers.exchange(early.answer, length);
-      early.answer.putBytes(0, payload, offset, length);
-      early.answerLength = length;
-      early.sequence = sequence;
-      early.nodeId = nodeId;
+      early.answer = buffers.exchange(early.answer, reply.length);
+      early.answer.putBytes(0, reply.buffer, reply.offset, reply.length);
+      early.answerLength = reply.length;
+      early.sequence = reply.sequence;
+      early.nodeId = reply.nodeId;
       early.isRefused = isRefused;
       early.isAnswered = true;
       return true;
     }
     policy.onProgress(nowNs);
-    deliver(sequence, nodeId, payload, offset, length, isRefused);
+    deliver(reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length, isRefused);
     while (!isEmpty() && entry(oldest).isAnswered) {
       Entry kept = entry(oldest);
       deliver(kept.sequence, kept.nodeId, kept.answer, 0, kept.answerLength, kept.isRefused);
@@ -170,6 +164,7 @@ final class Outbox {
    */
   private void deliver(
       long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {
+    assert oldest < next : "an answer without an operation";
     long clientSequence = oldest++;
     Entry done = entry(clientSequence);
     done.operation = buffers.exchange(done.operation, 0);

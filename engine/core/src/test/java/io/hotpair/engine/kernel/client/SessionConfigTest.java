@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -21,7 +21,8 @@ class SessionConfigTest {
   @ParameterizedTest
   @CsvSource({"30000, 500000000", "100, 25000000"})
   void shouldSendKeepAlivesOftenEnoughForTheSessionTimeout(int timeoutMs, long intervalNs) {
-    assertEquals(intervalNs, read(timeoutMs, 16).keepAliveIntervalNs());
+    long longestNs = ClientTimings.withResendAfter(1).keepAliveNs();
+    assertEquals(intervalNs, read(timeoutMs, 16).keepAliveIntervalNs(longestNs));
     assertEquals(
         new SessionConfig(16, 600, timeoutMs * 1_000_000L, 2_000_000, 0), read(timeoutMs, 16));
   }

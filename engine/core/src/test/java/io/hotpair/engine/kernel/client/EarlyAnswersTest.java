@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,18 +11,22 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Tests an outbox with a window of four, whose answers arrive out of order. */
-class EarlyAnswersTest implements Outbox.Sender, AnswerListener {
+class EarlyAnswersTest implements Outbox.Sender, SessionListener {
   private final Outbox outbox = new Outbox(4, Long.MAX_VALUE, Long.MAX_VALUE, this, this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
   private final List<String> answers = new ArrayList<>();
 
   private boolean offer() {
-    return outbox.offer(bytes, 0, Long.BYTES, 0) != HotpairClient.BACK_PRESSURED;
+    return outbox.offer(bytes, 0, Long.BYTES, 0) != ClientSession.BACK_PRESSURED;
   }
 
   private boolean answer(long clientSequence, long answer) {
     bytes.putLong(0, answer);
-    return outbox.onAnswer(1, clientSequence, 100 + clientSequence, bytes, 0, Long.BYTES, false, 0);
+    return outbox.onAnswer(
+        new Reply()
+            .header(Reply.Kind.ANSWER, 1, 1, clientSequence, 100 + clientSequence)
+            .payload(bytes, 0, Long.BYTES),
+        0);
   }
 
   @Override
@@ -42,7 +46,7 @@ class EarlyAnswersTest implements Outbox.Sender, AnswerListener {
   }
 
   @Override
-  public void onSessionLost(String reason) {
+  public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
     throw new IllegalStateException(reason);
   }
 

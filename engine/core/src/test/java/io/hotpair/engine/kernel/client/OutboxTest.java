@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Tests the outbox against a fake primary. Like {@code IngressFeed}, the fake accepts operations
  * only in order, and answers after a delay. One turn is 100 microseconds.
  */
-class OutboxTest implements Outbox.Sender, AnswerListener {
+class OutboxTest implements Outbox.Sender, SessionListener {
   private static final long TURN_NS = 100_000;
   private static final long SEND_AGAIN_NS = 200_000_000;
   private static final int SILENCE_TURNS = (int) (SEND_AGAIN_NS / TURN_NS);
@@ -66,7 +66,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Override
-  public void onSessionLost(String reason) {
+  public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
     throw new IllegalStateException(reason);
   }
 
@@ -92,7 +92,11 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   private boolean answer(long clientSequence) {
-    return outbox.onAnswer(0, clientSequence, clientSequence, bytes, 0, Long.BYTES, false, nowNs);
+    return outbox.onAnswer(
+        new Reply()
+            .header(Reply.Kind.ANSWER, 0, 1, clientSequence, clientSequence)
+            .payload(bytes, 0, Long.BYTES),
+        nowNs);
   }
 
   @Test
@@ -206,8 +210,11 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
       }
       nowNs += 2 * SEND_AGAIN_NS;
       outbox.onTime(nowNs); // resends from the outbox's own buffers
-      outbox.onAnswer(0, first + 1, 0, large, 0, length, false, nowNs);
-      outbox.onAnswer(0, first, 0, large, 0, length, false, nowNs);
+      outbox.onAnswer(
+          new Reply().header(Reply.Kind.ANSWER, 0, 1, first + 1, 0).payload(large, 0, length),
+          nowNs);
+      outbox.onAnswer(
+          new Reply().header(Reply.Kind.ANSWER, 0, 1, first, 0).payload(large, 0, length), nowNs);
     }
     assertEquals(200, outbox.sentAgain());
     assertEquals(

@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.kernel.client;
 
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -14,18 +14,16 @@ import org.agrona.DirectBuffer;
  *     acknowledged the first answer. With 0, all nodes answer at once.
  * @param rules the active version of Hotpair's rules, or 0 if the node does not report it.
  */
-record SessionConfig(
+public record SessionConfig(
     int window, int maxOperationLength, long timeoutNs, long secondAnswerNs, int rules) {
   /** The number of keep-alives that a client sends per session timeout. */
   private static final int KEEP_ALIVES = 4;
-
-  private static final long LONGEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** The values that apply until a node has sent the configuration. */
   static final SessionConfig UNKNOWN = new SessionConfig(1, 0, Long.MAX_VALUE, 0, 0);
 
   /** Decodes the configuration. Nodes of early releases omit the last three fields. */
-  static SessionConfig read(DirectBuffer buffer, int offset, int length) {
+  public static SessionConfig read(DirectBuffer buffer, int offset, int length) {
     long timeoutMs =
         length < 3 * Integer.BYTES ? Integer.MAX_VALUE : buffer.getInt(offset + 2 * Integer.BYTES);
     long secondAnswerUs =
@@ -38,7 +36,10 @@ record SessionConfig(
         length < 5 * Integer.BYTES ? 0 : buffer.getInt(offset + 4 * Integer.BYTES));
   }
 
-  long keepAliveIntervalNs() {
-    return Math.min(LONGEST_INTERVAL_NS, timeoutNs / KEEP_ALIVES);
+  /**
+   * Shortens an interval as far as needed for messages at that interval to keep the session alive.
+   */
+  long keepAliveIntervalNs(long longestNs) {
+    return Math.min(longestNs, timeoutNs / KEEP_ALIVES);
   }
 }

@@ -1,0 +1,198 @@
+package io.hotpair.engine.internal.client;
+
+import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SessionOptions;
+import io.hotpair.engine.kernel.client.SessionPort;
+import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerHandler;
+import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.IngressPublisher;
+import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.ClientStreams;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Implements the client's ports with the wire protocol, in production and in the simulator.
+ * Operations and answers allocate nothing. Not thread-safe.
+ */
+public final class ClientWire implements SessionPort, AutoCloseable {
+  private final ClusterId cluster = new ClusterId((other, source) -> {});
+  private final DirectBuffer noPayload = new UnsafeBuffer(new byte[0]);
+  private final Reply reply = new Reply();
+  private final String clusterName;
+  private final ClientStreams streams;
+  private IngressPublisher observer;
+
+  /**
+   * Opens the streams.
+   *
+   * @param clusterName the cluster to connect to, or empty for any cluster.
+   * @param receiver is called by {@link #poll}.
+   */
+  public ClientWire(
+      String clusterName,
+      Consumer<Reply> receiver,
+      BiFunction<AnswerHandler, ClusterId, ClientStreams> opener) {
+    this.clusterName = clusterName;
+    AnswerHandler decoder =
+        (nodeId, status, recipientId, number, sequence, buffer, offset, length) -> {
+          reply.header(kindOf(status), nodeId, recipientId, number, sequence);
+          receiver.accept(reply.payload(buffer, offset, length));
+        };
+    streams = opener.apply(decoder, cluster);
+  }
+
+  private static Reply.Kind kindOf(AnswerStatus status) {
+    return switch (status) {
+      case OK, REPEAT -> Reply.Kind.ANSWER;
+      case NO_ANSWER -> Reply.Kind.NO_ANSWER;
+      case QUERY_ANSWERED -> Reply.Kind.QUERY_ANSWER;
+      case QUERY_REFUSED -> Reply.Kind.QUERY_REFUSED;
+      case TAKES_NOTHING -> Reply.Kind.STALLED;
+      case SESSION_OPENED -> Reply.Kind.SESSION_OPENED;
+      case SESSION_NAME -> Reply.Kind.SESSION_NAME;
+      case SESSION_REFUSED -> Reply.Kind.SESSION_REFUSED;
+      case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> Reply.Kind.SESSION_CLOSED;
+      case OUTPUT -> Reply.Kind.OUTPUT;
+      case OUTPUT_PACK -> Reply.Kind.OUTPUT_PACK;
+      case OUTPUTS_UP_TO -> Reply.Kind.OUTPUTS_UP_TO;
+      case OUTPUTS_GONE -> Reply.Kind.OUTPUTS_GONE;
+      case OUTPUTS_REFUSED -> Reply.Kind.OUTPUTS_REFUSED;
+    };
+  }
+
+  /** Receives up to {@code limit} fragments, and returns their number. */
+  public int poll(int limit) {
+    return streams.poll(limit);
+  }
+
+  /** Makes later messages reach every cluster again. */
+  public void unbind() {
+    cluster.forget();
+  }
+
+  @Override
+  public void bind(long clusterId) {
+    if (cluster.get() != clusterId) {
+      cluster.set(clusterId);
+    }
+  }
+
+  @Override
+  public long answeringCluster() {
+    return streams.answeringCluster();
+  }
+
+  @Override
+  public String answeringSource() {
+    return streams.answeringSource();
+  }
+
+  @Override
+  public boolean follow(Subscription.Request request, OutputMerge position) {
+    streams
+        .ingress()
+        .beginFollow()
+        .followerId(request.subscriberId())
+        .startedNs(request.startedNs())
+        .streamId(request.owner())
+        .number(position.number())
+        .numberEpoch(position.epoch())
+        .ask(position.ask())
+        .responseStreamId(streams.responseStreamId())
+        .responseChannel(streams.responseChannel())
+        .streamName(request.stream())
+        .clusterName(clusterName);
+    return streams.ingress().follow() == SendResult.SENT;
+  }
+
+  @Override
+  public void prepare(int maxOperationLength, int observerId) {
+    streams.carryOperations(maxOperationLength);
+    if (observerId != SessionOptions.NO_OBSERVER) {
+      observer = streams.toObserver(observerId, maxOperationLength);
+    }
+  }
+
+  @Override
+  public void openSession(long id) {
+    streams
+        .ingress()
+        .sessionOpen(id, streams.responseStreamId(), streams.responseChannel(), clusterName);
+  }
+
+  @Override
+  public void closeSession(long id) {
+    streams.ingress().sessionClose(id);
+  }
+
+  @Override
+  public void keepAlive(long id) {
+    streams.ingress().keepAlive(id);
+  }
+
+  @Override
+  public void probe(long id) {
+    streams.ingress().offer(id, IngressHandler.PROBE, noPayload, 0, 0);
+  }
+
+  @Override
+  public void check(long id) {
+    streams.ingress().sessionCheck(id, streams.responseStreamId(), streams.responseChannel());
+  }
+
+  @Override
+  public void name(long id, NameRequest request) {
+    streams.ingress().sessionName(id, request.encode());
+  }
+
+  @Override
+  public boolean offer(long id, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return streams.ingress().offer(id, clientSequence, buffer, offset, length) == SendResult.SENT;
+  }
+
+  @Override
+  public boolean acknowledge(long id, long clientSequence, int nodeId) {
+    return streams.ingress().answered(id, clientSequence, nodeId) == SendResult.SENT;
+  }
+
+  @Override
+  public void query(
+      long id, long number, long atLeast, boolean isAgain, DirectBuffer buffer, int length) {
+    streams.ingress().query(id, number, atLeast, isAgain, buffer, length);
+  }
+
+  @Override
+  public void queryLinearizable(
+      long id, long number, boolean isAgain, DirectBuffer buffer, int length) {
+    query(id, number, IngressHandler.SEQUENCED, isAgain, buffer, length);
+  }
+
+  @Override
+  public boolean queryObserver(
+      long id, long number, long atLeast, DirectBuffer buffer, int length) {
+    return observer.query(id, number, atLeast, true, buffer, length) == SendResult.SENT;
+  }
+
+  @Override
+  public long position() {
+    return streams.ingress().position();
+  }
+
+  @Override
+  public long reach() {
+    return streams.ingress().reach();
+  }
+
+  @Override
+  public void close() {
+    streams.close();
+  }
+}

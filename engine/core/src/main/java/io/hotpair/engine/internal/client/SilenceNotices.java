@@ -1,0 +1,23 @@
+package io.hotpair.engine.internal.client;
+
+import io.hotpair.engine.events.NoticeCode;
+
+/** The notices for a cluster that has stopped responding. */
+public final class SilenceNotices {
+  private static final String ACTION =
+      " Run 'hotpair status' on the cluster's hosts, and check this client's settings and network.";
+
+  public static final String NO_PRIMARY =
+      NoticeCode.NO_PRIMARY.message(
+          "No primary has responded for more than 5 seconds. Operations wait, and the client keeps"
+              + " trying."
+              + ACTION);
+
+  public static final String NO_NODE =
+      NoticeCode.NO_NODE.message(
+          "No node has responded for more than 5 seconds. No outputs arrive, and the subscriber"
+              + " keeps trying."
+              + ACTION);
+
+  private SilenceNotices() {}
+}

@@ -1,0 +1,2 @@
+/** The runtime of clients and subscribers: the wire protocol, threads and files. */
+package io.hotpair.engine.internal.client;

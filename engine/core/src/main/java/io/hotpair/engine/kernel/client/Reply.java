@@ -1,0 +1,71 @@
+package io.hotpair.engine.kernel.client;
+
+import org.agrona.DirectBuffer;
+
+/**
+ * A message from a node to a client or subscriber. This flyweight is valid only while it is being
+ * handled.
+ */
+public final class Reply {
+  /** What a reply reports. */
+  public enum Kind {
+    ANSWER,
+    NO_ANSWER,
+    QUERY_ANSWER,
+    QUERY_REFUSED,
+    STALLED,
+    SESSION_OPENED,
+    SESSION_NAME,
+    SESSION_REFUSED,
+    SESSION_CLOSED,
+    OUTPUT,
+    OUTPUT_PACK,
+    OUTPUTS_UP_TO,
+    OUTPUTS_GONE,
+    OUTPUTS_REFUSED
+  }
+
+  Kind kind;
+  int nodeId;
+  long recipientId;
+  long number;
+  long sequence;
+  DirectBuffer buffer;
+  int offset;
+  int length;
+
+  /**
+   * Sets the header. {@code number} is a client sequence, or the number of a query or an output.
+   */
+  public Reply header(Kind kind, int nodeId, long recipientId, long number, long sequence) {
+    this.kind = kind;
+    this.nodeId = nodeId;
+    this.recipientId = recipientId;
+    this.number = number;
+    this.sequence = sequence;
+    return this;
+  }
+
+  public Reply payload(DirectBuffer buffer, int offset, int length) {
+    this.buffer = buffer;
+    this.offset = offset;
+    this.length = length;
+    return this;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Returns whether this reply concerns the subscription with the given id. */
+  public boolean isForSubscriber(long id) {
+    return switch (kind) {
+      case OUTPUT, OUTPUT_PACK, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> recipientId == id;
+      default -> false;
+    };
+  }
+
+  String text() {
+    return buffer.getStringWithoutLengthUtf8(offset, length);
+  }
+}

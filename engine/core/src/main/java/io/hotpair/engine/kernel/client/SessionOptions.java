@@ -1,0 +1,21 @@
+package io.hotpair.engine.kernel.client;
+
+import io.hotpair.engine.session.SessionName;
+
+/**
+ * The application's choices for a session.
+ *
+ * @param name the durable name, or null for an anonymous session.
+ * @param observerId the observer that answers queries, or {@link #NO_OBSERVER}.
+ * @param isOneAnswerEnough whether to acknowledge answers, so that a second node need not send
+ *     them.
+ * @param timeoutNs how long to wait for an answer before the session counts as lost.
+ */
+public record SessionOptions(
+    SessionName name,
+    int observerId,
+    boolean isOneAnswerEnough,
+    long timeoutNs,
+    ClientTimings timings) {
+  public static final int NO_OBSERVER = -1;
+}

@@ -1,0 +1,51 @@
+package io.hotpair.engine.kernel.client;
+
+import io.hotpair.engine.kernel.state.NameRequest;
+import org.agrona.DirectBuffer;
+
+/**
+ * The network, as a {@link ClientSession} needs it. Messages go to all nodes. A method returns
+ * false if it has sent nothing.
+ */
+public interface SessionPort extends ClusterPort {
+  /**
+   * Prepares the streams for requests of the given length, including the stream to an observer, if
+   * any.
+   */
+  void prepare(int maxOperationLength, int observerId);
+
+  void openSession(long sessionId);
+
+  void closeSession(long sessionId);
+
+  void keepAlive(long sessionId);
+
+  /** Asks a working primary to respond. */
+  void probe(long sessionId);
+
+  /** Asks the nodes to report if the session has ended. */
+  void check(long sessionId);
+
+  void name(long sessionId, NameRequest request);
+
+  boolean offer(long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length);
+
+  /** Acknowledges all answers up to a client sequence, and names the node that answered first. */
+  boolean acknowledge(long sessionId, long clientSequence, int nodeId);
+
+  /** Sends a query that needs a state of at least the given sequence number. */
+  void query(
+      long sessionId, long number, long atLeast, boolean isAgain, DirectBuffer buffer, int length);
+
+  void queryLinearizable(
+      long sessionId, long number, boolean isAgain, DirectBuffer buffer, int length);
+
+  /** Sends a query to the observer only. */
+  boolean queryObserver(long sessionId, long number, long atLeast, DirectBuffer buffer, int length);
+
+  /** Returns the total number of bytes sent. */
+  long position();
+
+  /** Returns how many bytes may be sent ahead of a slow node without that node losing data. */
+  long reach();
+}
