@@ -2,7 +2,7 @@ package io.hotpair.fuzz;
 
 import com.code_intelligence.jazzer.api.Jazzer;
 import com.sun.management.ThreadMXBean;
-import io.hotpair.engine.client.ClientTargets;
+import io.hotpair.engine.internal.client.ClientTargets;
 import io.hotpair.engine.internal.host.KeyTargets;
 import io.hotpair.engine.internal.liveness.LivenessTargets;
 import io.hotpair.engine.internal.snapshot.SnapshotTargets;

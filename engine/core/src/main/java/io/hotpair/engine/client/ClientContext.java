@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.client.Deliveries;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.kernel.client.ClientTimings;
 import io.hotpair.engine.kernel.client.ClusterPort;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.transport.driver.MediaDriverLauncher;

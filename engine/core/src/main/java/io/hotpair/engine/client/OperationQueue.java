@@ -2,6 +2,8 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.NotAppliedException.Reason;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.client.Completer;
+import io.hotpair.engine.internal.client.Connection;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.internal.client.Deliveries;
 import org.agrona.DirectBuffer;
 
 /** A copy of an output that waits for redelivery. */

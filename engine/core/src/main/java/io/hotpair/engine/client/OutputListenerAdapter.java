@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.internal.client.Deliveries;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.outputs.OutputRecord;
 import org.agrona.DirectBuffer;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.client.Deliveries.Kind;
+import io.hotpair.engine.internal.client.Deliveries;
+import io.hotpair.engine.internal.client.Deliveries.Kind;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;

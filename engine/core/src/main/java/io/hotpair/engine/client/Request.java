@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.internal.client.Completer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.internal.client.Completer;
 import io.hotpair.engine.session.NamedSession;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

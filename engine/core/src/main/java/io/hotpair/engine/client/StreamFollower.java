@@ -2,6 +2,8 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.client.ClientWire;
+import io.hotpair.engine.internal.client.Deliveries;
+import io.hotpair.engine.internal.client.PositionFile;
 import io.hotpair.engine.internal.client.SilenceNotices;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CloseOnce;

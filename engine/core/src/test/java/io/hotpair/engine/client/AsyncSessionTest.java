@@ -14,6 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.ClientStatus.State;
 import io.hotpair.engine.client.NotAppliedException.Reason;
 import io.hotpair.engine.client.Request.Kind;
+import io.hotpair.engine.internal.client.Completer;
+import io.hotpair.engine.internal.client.Reconnector;
 import io.hotpair.engine.internal.client.SilenceNotices;
 import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.session.NamedSession;

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;

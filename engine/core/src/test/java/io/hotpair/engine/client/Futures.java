@@ -10,10 +10,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** Assertions on futures, with a deadline. */
-final class Futures {
+public final class Futures {
   private Futures() {}
 
-  static <T> T result(CompletableFuture<T> future) {
+  public static <T> T result(CompletableFuture<T> future) {
     return future.copy().orTimeout(60, TimeUnit.SECONDS).join();
   }
 

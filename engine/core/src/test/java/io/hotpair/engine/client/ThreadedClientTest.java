@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.ClientStatus.State;
 import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.internal.client.Completer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * replaces it. The second line contains the cluster id, and is missing in files from earlier
  * releases. The file survives a crash of the process, but not a power failure. Not thread-safe.
  */
-final class PositionFile implements AutoCloseable {
+public final class PositionFile implements AutoCloseable {
   private static final Pattern LINE =
       Pattern.compile("([0-9]{19}) ([0-9]{19}) (\\S+)\\s*(?:\ncluster ([0-9a-f]{16})\\s*)?");
 
@@ -35,7 +35,7 @@ final class PositionFile implements AutoCloseable {
    * @throws IllegalArgumentException if the file is not a position file, or belongs to another
    *     stream or owner.
    */
-  PositionFile(Path path, String what) {
+  public PositionFile(Path path, String what) {
     this.path = path;
     this.what = what;
     try {
@@ -76,22 +76,22 @@ final class PositionFile implements AutoCloseable {
     return new BigInteger(digits).bitLength() < Long.SIZE;
   }
 
-  long number() {
+  public long number() {
     return number;
   }
 
-  long epoch() {
+  public long epoch() {
     return epoch;
   }
 
   /**
    * Returns the cluster id that the file contained when it was opened, or 0 if it contained none.
    */
-  long clusterId() {
+  public long clusterId() {
     return clusterId;
   }
 
-  void write(long newNumber, long newEpoch, long newClusterId) {
+  public void write(long newNumber, long newEpoch, long newClusterId) {
     if (newNumber == number) {
       return;
     }

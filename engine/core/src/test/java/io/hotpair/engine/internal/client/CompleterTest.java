@@ -1,7 +1,8 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import static io.hotpair.testing.Await.await;
 
+import io.hotpair.engine.client.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.ErrorHandler;
 
 /** Calls the application's error handler on a callback thread, where it may block. Thread-safe. */
-final class ErrorReports implements ErrorHandler {
+public final class ErrorReports implements ErrorHandler {
   /**
    * With more pending reports than this, the handler is considered stuck, and errors go to standard
    * error instead.
@@ -16,7 +16,7 @@ final class ErrorReports implements ErrorHandler {
   private final Completer completer;
   private final AtomicInteger outstanding = new AtomicInteger();
 
-  ErrorReports(ErrorHandler handler, Completer completer) {
+  public ErrorReports(ErrorHandler handler, Completer completer) {
     this.handler = handler;
     this.completer = completer;
   }

@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Replaces a lost connection, with back-off. Closing and opening a media driver can block for
  * seconds, so another thread does both while the session's thread enforces deadlines.
  */
-final class Reconnector {
+public final class Reconnector {
   private final Executor executor;
   private final Backoff backoff = new Backoff(TimeUnit.SECONDS.toNanos(5));
   private CompletableFuture<Void> closing = CompletableFuture.completedFuture(null);
@@ -20,15 +20,15 @@ final class Reconnector {
 
   private long dueNs;
 
-  Reconnector(Executor executor) {
+  public Reconnector(Executor executor) {
     this.executor = executor;
   }
 
-  void onOpen() {
+  public void onOpen() {
     backoff.reset();
   }
 
-  void onLost(Connection lost, long nowNs) {
+  public void onLost(Connection lost, long nowNs) {
     closing = CompletableFuture.runAsync(lost::close, executor);
     dueNs = nowNs + backoff.nextDelayNs();
   }
@@ -38,7 +38,7 @@ final class Reconnector {
    *
    * @throws CompletionException if an attempt has failed. A later call makes the next attempt.
    */
-  Connection poll(Supplier<Supplier<Connection>> nextAttempt, long nowNs) {
+  public Connection poll(Supplier<Supplier<Connection>> nextAttempt, long nowNs) {
     if (opening == null && closing.isDone() && nowNs - dueNs >= 0) {
       opening = CompletableFuture.supplyAsync(nextAttempt.get(), executor);
     }
@@ -54,7 +54,7 @@ final class Reconnector {
   }
 
   /** Waits for the background thread, and closes any connection that it has opened. */
-  void close() {
+  public void close() {
     closing.exceptionally(failure -> null).join();
     if (opening != null) {
       opening.thenAccept(Connection::close).exceptionally(failure -> null).join();

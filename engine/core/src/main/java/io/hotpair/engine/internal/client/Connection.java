@@ -1,22 +1,22 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.kernel.client.SessionConfig;
 import org.agrona.DirectBuffer;
 
 /**
- * The interface through which an {@link AsyncSession} uses one session. Tests substitute a fake for
- * the network.
+ * The interface through which an {@link io.hotpair.engine.client.AsyncSession} uses one session.
+ * Tests substitute a fake for the network.
  */
-interface Connection extends AutoCloseable {
-  /** See {@link HotpairClient#poll}. */
+public interface Connection extends AutoCloseable {
+  /** See {@link io.hotpair.engine.client.HotpairClient#poll}. */
   int poll();
 
   boolean isOpen();
 
-  /** See {@link HotpairClient#offer}. */
+  /** See {@link io.hotpair.engine.client.HotpairClient#offer}. */
   long offer(DirectBuffer operation);
 
-  /** See {@link HotpairClient#query}. */
+  /** See {@link io.hotpair.engine.client.HotpairClient#query}. */
   long query(DirectBuffer query, boolean isLinearizable);
 
   /** Returns the cluster's limits, which are known once the session is open. */
@@ -25,10 +25,10 @@ interface Connection extends AutoCloseable {
   /** Returns the generation with which the open name was created, or 0 if that is unknown. */
   long firstGeneration();
 
-  /** See {@link HotpairClient#silenceNs}. */
+  /** See {@link io.hotpair.engine.client.HotpairClient#silenceNs}. */
   long silenceNs();
 
-  /** See {@link HotpairClient#standstill}. */
+  /** See {@link io.hotpair.engine.client.HotpairClient#standstill}. */
   String problem();
 
   /** Waits for a datagram or for {@link #wake}, for about a millisecond at most. */

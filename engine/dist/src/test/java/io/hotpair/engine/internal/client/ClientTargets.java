@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import io.hotpair.fuzz.Target;
 import java.util.List;

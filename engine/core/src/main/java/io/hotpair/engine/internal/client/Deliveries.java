@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,17 +19,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Allocates only after a listener has thrown. Not thread-safe.
  */
-final class Deliveries {
+public final class Deliveries {
   private final Deque<Call> waiting = new ArrayDeque<>();
   private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
   private final BooleanSupplier isClosed;
   private Throwable failure;
 
   /** The number of a queued output, and the epoch of the output before it. */
-  record WaitingOutput(long number, long previousEpoch) {}
+  public record WaitingOutput(long number, long previousEpoch) {}
 
   /** What a call delivers. */
-  enum Kind {
+  public enum Kind {
     ANSWER,
     QUERY_ANSWER,
     OUTPUT,
@@ -46,23 +46,23 @@ final class Deliveries {
   /**
    * Creates an empty queue. Once {@code isClosed} returns true, no more listener calls are made.
    */
-  Deliveries(BooleanSupplier isClosed) {
+  public Deliveries(BooleanSupplier isClosed) {
     this.isClosed = isClosed;
   }
 
-  static DirectBuffer copyOf(DirectBuffer buffer, int offset, int length) {
+  public static DirectBuffer copyOf(DirectBuffer buffer, int offset, int length) {
     byte[] bytes = new byte[length];
     buffer.getBytes(offset, bytes);
     return new UnsafeBuffer(bytes);
   }
 
   /** Returns whether a listener may be called now, without overtaking an earlier call. */
-  boolean isClear() {
+  public boolean isClear() {
     return failure == null && waiting.isEmpty() && !isClosed.getAsBoolean();
   }
 
   /** Records what a listener threw, for {@link #throwFailure}. */
-  void onFailure(Throwable thrown) {
+  public void onFailure(Throwable thrown) {
     failure = thrown;
   }
 
@@ -70,7 +70,7 @@ final class Deliveries {
    * Calls a listener at once. If the listener throws or cannot be called yet, queues the call for a
    * later poll. Use this method only for infrequent events.
    */
-  void deliver(Kind kind, Runnable invocation) {
+  public void deliver(Kind kind, Runnable invocation) {
     if (isClear()) {
       try {
         invocation.run();
@@ -82,18 +82,18 @@ final class Deliveries {
     keep(kind, invocation);
   }
 
-  void keep(Kind kind, Runnable invocation) {
+  public void keep(Kind kind, Runnable invocation) {
     waiting.addLast(new Call(kind, null, invocation));
     counts.merge(kind, 1, Integer::sum);
   }
 
-  void keep(WaitingOutput output, Runnable invocation) {
+  public void keep(WaitingOutput output, Runnable invocation) {
     waiting.addLast(new Call(Kind.OUTPUT, output, invocation));
     counts.merge(Kind.OUTPUT, 1, Integer::sum);
   }
 
   /** Repeats the queued calls in order, until a call throws. Returns how many calls succeeded. */
-  int redeliver(int limit) {
+  public int redeliver(int limit) {
     int count = 0;
     while (count < limit && failure == null && !waiting.isEmpty() && !isClosed.getAsBoolean()) {
       Call call = waiting.removeFirst();
@@ -111,7 +111,7 @@ final class Deliveries {
   }
 
   /** Rethrows the exception, if any, that a listener threw since the last call of this method. */
-  void throwFailure() {
+  public void throwFailure() {
     Throwable thrown = failure;
     if (thrown != null) {
       failure = null;
@@ -120,12 +120,12 @@ final class Deliveries {
   }
 
   /** Returns the number of queued calls of a kind. */
-  int count(Kind kind) {
+  public int count(Kind kind) {
     return counts.getOrDefault(kind, 0);
   }
 
   /** Returns the oldest output that the listener has not accepted, or null. */
-  WaitingOutput firstOutput() {
+  public WaitingOutput firstOutput() {
     if (count(Kind.OUTPUT) > 0) {
       for (Call call : waiting) {
         if (call.output() != null) {
@@ -137,7 +137,7 @@ final class Deliveries {
   }
 
   /** Discards all queued calls. */
-  void clear() {
+  public void clear() {
     waiting.clear();
     counts.clear();
   }

@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import java.util.concurrent.TimeUnit;
 
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * can therefore drain, even at a load where one datagram per operation would use all the capacity.
  * The interval is negligible compared with the wait in such a backlog.
  */
-final class PollPace {
+public final class PollPace {
   /**
    * The number of unanswered operations at which the client starts to limit its poll rate. At
    * 100,000 operations per second, a client stays below this number as long as answers take less
@@ -23,12 +23,12 @@ final class PollPace {
 
   private long lastNs;
 
-  PollPace(long nowNs) {
+  public PollPace(long nowNs) {
     lastNs = nowNs - INTERVAL_NS;
   }
 
   /** Returns whether to poll now. If so, the poll is recorded as done. */
-  boolean isDue(long unanswered, long nowNs) {
+  public boolean isDue(long unanswered, long nowNs) {
     if (unanswered >= MANY && nowNs - lastNs < INTERVAL_NS) {
       return false;
     }

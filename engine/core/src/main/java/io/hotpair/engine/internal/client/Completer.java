@@ -1,4 +1,4 @@
-package io.hotpair.engine.client;
+package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.events.NoticeCode;
 import java.util.ArrayDeque;
@@ -19,11 +19,11 @@ import java.util.concurrent.locks.LockSupport;
  * continuation may wait for a future that is queued after it. Instead, new requests are refused
  * while too many threads are busy. This bounds the number of threads without a risk of deadlock.
  */
-final class Completer {
-  static final int MAX_BUSY_THREADS = 256;
+public final class Completer {
+  public static final int MAX_BUSY_THREADS = 256;
 
   /** The interval at which {@link #relieve} must be called. */
-  static final long RELIEF_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
+  public static final long RELIEF_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
   /** Spare threads end once no thread has been added for this many intervals. */
   static final long CALM_INTERVALS = TimeUnit.SECONDS.toNanos(5) / RELIEF_INTERVAL_NS;
@@ -51,7 +51,7 @@ final class Completer {
     }
   }
 
-  Completer(int maxPending) {
+  public Completer(int maxPending) {
     this.maxPending = maxPending;
   }
 
@@ -59,7 +59,7 @@ final class Completer {
    * Counts a new request as pending and returns null. If the request must be refused, returns the
    * reason instead.
    */
-  String admit() {
+  public String admit() {
     if (isSaturated) {
       return saturation();
     }
@@ -70,16 +70,16 @@ final class Completer {
   }
 
   /** Undoes {@link #admit} for a request that the caller fails by itself. */
-  void release() {
+  public void release() {
     pending.decrementAndGet();
   }
 
-  int pending() {
+  public int pending() {
     return pending.get();
   }
 
   /** Describes the blocked continuations, or returns null if there are not too many. */
-  String problem() {
+  public String problem() {
     return isSaturated ? saturation() : null;
   }
 
@@ -92,17 +92,18 @@ final class Completer {
   }
 
   /** Queues the completion of an admitted request. */
-  synchronized <T> void completeAdmitted(CompletableFuture<T> future, T value, Throwable failure) {
+  public synchronized <T> void completeAdmitted(
+      CompletableFuture<T> future, T value, Throwable failure) {
     queue.add(new Completion<>(future, value, failure, true));
   }
 
   /** Queues the completion of any other future. */
-  synchronized <T> void complete(CompletableFuture<T> future, T value, Throwable failure) {
+  public synchronized <T> void complete(CompletableFuture<T> future, T value, Throwable failure) {
     queue.add(new Completion<>(future, value, failure, false));
   }
 
   /** Wakes a thread to run the queued completions. One call per batch saves context switches. */
-  synchronized void flush() {
+  public synchronized void flush() {
     if (!queue.isEmpty()) {
       if (workers.isEmpty()) {
         addWorker();
@@ -112,7 +113,7 @@ final class Completer {
   }
 
   /** Wakes or adds a thread if a completion has been waiting since the previous call. */
-  synchronized void relieve() {
+  public synchronized void relieve() {
     int busy = busyWorkers();
     isSaturated = busy >= MAX_BUSY_THREADS;
     boolean isWaiting = taken < addedAtLastRelief;
@@ -144,7 +145,7 @@ final class Completer {
   }
 
   /** Waits until every queued future is done, but not for its continuations. */
-  void shutDown() {
+  public void shutDown() {
     flush();
     while (!tryShutDown()) {
       LockSupport.parkNanos(RELIEF_INTERVAL_NS);
