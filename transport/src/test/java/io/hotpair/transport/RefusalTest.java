@@ -1,5 +1,6 @@
 package io.hotpair.transport;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -163,7 +164,7 @@ class RefusalTest {
               .failure());
       AnswerPublisher answers = node.openAnswers("aeron:udp?endpoint=127.0.0.1:99999", 1);
       group.await("it fails", () -> answers.state() == AnswerPublisher.State.FAILED);
-      assertTrue(answers.failure().contains("99999"), answers.failure());
+      assertContains(answers.failure(), "99999");
     }
   }
 
@@ -227,9 +228,7 @@ class RefusalTest {
   }
 
   private static void assertMessage(TransportException e, String... parts) {
-    for (String part : parts) {
-      assertTrue(e.getMessage().contains(part), e.getMessage());
-    }
+    assertContains(e.getMessage(), parts);
     assertFalse(e.getMessage().contains("\n"), e.getMessage());
   }
 }

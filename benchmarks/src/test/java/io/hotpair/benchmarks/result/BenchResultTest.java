@@ -1,9 +1,8 @@
 package io.hotpair.benchmarks.result;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.process.CommandException;
@@ -105,7 +104,6 @@ final class BenchResultTest {
   void shouldNameAnInvalidResultFile(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("other.json");
     Files.writeString(file, "[1, 2");
-    CommandException error = assertThrows(CommandException.class, () -> BenchResult.read(file));
-    assertTrue(error.getMessage().contains("other.json"), error.getMessage());
+    assertFails(CommandException.class, () -> BenchResult.read(file), "other.json");
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.fix;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.LocalTime;
 import java.util.Set;
@@ -19,9 +19,7 @@ class GatewayOptionsTest {
 
   private static String refusal(String property, String value) {
     System.setProperty(property, value);
-    String text =
-        assertThrows(IllegalArgumentException.class, GatewayOptions::ofSystemProperties)
-            .getMessage();
+    String text = assertFails(IllegalArgumentException.class, GatewayOptions::ofSystemProperties);
     System.clearProperty(property);
     return text;
   }

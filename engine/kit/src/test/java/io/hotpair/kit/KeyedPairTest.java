@@ -1,5 +1,6 @@
 package io.hotpair.kit;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -129,10 +130,10 @@ class KeyedPairTest implements AnswerListener {
     try (TestPair started = pair.set(Setting.CLIENT_KEYS, clients).start()) {
       Settings retail = started.settings().with(Setting.KEY_FILE, own);
       long first = openName(retail);
-      String refusal =
-          assertThrows(IllegalStateException.class, () -> openName(started.settings()))
-              .getMessage();
-      assertTrue(refusal.contains("it belongs to another key"), refusal);
+      assertFails(
+          IllegalStateException.class,
+          () -> openName(started.settings()),
+          "it belongs to another key");
       assertTrue(openName(retail) > first);
     }
   }
@@ -186,9 +187,7 @@ class KeyedPairTest implements AnswerListener {
       for (int i = 0; i < 60 && stranger.standstill() == null; i++) {
         assertThrows(IllegalStateException.class, () -> stranger.awaitOpen(1000));
       }
-      String refusal =
-          assertThrows(IllegalStateException.class, () -> stranger.awaitOpen(1)).getMessage();
-      assertTrue(refusal.contains(why), refusal);
+      assertFails(IllegalStateException.class, () -> stranger.awaitOpen(1), why);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.kit;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,9 +97,7 @@ class RelayedClientTest implements StrictListener {
         client.awaitOpen(WAIT.timeout().toMillis());
         use(client);
         await(client, "the notice", () -> events(primary).contains("CLIENT_PATH_BROKEN"));
-        assertTrue(
-            events(primary).contains("to the primary, node " + primary + ", is broken"),
-            () -> events(primary));
+        assertContains(events(primary), "to the primary, node " + primary + ", is broken");
       }
       assertEquals(primary, pair.primary());
     }

@@ -1,7 +1,6 @@
 package io.hotpair.kit;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.hotpair.testing.TextAssertions.assertFails;
 
 import io.hotpair.engine.service.ReplicatedService;
 import org.junit.jupiter.api.Test;
@@ -11,9 +10,7 @@ class SingletonInTestPairTest {
   @Test
   void shouldRefuseASupplierThatReturnsTheSameInstance() {
     ReplicatedService bean = new TallyService();
-    String message =
-        assertThrows(IllegalStateException.class, () -> TestPair.of(() -> bean).start())
-            .getMessage();
-    assertTrue(message.contains("the same instance"), message);
+    assertFails(
+        IllegalStateException.class, () -> TestPair.of(() -> bean).start(), "the same instance");
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.journal.directory;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -93,13 +94,7 @@ class JournalReaderTest {
   @Test
   void shouldNameWhatIsMissingWhenThereIsNoJournal() {
     Path missing = directory.resolve("nowhere");
-    assertTrue(
-        assertThrows(JournalException.class, () -> JournalReader.open(missing))
-            .getMessage()
-            .contains(missing.toString()));
-    assertTrue(
-        assertThrows(JournalException.class, () -> JournalReader.open(directory))
-            .getMessage()
-            .contains("NODE"));
+    assertFails(JournalException.class, () -> JournalReader.open(missing), missing.toString());
+    assertFails(JournalException.class, () -> JournalReader.open(directory), "NODE");
   }
 }

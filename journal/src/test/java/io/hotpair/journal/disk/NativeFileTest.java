@@ -1,8 +1,8 @@
 package io.hotpair.journal.disk;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,8 +24,7 @@ class NativeFileTest {
   @Test
   void shouldNameAFileThatIsNotThere() {
     Path missing = directory.resolve("missing");
-    IOException e = assertThrows(IOException.class, () -> NativeFile.open(missing));
-    assertTrue(e.getMessage().contains(missing.toString()), e.getMessage());
+    assertFails(IOException.class, () -> NativeFile.open(missing), missing.toString());
     assertTrue(Files.notExists(missing), "and does not make it");
   }
 

@@ -1,5 +1,7 @@
 package io.hotpair.journal.segment;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -56,10 +58,8 @@ class JournalDamageTest {
   }
 
   private static void assertDamaged(Path directory, Path segment, long sequence) {
-    String message =
-        assertThrows(JournalException.class, () -> JournalFixture.open(directory)).getMessage();
-    assertTrue(message.contains("record " + sequence + " "), message);
-    assertTrue(message.contains(segment.getFileName().toString()), message);
+    String message = assertFails(JournalException.class, () -> JournalFixture.open(directory));
+    assertContains(message, "record " + sequence + " ", segment.getFileName().toString());
   }
 
   @Test
@@ -132,8 +132,7 @@ class JournalDamageTest {
         JournalCursor cursor = journal.cursor(1)) {
       JournalException e =
           assertThrows(JournalException.class, () -> JournalFixture.readEpochs(cursor));
-      assertTrue(e.getMessage().contains("record 200 "), e.getMessage());
-      assertTrue(e.getMessage().contains(old.getFileName().toString()), e.getMessage());
+      assertContains(e.getMessage(), "record 200 ", old.getFileName().toString());
       assertEquals(199, cursor.sequence());
     }
   }
@@ -230,8 +229,6 @@ class JournalDamageTest {
   }
 
   private static void assertNames(Path directory, String part) {
-    String message =
-        assertThrows(JournalException.class, () -> JournalFixture.open(directory)).getMessage();
-    assertTrue(message.contains(part), message);
+    assertFails(JournalException.class, () -> JournalFixture.open(directory), part);
   }
 }

@@ -1,8 +1,8 @@
 package io.hotpair.journal.segment;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.JournalCursor;
@@ -118,8 +118,7 @@ class JournalLiveReadTest {
       fixture.append(journal, 1, 100, 10);
     }
     Files.delete(directory.resolve("segments/00000001-e0-s1/SEGMENT"));
-    JournalException e = assertThrows(JournalException.class, () -> JournalReader.open(directory));
-    assertTrue(e.getMessage().contains("SEGMENT is missing"), e.getMessage());
+    assertFails(JournalException.class, () -> JournalReader.open(directory), "SEGMENT is missing");
   }
 
   private void appendCutAndPrune(ChronicleJournal journal) {

@@ -1,7 +1,8 @@
 package io.hotpair.journal.segment;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.Journal;
@@ -34,7 +35,7 @@ class QueueHeaderDamageTest {
     List<Path> files = writeTwoSegments("metadata.cq4t");
     Files.write(files.get(0), HexFormat.of().parseHex(start), StandardOpenOption.WRITE);
 
-    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+    String message = assertFails(JournalException.class, this::readEpochs);
     assertTrue(message.startsWith(files.get(0) + " is corrupt"), message);
 
     Files.copy(files.get(1), files.get(0), StandardCopyOption.REPLACE_EXISTING);
@@ -50,9 +51,9 @@ class QueueHeaderDamageTest {
     content[8] = 'x'; // within the field name "header"
     Files.write(file, content);
 
-    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+    String message = assertFails(JournalException.class, this::readEpochs);
 
-    assertTrue(message.contains(file.getParent() + " is damaged"), message);
+    assertContains(message, file.getParent() + " is damaged");
   }
 
   @Test
@@ -66,9 +67,7 @@ class QueueHeaderDamageTest {
     content[(int) position + 3] ^= 0x10; // one bit of the length word, worth 256 MiB
     Files.write(file, content);
 
-    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
-
-    assertTrue(message.contains("record 2 in") && message.contains("states a length"), message);
+    assertFails(JournalException.class, this::readEpochs, "record 2 in", "states a length");
   }
 
   @Test
@@ -76,9 +75,7 @@ class QueueHeaderDamageTest {
     Path file = writeTwoSegments("SEGMENT").get(1);
     Files.writeString(file, Files.readString(file).replace("last=2", "last=1"));
 
-    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
-
-    assertTrue(message.contains("record 3 in") && message.contains("epoch table"), message);
+    assertFails(JournalException.class, this::readEpochs, "record 3 in", "epoch table");
   }
 
   /** Returns the file with the given suffix of each segment. */

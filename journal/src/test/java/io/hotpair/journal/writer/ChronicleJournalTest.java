@@ -1,5 +1,7 @@
 package io.hotpair.journal.writer;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -321,8 +323,7 @@ class ChronicleJournalTest {
     ChronicleJournal.Context context =
         JournalFixture.context(directory).minFreeBytes(Long.MAX_VALUE);
     try (ChronicleJournal journal = ChronicleJournal.open(context)) {
-      String message = assertThrows(JournalException.class, journal::maintain).getMessage();
-      assertTrue(message.contains("bytes are free on the disk"), message);
+      assertFails(JournalException.class, journal::maintain, "bytes are free on the disk");
     }
   }
 
@@ -331,9 +332,7 @@ class ChronicleJournalTest {
     ChronicleJournal.Context context =
         JournalFixture.context(directory).minFreeBytes(Long.MAX_VALUE);
     try (ChronicleJournal journal = ChronicleJournal.open(context)) {
-      String message =
-          assertThrows(JournalException.class, () -> fixture.append(journal, 1, 10)).getMessage();
-      assertTrue(message.contains("minFreeBytes"), message);
+      assertFails(JournalException.class, () -> fixture.append(journal, 1, 10), "minFreeBytes");
       assertEquals(0, journal.lastSequence());
       assertThrows(JournalException.class, () -> fixture.append(journal, 1, 10));
     }
@@ -346,9 +345,8 @@ class ChronicleJournalTest {
   void shouldNameTheHolderWhenTheDirectoryIsOpen() {
     try (ChronicleJournal journal = open()) {
       for (int i = 0; i < 2; i++) {
-        String message = assertThrows(JournalException.class, this::open).getMessage();
-        assertTrue(message.contains(directory.toString()), message);
-        assertTrue(message.contains(Long.toString(ProcessHandle.current().pid())), message);
+        String message = assertFails(JournalException.class, this::open);
+        assertContains(message, directory.toString(), Long.toString(ProcessHandle.current().pid()));
       }
       fixture.append(journal, 1, 10);
     }
@@ -377,10 +375,11 @@ class ChronicleJournalTest {
   }
 
   private static void assertNamesBoth(ChronicleJournal.Context context, String other) {
-    String message =
-        assertThrows(JournalException.class, () -> ChronicleJournal.open(context)).getMessage();
-    assertTrue(message.contains("node 1 of cluster 'test'"), message);
-    assertTrue(message.contains(other), message);
+    assertFails(
+        JournalException.class,
+        () -> ChronicleJournal.open(context),
+        "node 1 of cluster 'test'",
+        other);
   }
 
   @Test
@@ -406,8 +405,7 @@ class ChronicleJournalTest {
   }
 
   private static void assertNames(String setting, ChronicleJournal.Context context) {
-    String message = assertThrows(IllegalArgumentException.class, context::conclude).getMessage();
-    assertTrue(message.contains(setting), message);
+    assertFails(IllegalArgumentException.class, context::conclude, setting);
   }
 
   @Test

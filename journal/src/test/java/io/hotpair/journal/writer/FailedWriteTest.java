@@ -1,5 +1,6 @@
 package io.hotpair.journal.writer;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -63,8 +64,7 @@ class FailedWriteTest {
     assertEquals(0, writer.doWork(), "it begins here");
     fixture.append(journal, 1, PAYLOAD, 5 * RECORDS);
     disk.refuse();
-    JournalException refused = assertThrows(JournalException.class, () -> writeAll(writer));
-    assertTrue(refused.getMessage().contains("Check the disk"), refused.getMessage());
+    assertFails(JournalException.class, () -> writeAll(writer), "Check the disk");
     disk.accept();
 
     assertThrows(JournalException.class, journal::forceAppended);
@@ -122,9 +122,7 @@ class FailedWriteTest {
     Files.delete(data);
     Files.createDirectory(data);
 
-    String why = assertThrows(JournalException.class, this::open).getMessage();
-
-    assertTrue(why.contains("remount the file system"), why);
+    assertFails(JournalException.class, this::open, "remount the file system");
   }
 
   /**

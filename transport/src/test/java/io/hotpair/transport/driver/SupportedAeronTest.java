@@ -1,8 +1,8 @@
 package io.hotpair.transport.driver;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.transport.TransportException;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,6 @@ class SupportedAeronTest {
             + found
             + ", but this Hotpair supports only Aeron 1.51.x, so it does not start. Pin"
             + " io.aeron:aeron-client and io.aeron:aeron-driver to 1.51.0 in your build.",
-        assertThrows(TransportException.class, () -> SupportedAeron.require("aeron-driver", found))
-            .getMessage());
+        assertFails(TransportException.class, () -> SupportedAeron.require("aeron-driver", found)));
   }
 }

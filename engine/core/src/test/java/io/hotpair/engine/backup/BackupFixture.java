@@ -1,8 +1,7 @@
 package io.hotpair.engine.backup;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -62,8 +61,7 @@ abstract class BackupFixture {
   }
 
   static void assertRefused(String expected, Executable action) {
-    String message = assertThrows(BackupException.class, action).getMessage();
-    assertTrue(message.contains(expected), message);
+    assertFails(BackupException.class, action, expected);
   }
 
   /** Returns the content of every file, by relative path. */

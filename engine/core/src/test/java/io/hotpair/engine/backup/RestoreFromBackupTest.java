@@ -1,9 +1,9 @@
 package io.hotpair.engine.backup;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
@@ -135,9 +135,7 @@ class RestoreFromBackupTest extends BackupFixture {
     ChronicleJournal.Context context =
         new ChronicleJournal.Context().directory(backup).clusterName("any").nodeId(0);
 
-    JournalException e = assertThrows(JournalException.class, () -> ChronicleJournal.open(context));
-
-    assertTrue(e.getMessage().contains("is a backup"), e.getMessage());
+    assertFails(JournalException.class, () -> ChronicleJournal.open(context), "is a backup");
   }
 
   @Test

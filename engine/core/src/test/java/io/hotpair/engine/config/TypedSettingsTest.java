@@ -1,7 +1,7 @@
 package io.hotpair.engine.config;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -114,7 +114,6 @@ class TypedSettingsTest {
   }
 
   private static void assertRefused(String expected, Executable change) {
-    String message = assertThrows(SettingsException.class, change).getMessage();
-    assertTrue(message.contains(expected), message);
+    assertFails(SettingsException.class, change, expected);
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.ClientDriver;
@@ -42,8 +42,7 @@ class ClientDriverTest {
 
         assertEquals(
             "this ClientDriver is closed. Launch another one",
-            assertThrows(IllegalStateException.class, () -> HotpairClient.connect(context))
-                .getMessage());
+            assertFails(IllegalStateException.class, () -> HotpairClient.connect(context)));
         load.offer(last, 10);
         load.awaitAnswers(last);
       }

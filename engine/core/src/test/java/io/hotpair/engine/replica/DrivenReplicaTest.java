@@ -1,8 +1,8 @@
 package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
@@ -71,13 +71,11 @@ class DrivenReplicaTest {
   void shouldReportWhenItCannotBeDriven() {
     try (PairHarness pair = new PairHarness(directory, TallyService::new)) {
       ReplicaContext dedicated = context(pair).drivenByCaller().set(Setting.THREADS, "dedicated");
-      SettingsException refusal =
-          assertThrows(SettingsException.class, () -> Replica.launch(dedicated));
-      assertTrue(refusal.getMessage().contains("must be shared"), refusal.getMessage());
+      assertFails(SettingsException.class, () -> Replica.launch(dedicated), "must be shared");
       try (Replica own = Replica.launch(context(pair))) {
         assertEquals(
             "this replica runs its own threads",
-            assertThrows(IllegalStateException.class, own::doWork).getMessage());
+            assertFails(IllegalStateException.class, own::doWork));
       }
     }
   }

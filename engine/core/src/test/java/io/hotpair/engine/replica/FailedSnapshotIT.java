@@ -1,9 +1,9 @@
 package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
@@ -86,9 +86,7 @@ class FailedSnapshotIT {
     ReplicatedService bean = new Unwritable();
     Path node = directory.resolve("node");
     ReplicaContext context = new ReplicaContext().set(Setting.DIR, node).serviceFactory(() -> bean);
-    String message =
-        assertThrows(IllegalStateException.class, () -> Replica.launch(context)).getMessage();
-    assertTrue(message.contains("the same instance"), message);
+    assertFails(IllegalStateException.class, () -> Replica.launch(context), "the same instance");
     assertFalse(Files.exists(node));
   }
 }

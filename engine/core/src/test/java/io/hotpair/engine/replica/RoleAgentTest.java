@@ -1,8 +1,8 @@
 package io.hotpair.engine.replica;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.duty.FailureLatch;
@@ -114,8 +114,7 @@ class RoleAgentTest {
     assertEquals(List.of("HOT 1", "PRIMARY 2"), told);
     log.close();
     String events = Files.readString(directory.resolve("events.jsonl"));
-    assertTrue(events.contains("roleListenerFailed"), events);
-    assertTrue(events.contains("no more HOT 1"), events);
+    assertContains(events, "roleListenerFailed", "no more HOT 1");
   }
 
   private void change(long version, NodeRole role) {

@@ -1,8 +1,8 @@
 package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
@@ -45,12 +45,8 @@ class StandstillTest implements AnswerListener {
                 .startAll();
         HotpairClient client = pair.connect(this)) {
       await("told", client::poll, () -> client.standstill() != null);
-      String message =
-          assertThrows(IllegalStateException.class, () -> client.awaitOpen(1)).getMessage();
-      assertTrue(
-          message.contains("free on the disk of " + pair.journal(0))
-              && message.contains("hotpair.disk.low.bytes"),
-          message);
+      String message = assertFails(IllegalStateException.class, () -> client.awaitOpen(1));
+      assertContains(message, "free on the disk of " + pair.journal(0), "hotpair.disk.low.bytes");
     }
   }
 }

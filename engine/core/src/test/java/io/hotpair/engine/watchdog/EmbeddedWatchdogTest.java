@@ -1,8 +1,9 @@
 package io.hotpair.engine.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
@@ -38,8 +39,8 @@ class EmbeddedWatchdogTest {
     WatchdogContext context = new WatchdogContext().settings(settings());
     try (Watchdog watchdog = Watchdog.launch(context.failureHandler(failure::complete))) {
       String missing = failure.get(60, TimeUnit.SECONDS).getMessage();
-      assertTrue(missing.contains(directory.resolve("watchdog/register").toString()), missing);
-      assertTrue(missing.contains("hotpair.register.create"), missing);
+      assertContains(
+          missing, directory.resolve("watchdog/register").toString(), "hotpair.register.create");
       assertEquals(0, watchdog.view().version());
     }
     long version;
@@ -80,11 +81,10 @@ class EmbeddedWatchdogTest {
 
   @Test
   void shouldLeaveNoTraceOfSettingsThatCannotBeUsed() {
-    SettingsException refused =
-        assertThrows(
-            SettingsException.class,
-            () -> Watchdog.launch(settings().with(Setting.PATIENCE_FLOOR_US, "soon")));
-    assertTrue(refused.getMessage().contains("hotpair.patience.floor.us"), refused.getMessage());
+    assertFails(
+        SettingsException.class,
+        () -> Watchdog.launch(settings().with(Setting.PATIENCE_FLOOR_US, "soon")),
+        "hotpair.patience.floor.us");
     assertTrue(Files.notExists(directory.resolve("watchdog")));
   }
 
@@ -99,12 +99,11 @@ class EmbeddedWatchdogTest {
                     .settings(settings().with(Setting.REGISTER_CREATE, true))
                     .noticeListener((notice, isOver) -> told.complete(notice.text())))) {
       String notice = told.get(10, TimeUnit.SECONDS);
-      assertTrue(
-          notice.contains(
-              "LIVENESS_CONNECTION_DOWN: The watchdog cannot listen for liveness connections on"
-                  + " TCP"),
-          notice);
-      assertTrue(notice.contains(String.valueOf(taken.getLocalPort())), notice);
+      assertContains(
+          notice,
+          "LIVENESS_CONNECTION_DOWN: The watchdog cannot listen for liveness connections on"
+              + " TCP",
+          String.valueOf(taken.getLocalPort()));
       assertTrue(watchdog.isRunning());
     }
   }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.flow;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.DataOutputStream;
@@ -64,7 +64,6 @@ class RecordedOperationsTest {
   }
 
   private static String refusal(Optional<Path> file) {
-    return assertThrows(FlowException.class, () -> FlowSources.check(FlowKind.RECORDED, file))
-        .getMessage();
+    return assertFails(FlowException.class, () -> FlowSources.check(FlowKind.RECORDED, file));
   }
 }

@@ -1,10 +1,9 @@
 package io.hotpair.engine.kv;
 
 import static io.hotpair.engine.kv.KeyValueClient.bytes;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kv.sbe.Status;
 import io.hotpair.engine.orderbook.Frames;
@@ -92,9 +91,7 @@ class KeyValueSnapshotTest {
   }
 
   private static void refuse(KeyValueClient client, Frames frames, String reason) {
-    final Exception refused =
-        assertThrows(
-            IllegalArgumentException.class, () -> client.service.readSnapshot(frames.input()));
-    assertTrue(refused.getMessage().contains(reason), refused.getMessage());
+    assertFails(
+        IllegalArgumentException.class, () -> client.service.readSnapshot(frames.input()), reason);
   }
 }

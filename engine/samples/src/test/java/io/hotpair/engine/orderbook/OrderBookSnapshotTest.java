@@ -1,5 +1,6 @@
 package io.hotpair.engine.orderbook;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -90,11 +91,10 @@ class OrderBookSnapshotTest {
     assertRefused("format version 2, but this service reads version 1", frames);
 
     OrderBookService other = new OrderBookService(new OrderBookSettings(10_000, 99, 50, 16));
-    IllegalArgumentException error =
-        assertThrows(
-            IllegalArgumentException.class,
-            () -> other.readSnapshot(Frames.of(twoOrders().service()).input()));
-    assertTrue(error.getMessage().contains("maxOrders 20000, but this service has 99"));
+    assertFails(
+        IllegalArgumentException.class,
+        () -> other.readSnapshot(Frames.of(twoOrders().service()).input()),
+        "maxOrders 20000, but this service has 99");
   }
 
   @Test
@@ -156,11 +156,10 @@ class OrderBookSnapshotTest {
   }
 
   private static void assertRefused(String reason, Frames frames) {
-    IllegalArgumentException error =
-        assertThrows(
-            IllegalArgumentException.class,
-            () -> new OrderBookService(SETTINGS).readSnapshot(frames.input()));
-    assertTrue(error.getMessage().contains(reason), error::getMessage);
+    assertFails(
+        IllegalArgumentException.class,
+        () -> new OrderBookService(SETTINGS).readSnapshot(frames.input()),
+        reason);
   }
 
   private static void assertRefusedBy(ServiceDriver target, Frames frames, long digest) {

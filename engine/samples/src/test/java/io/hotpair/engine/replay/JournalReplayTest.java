@@ -1,8 +1,9 @@
 package io.hotpair.engine.replay;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowSources;
@@ -179,10 +180,10 @@ class JournalReplayTest {
         java.nio.file.Files.delete(file);
       }
     }
-    String message =
-        assertThrows(JournalException.class, () -> JournalReplay.open(context(directory)))
-            .getMessage();
-    assertTrue(message.contains("begins with record 11"), message);
+    assertFails(
+        JournalException.class,
+        () -> JournalReplay.open(context(directory)),
+        "begins with record 11");
   }
 
   @Test
@@ -195,10 +196,7 @@ class JournalReplayTest {
   }
 
   private static void assertWrong(JournalReplay.Context context, String setting) {
-    String message =
-        assertThrows(IllegalArgumentException.class, () -> JournalReplay.open(context))
-            .getMessage();
-    assertTrue(message.contains(setting), message);
+    assertFails(IllegalArgumentException.class, () -> JournalReplay.open(context), setting);
   }
 
   @Test
@@ -211,7 +209,7 @@ class JournalReplayTest {
       order(maker, 3, 13, 102);
     }
     String text = ReplaySample.bestBidAt(directory, 4);
-    assertTrue(text.contains("4 {\"status\":\"ACCEPTED\""), text);
+    assertContains(text, "4 {\"status\":\"ACCEPTED\"");
     assertTrue(text.endsWith("best bid 10 at 101"), text);
   }
 }

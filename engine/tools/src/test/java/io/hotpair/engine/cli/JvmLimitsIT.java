@@ -1,8 +1,8 @@
 package io.hotpair.engine.cli;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
@@ -94,21 +94,20 @@ class JvmLimitsIT {
   @ValueSource(classes = {HeapHungry.class, HeapHungryAtStart.class})
   void shouldNameTheHeap(Class<?> service) throws Exception {
     String error = errorOf(1, service.getName(), "-Xmx128m", "-XX:MaxDirectMemorySize=512m");
-    assertTrue(error.contains("out of heap") && error.contains("-Xmx"), error);
+    assertContains(error, "out of heap", "-Xmx");
     assertFalse(error.contains("MaxDirectMemorySize"), error);
   }
 
   @Test
   void shouldNameDirectMemory() throws Exception {
     String error = errorOf(2, DirectHungryAtStart.class.getName(), "-XX:MaxDirectMemorySize=512m");
-    assertTrue(error.contains("out of direct memory"), error);
-    assertTrue(error.contains("-XX:MaxDirectMemorySize") && error.contains("ring.size"), error);
+    assertContains(error, "out of direct memory", "-XX:MaxDirectMemorySize", "ring.size");
   }
 
   @Test
   void shouldNameTheOptionThatMovesTheNativeLibrary() throws Exception {
     Path noDirectory = Files.createFile(directory.resolve("file")).resolve("jna");
     String error = errorOf(1, "orderbook", "-Djna.tmpdir=" + noDirectory);
-    assertTrue(error.contains("-Djna.tmpdir=DIR") && error.contains("noexec"), error);
+    assertContains(error, "-Djna.tmpdir=DIR", "noexec");
   }
 }

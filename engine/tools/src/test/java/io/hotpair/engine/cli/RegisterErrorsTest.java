@@ -1,5 +1,6 @@
 package io.hotpair.engine.cli;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,7 +62,7 @@ class RegisterErrorsTest {
     Files.delete(register);
     CommandRun run = watchdog();
     assertEquals(1, run.exitCode(), run.toString());
-    assertTrue(run.err().contains(register + ": REGISTER_MISSING"), run.err());
+    assertContains(run.err(), register + ": REGISTER_MISSING");
     assertTrue(Files.notExists(register), "no register was made");
   }
 
@@ -109,9 +110,7 @@ class RegisterErrorsTest {
     assertEquals(1, run.exitCode(), run.toString());
     assertEquals("", run.out());
     assertEquals(1, run.err().lines().count(), run.err());
-    assertTrue(run.err().contains(register.toString()), run.err());
-    for (String word : words) {
-      assertTrue(run.err().contains(word), run.err());
-    }
+    assertContains(run.err(), register.toString());
+    assertContains(run.err(), words);
   }
 }

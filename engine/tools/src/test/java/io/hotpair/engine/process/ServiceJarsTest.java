@@ -1,9 +1,9 @@
 package io.hotpair.engine.process;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
@@ -57,9 +57,7 @@ class ServiceJarsTest {
   }
 
   private static void assertRefused(String name, String jar, String part) {
-    String message =
-        assertThrows(SettingsException.class, () -> ServiceKind.inJars(name, jar)).getMessage();
-    assertTrue(message.contains(part), message);
+    assertFails(SettingsException.class, () -> ServiceKind.inJars(name, jar), part);
   }
 
   @Test

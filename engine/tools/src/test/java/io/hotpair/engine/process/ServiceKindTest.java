@@ -1,5 +1,6 @@
 package io.hotpair.engine.process;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -170,10 +171,6 @@ class ServiceKindTest {
   }
 
   private static void assertRefused(String name, String classPath, String... parts) {
-    SettingsException error =
-        assertThrows(SettingsException.class, () -> ServiceKind.of(name, classPath));
-    for (String part : parts) {
-      assertTrue(error.getMessage().contains(part), error::getMessage);
-    }
+    assertFails(SettingsException.class, () -> ServiceKind.of(name, classPath), parts);
   }
 }

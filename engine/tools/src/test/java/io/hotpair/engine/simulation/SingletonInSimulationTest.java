@@ -1,7 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.hotpair.testing.TextAssertions.assertFails;
 
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.samples.TallyService;
@@ -12,9 +11,7 @@ class SingletonInSimulationTest {
   @Test
   void shouldRefuseASupplierThatReturnsTheSameInstance() {
     ReplicatedService bean = new TallyService();
-    String message =
-        assertThrows(IllegalStateException.class, () -> Simulation.of(() -> bean).run())
-            .getMessage();
-    assertTrue(message.contains("the same instance"), message);
+    assertFails(
+        IllegalStateException.class, () -> Simulation.of(() -> bean).run(), "the same instance");
   }
 }

@@ -1,8 +1,7 @@
 package io.hotpair.engine.venue;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.service.ReplicatedService;
@@ -55,17 +54,15 @@ class VenuePairTest {
   @MethodSource("sick")
   void shouldReportThatAnEngineIsNotDeterministic(Supplier<ReplicatedService> services) {
     try (TestPair pair = start(services)) {
-      AssertionError failed =
-          assertThrows(
-              AssertionError.class,
-              () -> {
-                while (pair.isHot()) {
-                  askAll(pair);
-                }
-                pair.awaitHot();
-              });
-      assertTrue(
-          failed.getMessage().contains("the service is not deterministic"), failed.getMessage());
+      assertFails(
+          AssertionError.class,
+          () -> {
+            while (pair.isHot()) {
+              askAll(pair);
+            }
+            pair.awaitHot();
+          },
+          "the service is not deterministic");
     }
   }
 }

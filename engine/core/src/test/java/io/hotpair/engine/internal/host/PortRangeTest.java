@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.host;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.SettingsException;
@@ -22,8 +22,7 @@ class PortRangeTest {
   @ParameterizedTest
   @ValueSource(strings = {"12000", "2000-1999", "80-2000", "60000-70000", "a-b"})
   void shouldRefuseAnythingElseByName(String text) {
-    String message =
-        assertThrows(SettingsException.class, () -> PortRange.parse(text)).getMessage();
+    String message = assertFails(SettingsException.class, () -> PortRange.parse(text));
     assertTrue(message.startsWith("HOTPAIR_PORTS='" + text + "'"), message);
   }
 

@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.host;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import java.io.IOException;
@@ -67,7 +67,7 @@ class StorageIdentityReaderTest {
     StorageIdentity storage = read();
     assertEquals("", storage.machineId());
     assertEquals("", storage.bootId());
-    assertTrue(storage.label().contains(" on 10.0.0.7 ("), storage.label());
+    assertContains(storage.label(), " on 10.0.0.7 (");
     assertFalse(storage.isSameBoot(read()), "an unknown boot proves nothing");
   }
 
@@ -83,7 +83,6 @@ class StorageIdentityReaderTest {
   @Test
   void shouldNameAMissingLockFile() throws IOException {
     Files.delete(lock);
-    String message = assertThrows(UncheckedIOException.class, this::read).getMessage();
-    assertTrue(message.contains(lock.toString()), message);
+    assertFails(UncheckedIOException.class, this::read, lock.toString());
   }
 }

@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.host;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -65,9 +64,7 @@ class WatchdogHostsTest {
     Settings twice = settings("127.0.0.1, 127.0.0.1");
     assertEquals(1, WatchdogHosts.own(twice.with(Setting.WATCHDOG_ID, 1)));
     for (Settings unclear : List.of(twice, settings(ELSEWHERE))) {
-      String why =
-          assertThrows(SettingsException.class, () -> WatchdogHosts.own(unclear)).getMessage();
-      assertTrue(why.contains("hotpair.watchdog.id"), why);
+      assertFails(SettingsException.class, () -> WatchdogHosts.own(unclear), "hotpair.watchdog.id");
     }
   }
 
@@ -81,8 +78,10 @@ class WatchdogHostsTest {
         "10.0.0.3:7, 10.0.0.3:7  | twice"
       })
   void shouldRejectAnInvalidList(String text, String named) {
-    String why =
-        assertThrows(SettingsException.class, () -> WatchdogHosts.of(settings(text))).getMessage();
-    assertTrue(why.contains("hotpair.watchdogs") && why.contains(named), why);
+    assertFails(
+        SettingsException.class,
+        () -> WatchdogHosts.of(settings(text)),
+        "hotpair.watchdogs",
+        named);
   }
 }

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.launch;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.journal.JournalException;
@@ -38,7 +38,6 @@ class ReplicaResourcesTest {
     assertEquals(List.of("snapshot", "journal"), closed);
     assertSame(fsync, reported.getCause());
     String events = Files.readString(log.file());
-    assertTrue(events.contains("FINAL_FSYNC_FAILED"), events);
-    assertTrue(events.contains("writeSnapshot threw"), events);
+    assertContains(events, "FINAL_FSYNC_FAILED", "writeSnapshot threw");
   }
 }

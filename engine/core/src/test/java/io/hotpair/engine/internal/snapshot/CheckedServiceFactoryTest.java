@@ -1,9 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.samples.TallyService;
@@ -15,8 +14,7 @@ class CheckedServiceFactoryTest {
   private final ReplicatedService bean = new TallyService();
 
   private static void assertRefused(String why, Runnable call) {
-    String message = assertThrows(IllegalStateException.class, call::run).getMessage();
-    assertTrue(message.contains(why) && message.contains("new, empty instance"), message);
+    assertFails(IllegalStateException.class, call::run, why, "new, empty instance");
   }
 
   @Test

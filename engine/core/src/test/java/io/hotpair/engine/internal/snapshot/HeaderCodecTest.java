@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -27,10 +26,10 @@ class HeaderCodecTest {
 
   @Test
   void shouldNameTheLimitIfThereAreMoreEpochs() {
-    String message =
-        assertThrows(SnapshotException.class, () -> writeHeader(SnapshotHeader.MAX_EPOCHS + 1))
-            .getMessage();
-    assertTrue(message.contains("more than 65534 epochs"), message);
+    assertFails(
+        SnapshotException.class,
+        () -> writeHeader(SnapshotHeader.MAX_EPOCHS + 1),
+        "more than 65534 epochs");
   }
 
   private Path writeHeader(int epochs) throws IOException {

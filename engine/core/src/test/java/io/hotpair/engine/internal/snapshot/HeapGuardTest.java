@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import org.junit.jupiter.api.Test;
@@ -39,8 +39,7 @@ class HeapGuardTest {
     retained = 60 * MIB;
     assertDoesNotThrow(() -> guard.requireRoom(0));
     retained = 70 * MIB;
-    String message = assertThrows(SnapshotException.class, () -> guard.requireRoom(0)).getMessage();
-    assertTrue(message.contains("heap of 128 MiB") && message.contains("-Xmx"), message);
+    assertFails(SnapshotException.class, () -> guard.requireRoom(0), "heap of 128 MiB", "-Xmx");
   }
 
   @Test

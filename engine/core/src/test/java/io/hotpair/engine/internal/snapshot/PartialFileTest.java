@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.hotpair.testing.TextAssertions.assertFails;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
@@ -22,7 +21,6 @@ class PartialFileTest {
     PartialFile file = PartialFile.begin(directory, 7, 1, 8);
     file.append(new UnsafeBuffer(new byte[8]));
     file.close();
-    String message = assertThrows(SnapshotException.class, file::force).getMessage();
-    assertTrue(message.contains(file.path.toString()), message);
+    assertFails(SnapshotException.class, file::force, file.path.toString());
   }
 }

@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -44,11 +43,10 @@ class StatedLengthTest {
       writer.flush();
     }
 
-    String message =
-        assertThrows(SnapshotException.class, () -> SnapshotFile.verify(path, Pacer.none()))
-            .getMessage();
-
-    assertTrue(message.contains("longer than the header"), message);
+    assertFails(
+        SnapshotException.class,
+        () -> SnapshotFile.verify(path, Pacer.none()),
+        "longer than the header");
   }
 
   @ParameterizedTest
@@ -66,7 +64,7 @@ class StatedLengthTest {
 
     assertEquals(
         "the channel of a session is longer than its frame",
-        assertThrows(IllegalArgumentException.class, () -> state.readSnapshot(input)).getMessage());
+        assertFails(IllegalArgumentException.class, () -> state.readSnapshot(input)));
   }
 
   private static final class Stateless implements EmptySnapshots {

@@ -1,8 +1,8 @@
 package io.hotpair.engine.internal.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.testing.Program;
@@ -33,8 +33,7 @@ class RegisterLockIT {
       Files.copy(file, directory.resolve("copy"));
       assertThrows(RegisterException.class, () -> FileRegister.open(file, "demo", NODES));
       String refusal = openElsewhere(file);
-      assertTrue(refusal.contains("in use"), refusal);
-      assertTrue(refusal.contains("process " + ProcessHandle.current().pid()), refusal);
+      assertContains(refusal, "in use", "process " + ProcessHandle.current().pid());
       assertEquals(NODES, register.nodeIds());
     }
     assertEquals("opened", openElsewhere(file));

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -122,8 +123,7 @@ class RegisterMigrationTest {
   @Test
   void shouldLeaveTheOldFileIntactWhenTheNewOneCannotBeCreated() throws IOException {
     Path obstacle = Files.createDirectory(directory.resolve("register.new"));
-    String message = assertThrows(RegisterException.class, this::open).getMessage();
-    assertTrue(message.contains(file.toString()), message);
+    assertFails(RegisterException.class, this::open, file.toString());
     assertArrayEquals(old, Files.readAllBytes(file));
     Files.delete(obstacle);
     try (FileRegister register = open()) {
@@ -152,8 +152,7 @@ class RegisterMigrationTest {
   void shouldLeaveItAloneWhileAWatchdogOfTheOldReleaseRunsWithIt() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       assertTrue(channel.lock().isValid(), "as the old release locks it");
-      String message = assertThrows(RegisterException.class, this::open).getMessage();
-      assertTrue(message.contains("is in use"), message);
+      assertFails(RegisterException.class, this::open, "is in use");
       assertArrayEquals(old, Files.readAllBytes(file));
     }
   }

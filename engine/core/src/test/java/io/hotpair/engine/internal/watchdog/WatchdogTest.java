@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -186,14 +188,8 @@ class WatchdogTest {
 
   @Test
   void shouldRefuseASecondWatchdogAndASecondCreation() {
-    assertTrue(
-        assertThrows(RegisterException.class, () -> rig.launch(false))
-            .getMessage()
-            .contains("is in use"));
-    assertTrue(
-        assertThrows(RegisterException.class, () -> rig.launch(true))
-            .getMessage()
-            .contains("exists already"));
+    assertFails(RegisterException.class, () -> rig.launch(false), "is in use");
+    assertFails(RegisterException.class, () -> rig.launch(true), "exists already");
   }
 
   @Test
@@ -220,7 +216,7 @@ class WatchdogTest {
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1);
     rig.log.close(); // Flushes the remaining events.
     String events = Files.readString(rig.log.file());
-    assertTrue(events.contains("notRehearsed") && events.contains("register.rehearsal"), events);
+    assertContains(events, "notRehearsed", "register.rehearsal");
   }
 
   @Test

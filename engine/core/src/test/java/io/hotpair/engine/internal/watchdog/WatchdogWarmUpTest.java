@@ -1,9 +1,8 @@
 package io.hotpair.engine.internal.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
@@ -51,11 +50,9 @@ class WatchdogWarmUpTest {
   @Test
   void shouldNameTheFileThatItCannotWrite() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "no directory");
-    String message =
-        assertThrows(
-                RegisterException.class,
-                () -> WatchdogWarmUp.run(file.resolve("register"), new WatchdogTimings(), 0))
-            .getMessage();
-    assertTrue(message.contains("register.rehearsal"), message);
+    assertFails(
+        RegisterException.class,
+        () -> WatchdogWarmUp.run(file.resolve("register"), new WatchdogTimings(), 0),
+        "register.rehearsal");
   }
 }

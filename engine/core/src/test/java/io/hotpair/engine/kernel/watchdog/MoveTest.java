@@ -1,8 +1,8 @@
 package io.hotpair.engine.kernel.watchdog;
 
 import static io.hotpair.engine.kernel.watchdog.FakeSite.MS;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.watchdog.ports.SuccessorPreference;
@@ -14,8 +14,7 @@ class MoveTest {
   private static final int ANY = -1;
 
   private static String whyNot(FakeSite site, int from, int to) {
-    return assertThrows(RuntimeException.class, () -> site.watchdog.move(from, to, site.nowNs))
-        .getMessage();
+    return assertFails(RuntimeException.class, () -> site.watchdog.move(from, to, site.nowNs));
   }
 
   @Test

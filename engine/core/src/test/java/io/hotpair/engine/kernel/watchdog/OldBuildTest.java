@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Timeline;
@@ -49,8 +49,7 @@ class OldBuildTest {
   void shouldNotPromoteAnOldBuild() {
     assertEquals(
         OperatorTexts.withoutTimelines(0),
-        assertThrows(IllegalArgumentException.class, () -> site.watchdog.force(0, site.nowNs))
-            .getMessage());
+        assertFails(IllegalArgumentException.class, () -> site.watchdog.force(0, site.nowNs)));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
@@ -72,9 +72,8 @@ class SnapshotReplayTest {
       node.snapshotter().take(2_300);
       node.journal().prune(2_300);
       assertTrue(node.firstSequence() > 1);
-      JournalException refused =
-          assertThrows(JournalException.class, () -> JournalReplay.open(context(node)));
-      assertTrue(refused.getMessage().contains("--from-snapshot"), refused.getMessage());
+      assertFails(
+          JournalException.class, () -> JournalReplay.open(context(node)), "--from-snapshot");
       assertEquals(whole, digest(context(node).snapshot(newest(Long.MAX_VALUE))));
     }
   }
@@ -105,15 +104,15 @@ class SnapshotReplayTest {
       node.snapshotter().take(500);
       ReplayStart old = newest(Long.MAX_VALUE);
       node.journal().prune(2_400);
-      JournalException gap =
-          assertThrows(
-              JournalException.class, () -> JournalReplay.open(context(node).snapshot(old)));
-      assertTrue(gap.getMessage().contains("ends with record 500"), gap.getMessage());
+      assertFails(
+          JournalException.class,
+          () -> JournalReplay.open(context(node).snapshot(old)),
+          "ends with record 500");
       other.append(800);
-      SnapshotException service =
-          assertThrows(
-              SnapshotException.class, () -> JournalReplay.open(context(other).snapshot(old)));
-      assertTrue(service.getMessage().contains("belongs to service"), service.getMessage());
+      assertFails(
+          SnapshotException.class,
+          () -> JournalReplay.open(context(other).snapshot(old)),
+          "belongs to service");
     }
   }
 
@@ -123,10 +122,7 @@ class SnapshotReplayTest {
       node.append(1_000);
       node.snapshotter().take(500);
       JournalReplay.Context context = context(node).snapshot(newest(500)).toSequence(499);
-      assertTrue(
-          assertThrows(IllegalArgumentException.class, () -> JournalReplay.open(context))
-              .getMessage()
-              .contains("499"));
+      assertFails(IllegalArgumentException.class, () -> JournalReplay.open(context), "499");
     }
   }
 }

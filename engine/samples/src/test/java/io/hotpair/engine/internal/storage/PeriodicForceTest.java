@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.storage;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -109,8 +108,7 @@ class PeriodicForceTest {
                       .with(Setting.DURABILITY, "forced")
                       .with(setting, 5))
               .service(new KeyValueService());
-      SettingsException refusal = assertThrows(SettingsException.class, context::conclude);
-      assertTrue(refusal.getMessage().contains(setting.key()), refusal.getMessage());
+      assertFails(SettingsException.class, context::conclude, setting.key());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.hotpair.engine.lab.drill;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.lab.drill.matrix.MatrixCell;
@@ -34,8 +34,6 @@ class FaultTest {
   }
 
   private static void refused(String text, String word) {
-    CommandException error = assertThrows(CommandException.class, () -> Fault.parse(text));
-    assertTrue(error.getMessage().contains("--fault " + text), error.getMessage());
-    assertTrue(error.getMessage().contains(word), error.getMessage());
+    assertFails(CommandException.class, () -> Fault.parse(text), "--fault " + text, word);
   }
 }

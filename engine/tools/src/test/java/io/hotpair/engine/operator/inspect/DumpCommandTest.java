@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,9 +39,7 @@ class DumpCommandTest {
                 "SESSION_OPEN session 7 {\"responseStreamId\":7,"
                     + "\"responseChannel\":\"aeron:ipc\"}"),
         lines.get(1));
-    assertTrue(
-        lines.get(3).contains("OPERATION session 7 #1 {\"op\":\"new\",\"symbol\":3,\"id\":11"),
-        lines.get(3));
+    assertContains(lines.get(3), "OPERATION session 7 #1 {\"op\":\"new\",\"symbol\":3,\"id\":11");
     assertTrue(lines.get(8).endsWith("TIMER timer 99"), lines.get(8));
     assertTrue(lines.get(9).endsWith("SESSION_CLOSE session 7"), lines.get(9));
   }
@@ -82,7 +81,7 @@ class DumpCommandTest {
     ToolRun part = ToolRun.of("dump", directory, "--from", 99, "--to", 102);
     assertEquals(0, part.exitCode());
     assertEquals(2, part.lines().size(), part.out());
-    assertTrue(part.err().contains("begins with record 101"), part.err());
+    assertContains(part.err(), "begins with record 101");
   }
 
   @Test
@@ -144,7 +143,7 @@ class DumpCommandTest {
     ToolRun run = ToolRun.of("dump", directory);
     assertEquals(1, run.exitCode());
     assertEquals(99, run.lines().size());
-    assertTrue(run.err().contains("record 100 in segment"), run.err());
+    assertContains(run.err(), "record 100 in segment");
   }
 
   @Test

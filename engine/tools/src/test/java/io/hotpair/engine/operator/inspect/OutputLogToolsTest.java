@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -68,8 +69,7 @@ class OutputLogToolsTest {
         trades.get(1));
     List<String> told = dump("--owner", OWNER, "--number", 2, "--format", "json");
     assertEquals(1, told.size());
-    assertTrue(told.get(0).contains("\"owner\":9,\"madeBy\":8"), told.get(0));
-    assertTrue(told.get(0).contains("\"event\":\"FILLED\""), told.get(0));
+    assertContains(told.get(0), "\"owner\":9,\"madeBy\":8", "\"event\":\"FILLED\"");
     assertEquals(3, dump("--stream", "executions").size());
     assertEquals(2, dump("--stream", "executions", "--number", "2-9").size());
     assertTrue(dump("--service", "kv", "--session", -1).get(0).contains("\"stream\":\"1\""));
@@ -82,10 +82,9 @@ class OutputLogToolsTest {
     assertEquals(2, ToolRun.fine("ls", outputs).lines().count());
     String verified = ToolRun.fine("verify", outputs);
     assertTrue(verified.startsWith("intact: " + count + " records"), verified);
-    assertTrue(verified.contains(" 2 epochs"), verified);
+    assertContains(verified, " 2 epochs");
     String statistics = ToolRun.fine("stat", outputs);
-    assertTrue(statistics.contains("owner     9 "), statistics);
-    assertTrue(statistics.contains("stream    1 "), statistics);
+    assertContains(statistics, "owner     9 ", "stream    1 ");
     Path file = directory.resolve("trades.csv");
     ToolRun.fine("export", outputs, "--stream", "trades", "--format", "csv", "--out", file);
     assertEquals(3, Files.readAllLines(file).size());
@@ -98,7 +97,7 @@ class OutputLogToolsTest {
         ToolRun.fine("dump", directory, "--stream", "trades"));
     assertEquals(2, ToolRun.fine("dump", directory, "--stream", 1).lines().count());
     String verified = ToolRun.fine("verify", directory);
-    assertTrue(verified.contains("\noutputs intact: " + dump().size() + " records"), verified);
+    assertContains(verified, "\noutputs intact: " + dump().size() + " records");
     ToolRun.damage(outputs, 8);
     ToolRun.failing(1, List.of("outputs DAMAGED after "), "verify", directory);
   }
@@ -115,8 +114,7 @@ class OutputLogToolsTest {
       maker.journal().append(record, 0, writer.length());
     }
     String shown = ToolRun.fine("dump", other);
-    assertTrue(shown.contains("{\"stream\":\"1\""), shown);
-    assertTrue(shown.contains("\"output\":{\"hex\":\"0101\"}"), shown);
+    assertContains(shown, "{\"stream\":\"1\"", "\"output\":{\"hex\":\"0101\"}");
     ToolRun.failing(
         2, List.of("--stream trades", "--service"), "dump", other, "--stream", "trades");
   }

@@ -2,10 +2,10 @@ package io.hotpair.engine.kernel.watchdog.status;
 
 import static io.hotpair.engine.kernel.watchdog.FakeSite.MS;
 import static io.hotpair.engine.kernel.watchdog.FakeSite.SECOND;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.watchdog.FakeDirectory;
@@ -25,10 +25,8 @@ class OperatorDecisionTest {
 
   private static void assertSpent(FakeSite site, OperatorDecision decision, String why) {
     View view = site.view();
-    SpentDecisionException spent =
-        assertThrows(
-            SpentDecisionException.class, () -> site.watchdog.carryOut(decision, site.nowNs));
-    assertTrue(spent.getMessage().contains(why), spent.getMessage());
+    assertFails(
+        SpentDecisionException.class, () -> site.watchdog.carryOut(decision, site.nowNs), why);
     site.run(100 * MS);
     assertEquals(view, site.view());
   }
