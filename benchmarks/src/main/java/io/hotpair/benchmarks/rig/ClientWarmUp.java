@@ -12,7 +12,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 final class ClientWarmUp {
   private static final long RATE = 10_000;
   private static final long MAX_COMPILATION_S = 10;
-  private static final long POLL_MS = 500;
+  private static final long POLL_MS = 1000;
 
   private ClientWarmUp() {}
 

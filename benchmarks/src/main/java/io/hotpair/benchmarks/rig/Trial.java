@@ -145,7 +145,7 @@ final class Trial implements LoadObserver, AutoCloseable {
   }
 
   private JitActivity jitActivity() {
-    return JitActivity.of(Stream.concat(Stream.of(ProcessHandle.current().pid()), pids()));
+    return new JitActivity(Stream.concat(Stream.of(ProcessHandle.current().pid()), pids()));
   }
 
   /** Returns the process ids of the nodes and watchdogs. */

@@ -4,7 +4,6 @@ import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.IdleMode;
-import io.hotpair.engine.internal.warmup.EchoService;
 import io.hotpair.engine.internal.warmup.ScratchRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,12 +67,8 @@ public final class WarmUp {
     }
     JvmOptions.requireAll();
     ScratchRun.Workload workload =
-        new ScratchRun.Workload(
-            () -> new EchoService(List.of(STREAM)),
-            standIn -> {},
-            () -> EchoService::generate,
-            clients -> clients.connectForClient(STREAM),
-            () -> false);
+        ScratchRun.Workload.echo(
+            List.of(STREAM), clients -> clients.connectForClient(STREAM), () -> false);
     Settings asClient = settings.with(Setting.IDLE, IdleMode.ofClient(settings));
     ScratchRun run = ScratchRun.start(asClient, newDirectory(), workload);
     try {

@@ -3,10 +3,7 @@ package io.hotpair.engine.internal.warmup;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
 /** Detects that the JIT compiler has gone quiet. Not thread-safe. */
@@ -20,20 +17,24 @@ public final class CompilerWatch {
   /** A third of the window's second half. */
   static final long BEHIND_MS = 250;
 
-  private static final int INTERVALS = 6;
+  static final int INTERVALS = 6;
   private static final int USUAL_CALLS = 5_000;
 
   private final LongSupplier compiledMs;
-  private final long[] samples = new long[INTERVALS + 1];
+  private final long[] samples;
+  private final int intervals;
   private int count;
   private long nextSampleNs;
 
   /** Watches this JVM. A JVM that does not report its compilation time always counts as quiet. */
   public CompilerWatch() {
-    this(ofThisJvm());
+    this(ofThisJvm(), INTERVALS);
   }
 
-  CompilerWatch(LongSupplier compiledMs) {
+  /** Watches any compilers, over a window of this many intervals between samples. */
+  public CompilerWatch(LongSupplier compiledMs, int intervals) {
+    this.intervals = intervals;
+    samples = new long[intervals + 1];
     this.compiledMs = compiledMs;
   }
 
@@ -42,27 +43,14 @@ public final class CompilerWatch {
    * so a compiler that is short of CPU time would look quiet for seconds.
    */
   private static LongSupplier ofThisJvm() {
-    List<Integer> ids = CompilerThreads.ids();
-    if (!ids.isEmpty() && CompilerThreads.busyMs(ids.get(0)) > 0) {
-      return sumOf(ids, CompilerThreads::busyMs);
+    LongSupplier busyMs = CompilerThreads.busyMs();
+    if (busyMs.getAsLong() > 0) {
+      return busyMs;
     }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     return compiler != null && compiler.isCompilationTimeMonitoringSupported()
         ? compiler::getTotalCompilationTime
         : () -> 0;
-  }
-
-  /**
-   * Adds up the threads' times, because a large machine spreads the work over many threads. A
-   * thread that has ended keeps its last time. Later threads can be left out: the JVM adds them
-   * only while the existing threads are busy.
-   */
-  static LongSupplier sumOf(List<Integer> ids, IntToLongFunction busyMs) {
-    long[] timesMs = new long[ids.size()];
-    return () -> {
-      Arrays.setAll(timesMs, i -> Math.max(timesMs[i], busyMs.applyAsLong(ids.get(i))));
-      return Arrays.stream(timesMs).sum();
-    };
   }
 
   /** Returns the number of calls after which this JVM compiles a method for the last time. */
@@ -88,16 +76,16 @@ public final class CompilerWatch {
 
   /** Returns whether the compiler was nearly idle during the whole window. */
   public boolean isQuiet() {
-    return count > INTERVALS && compiledMsIn(INTERVALS) <= QUIET_MS;
+    return count > intervals && compiledMsIn(intervals) <= QUIET_MS;
   }
 
   /** Returns whether the compiler has recently had more work than it could do at once. */
   public boolean isBehind() {
-    return count > INTERVALS / 2 && compiledMsIn(INTERVALS / 2) > BEHIND_MS;
+    return count > intervals / 2 && compiledMsIn(intervals / 2) > BEHIND_MS;
   }
 
-  private long compiledMsIn(int intervals) {
+  private long compiledMsIn(int recent) {
     int last = count - 1;
-    return samples[last % samples.length] - samples[(last - intervals) % samples.length];
+    return samples[last % samples.length] - samples[(last - recent) % samples.length];
   }
 }

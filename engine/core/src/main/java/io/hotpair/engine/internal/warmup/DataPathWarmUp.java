@@ -10,7 +10,6 @@ import io.hotpair.engine.internal.wiring.ReplicaWiring;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.service.OperationGenerator;
-import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.IoUtil;
 
@@ -168,15 +166,21 @@ public final class DataPathWarmUp implements AutoCloseable {
   }
 
   private Result withService(Supplier<OperationGenerator> generator, String source) {
-    String why = runWith(factory, factory.sharedState()::checkScratch, generator, streams);
-    return new Result(operations, why, source);
+    var workload =
+        new ScratchRun.Workload(
+            factory,
+            factory.sharedState()::checkScratch,
+            generator,
+            clients -> clients.connectForNode(streams),
+            hasIngress);
+    return runWith(workload, source);
   }
 
   private Result withStandIn(String reason) {
     List<String> echoed = streams.stream().limit(1).toList();
-    String why =
-        runWith(() -> new EchoService(echoed), standIn -> {}, () -> EchoService::generate, echoed);
-    return new Result(operations, why, reason);
+    return runWith(
+        ScratchRun.Workload.echo(echoed, clients -> clients.connectForNode(echoed), hasIngress),
+        reason);
   }
 
   private OperationGenerator recentOperations() {
@@ -184,20 +188,13 @@ public final class DataPathWarmUp implements AutoCloseable {
     return RecentOperations.of(journal, node.applied(), maxLength).orElse(null);
   }
 
-  /** Supervises one scratch run, and returns what ended it. */
-  private String runWith(
-      Supplier<ReplicatedService> services,
-      Consumer<ReplicatedService> check,
-      Supplier<OperationGenerator> generator,
-      List<String> outputs) {
+  /** Supervises one scratch run. */
+  private Result runWith(ScratchRun.Workload workload, String service) {
     String why;
     do {
       why = sample();
     } while (why == null && load.isBusy());
     if (why == null) {
-      ScratchRun.Workload workload =
-          new ScratchRun.Workload(
-              services, check, generator, clients -> clients.connectForNode(outputs), hasIngress);
       current = ScratchRun.start(plan.settings().all, directory.resolve("run-" + ++runs), workload);
       try {
         why = supervise(current);
@@ -209,7 +206,7 @@ public final class DataPathWarmUp implements AutoCloseable {
     if (load.isEnough()) {
       awaitCompiler();
     }
-    return why;
+    return new Result(operations, why, service);
   }
 
   private String supervise(ScratchRun run) {

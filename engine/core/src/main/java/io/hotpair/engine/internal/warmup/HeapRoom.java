@@ -9,7 +9,7 @@ import java.util.Set;
  * The heap that a scratch cluster may still take. Both nodes warm up at the same time, so a long
  * garbage collection or an {@link OutOfMemoryError} would hit both.
  */
-public final class HeapRoom {
+final class HeapRoom {
   /** The serial and the parallel collector pause for a full collection when these pools grow. */
   private static final Set<String> OLD_POOLS = Set.of("Tenured Gen", "PS Old Gen");
 
@@ -25,7 +25,7 @@ public final class HeapRoom {
   private final MemoryPoolMXBean oldPool;
 
   /** Grants a quarter of the heap that is free now. */
-  public HeapRoom() {
+  HeapRoom() {
     limitBytes = usedBytes() + (runtime.maxMemory() - usedBytes()) / SHARE_OF_FREE_HEAP;
     oldPool =
         ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -35,7 +35,7 @@ public final class HeapRoom {
   }
 
   /** Returns the remaining room, which is negative once it is used up. */
-  public long bytes() {
+  long bytes() {
     if (oldPool == null) {
       return limitBytes - usedBytes();
     }

@@ -1,10 +1,14 @@
 package io.hotpair.engine.internal.warmup;
 
-import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.adapter.PeerAdapter;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
@@ -16,6 +20,11 @@ import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.ViewEncoder;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +32,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.EpochNanoClock;
 
@@ -34,9 +44,10 @@ import org.agrona.concurrent.EpochNanoClock;
  * switchover. Both journals also roll to a new segment. This loads all code for failover,
  * switchover and segment roll, and the JIT compiler sees both sides of each branch.
  *
- * <p>Time is simulated. Not thread-safe.
+ * <p>The scratch cluster cannot do this job, because it is skipped on a busy node and on a small
+ * host. Time is simulated. Not thread-safe.
  */
-public final class NodeWarmUp implements AutoCloseable {
+final class NodeWarmUp implements AutoCloseable {
   private static final int NODES = 2;
   private static final int PROMOTIONS = 10;
   private static final int OPERATIONS = 500;
@@ -71,46 +82,33 @@ public final class NodeWarmUp implements AutoCloseable {
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final NodeEvents events;
-  private final ViewDelivery delivery;
+  private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+  private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<ChronicleJournal> journals = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
   private final WarmUpClient client = new WarmUpClient(NODES);
   private final DirectNetwork network = new DirectNetwork(this::admit, this::nowNs);
-  private final Pacer pacer;
+  private final Runnable pacer;
   private View view = new View(1, 1, 0, List.of(member(0)));
   private long nowNs;
   private long beats;
 
-  /** Delivers the watchdog's views to a node. */
-  @FunctionalInterface
-  public interface ViewDelivery {
-    /** Delivers a view to a node. The node may already have that view. */
-    void tell(Node node, Member member, View view);
-  }
-
   /**
    * Starts two temporary nodes.
    *
-   * <p>The clock, the events and the view delivery should be instances of the same classes that the
-   * real node uses. The JIT compiler specializes for the classes that it has seen, and would
-   * otherwise deoptimize at the first real promotion.
+   * <p>The clock and the events should be instances of the same classes that the real node uses.
+   * The JIT compiler specializes for the classes that it has seen, and would otherwise deoptimize
+   * at the first real promotion.
    *
    * @param directory a scratch directory, which is deleted now and on close.
-   * @param pacer the pacer that limits the warm-up to a share of one core, because the real node is
-   *     running.
+   * @param pacer runs after each duty cycle. It may sleep, or throw to cancel the warm-up.
    * @throws io.hotpair.journal.JournalException if a journal cannot be created.
    */
-  public NodeWarmUp(
-      Path directory,
-      EpochNanoClock epochClock,
-      NodeEvents events,
-      ViewDelivery delivery,
-      Pacer pacer) {
+  NodeWarmUp(Path directory, EpochNanoClock epochClock, NodeEvents events, Runnable pacer) {
     this.directory = directory;
     this.epochClock = epochClock;
     this.events = events;
-    this.delivery = delivery;
     this.pacer = pacer;
     IoUtil.delete(directory.toFile(), true);
     try {
@@ -136,7 +134,7 @@ public final class NodeWarmUp implements AutoCloseable {
     Node node =
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
-            new WarmUpService(),
+            new EchoService(List.of()),
             new NodePorts(
                 journal,
                 SnapshotTransfers.NONE,
@@ -155,7 +153,7 @@ public final class NodeWarmUp implements AutoCloseable {
    *
    * @throws IllegalStateException if the warm-up does not finish, or the thread is interrupted.
    */
-  public long rehearse() {
+  long rehearse() {
     for (int i = 0; i < PROMOTIONS; i++) {
       failOver();
       switchOver();
@@ -219,18 +217,29 @@ public final class NodeWarmUp implements AutoCloseable {
       for (int id = 0; id < NODES; id++) {
         turn(id);
       }
-      pacer.onWork();
+      pacer.run();
     }
   }
 
   private void turn(int id) {
     Node node = nodes.get(id);
-    delivery.tell(node, member(id), view);
+    deliverView(node, member(id));
     beat(id, node);
     node.onDuty(nowNs);
     client.sendTo(id, node);
     node.onDuty(nowNs);
     node.apply();
+  }
+
+  /** Delivers the view as an encoded frame, as it would arrive from the watchdog. */
+  private void deliverView(Node node, Member member) {
+    StoredView kept = StoredView.NONE.with(view);
+    ViewEncoder encoder =
+        new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
+    ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
+    new PeerAdapter(
+            node, new FollowedRegister(0), welcome -> {}, (primaryId, sequence) -> {}, clocks)
+        .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
   }
 
   /** Delivers the contents of a heartbeat to the other node. */

@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.warmup;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the real node's load, to which the warm-up yields. Not thread-safe. */
-public final class RealLoad {
+final class RealLoad {
   /** A node that applies more records a second than this is busy. */
   static final long BUSY_RATE = 500;
 
@@ -21,7 +21,7 @@ public final class RealLoad {
   private long served;
 
   /** Starts to measure at the given applied position. */
-  public RealLoad(long applied, long nowNs) {
+  RealLoad(long applied, long nowNs) {
     lastApplied = applied;
     lastNs = nowNs;
     busyUntilNs = nowNs;
@@ -32,7 +32,7 @@ public final class RealLoad {
    *
    * @param isCatchingUp whether the node is catching up, or is helping another node to catch up.
    */
-  public void sample(long applied, boolean isCatchingUp, long nowNs) {
+  void sample(long applied, boolean isCatchingUp, long nowNs) {
     long records = Math.max(0, applied - lastApplied);
     if (isCatchingUp || records > (nowNs - lastNs) / NS_PER_RECORD) {
       busyUntilNs = nowNs + HOLD_NS;
@@ -43,12 +43,12 @@ public final class RealLoad {
   }
 
   /** Returns whether the warm-up must pause. */
-  public boolean isBusy() {
+  boolean isBusy() {
     return lastNs - busyUntilNs < 0;
   }
 
   /** Returns whether the real load has made the warm-up unnecessary. */
-  public boolean isEnough() {
+  boolean isEnough() {
     return served >= ENOUGH_RECORDS;
   }
 }

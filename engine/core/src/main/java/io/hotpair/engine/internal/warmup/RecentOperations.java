@@ -11,7 +11,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Repeats a copy of the last operations in a journal, in their order. Not thread-safe. */
-public final class RecentOperations implements OperationGenerator {
+final class RecentOperations implements OperationGenerator {
   static final int MAX_RECORDS = 10_000;
   private static final int MAX_BYTES = 1 << 20;
 
@@ -31,7 +31,7 @@ public final class RecentOperations implements OperationGenerator {
    * @return the operations, or empty if there are none.
    * @throws io.hotpair.journal.JournalException if the records cannot be read.
    */
-  public static Optional<OperationGenerator> of(Journal journal, long lastSequence, int maxLength) {
+  static Optional<OperationGenerator> of(Journal journal, long lastSequence, int maxLength) {
     long from = Math.max(journal.firstSequence(), lastSequence - MAX_RECORDS + 1);
     if (from > lastSequence) {
       return Optional.empty();

@@ -6,6 +6,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,18 @@ public final class ScratchRun {
       Consumer<ReplicatedService> check,
       Supplier<OperationGenerator> generator,
       Consumer<ScratchClients> connector,
-      BooleanSupplier isInProcess) {}
+      BooleanSupplier isInProcess) {
+    /** Returns a workload for the stand-in service, which publishes on the given streams. */
+    public static Workload echo(
+        List<String> streams, Consumer<ScratchClients> connector, BooleanSupplier isInProcess) {
+      return new Workload(
+          () -> new EchoService(streams),
+          standIn -> {},
+          () -> EchoService::generate,
+          connector,
+          isInProcess);
+    }
+  }
 
   private final Settings real;
   private final Path directory;

@@ -22,7 +22,7 @@ import java.util.Set;
  * Derives the settings of a scratch cluster from those of a real process. The scratch cluster runs
  * the same code, but shares no address, directory, key or core with the real cluster.
  */
-public final class ScratchSettings {
+final class ScratchSettings {
   /** Longer operations would need much larger buffers, and run no other code. */
   private static final int MAX_OPERATION_LENGTH = 32 << 10;
 
@@ -47,7 +47,7 @@ public final class ScratchSettings {
   private ScratchSettings() {}
 
   /** Returns the length in bytes of the longest operation that the scratch cluster accepts. */
-  public static int maxOperationLength(Settings real) {
+  static int maxOperationLength(Settings real) {
     return Math.min(MAX_OPERATION_LENGTH, real.getInt(Setting.OPERATION_MAX_LENGTH));
   }
 
@@ -61,7 +61,7 @@ public final class ScratchSettings {
    *     there.
    * @throws IOException if no ports are free, or the key cannot be stored.
    */
-  public static Settings of(Settings real, Path directory) throws IOException {
+  static Settings of(Settings real, Path directory) throws IOException {
     Settings scratch = real.inEffect();
     for (Setting setting : Setting.values()) {
       if (scratch.isGiven(setting) && !COPIED.contains(setting)) {

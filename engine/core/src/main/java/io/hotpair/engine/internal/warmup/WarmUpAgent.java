@@ -2,30 +2,16 @@ package io.hotpair.engine.internal.warmup;
 
 import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.adapter.PeerAdapter;
-import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.snapshot.Pacer;
-import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
-import io.hotpair.engine.kernel.model.StoredView;
-import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
-import io.hotpair.engine.protocol.Member;
-import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.channel.Topology;
-import io.hotpair.transport.sbe.MessageHeaderDecoder;
-import io.hotpair.transport.sbe.MessageHeaderEncoder;
-import io.hotpair.transport.sbe.ViewDecoder;
-import io.hotpair.transport.sbe.ViewEncoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -48,8 +34,6 @@ public final class WarmUpAgent implements Agent {
   private final EventLog log;
   private final WarmUpMode mode;
   private final Supplier<DataPathWarmUp.Result> dataPath;
-  private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
-  private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
   public WarmUpAgent(
@@ -124,8 +108,7 @@ public final class WarmUpAgent implements Agent {
           new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
       Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
       try (NodeWarmUp rehearsal =
-          new NodeWarmUp(
-              directory.resolve("nodes"), epochClock, events, this::deliverView, pacer)) {
+          new NodeWarmUp(directory.resolve("nodes"), epochClock, events, () -> pace(pacer))) {
         long answered = rehearsal.rehearse();
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         log.event("rehearsed", "operations", answered, "tookMs", tookMs);
@@ -135,18 +118,11 @@ public final class WarmUpAgent implements Agent {
     }
   }
 
-  /** Delivers a view as an encoded frame, as it would arrive from the watchdog. */
-  private void deliverView(Node node, Member member, View view) {
+  private void pace(Pacer pacer) {
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up
     }
-    StoredView kept = StoredView.NONE.with(view);
-    ViewEncoder encoder =
-        new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
-    ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
-    new PeerAdapter(
-            node, new FollowedRegister(0), welcome -> {}, (primaryId, sequence) -> {}, clocks)
-        .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
+    pacer.onWork();
   }
 
   @Override

@@ -13,8 +13,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class WarmUpClient {
   private static final long SESSION = 1;
   private static final int WINDOW = 128;
+  private static final int ORDER_BYTES = 64;
 
-  private final UnsafeBuffer operation = new UnsafeBuffer(new byte[WarmUpService.LENGTH]);
+  private final UnsafeBuffer operation = new UnsafeBuffer(new byte[ORDER_BYTES]);
   private final long[] delivered;
   private long offered;
   private long answered;

@@ -4,16 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CompilerWatchTest {
   private static final long STEP_NS = 10_000_000;
 
   private long compiledMs = 7_000;
   private long nowNs = -1_000;
-  private final CompilerWatch watch = new CompilerWatch(() -> compiledMs);
+  private final CompilerWatch watch = new CompilerWatch(() -> compiledMs, CompilerWatch.INTERVALS);
 
   private void pass(long durationNs, int compiledMsPerStep) {
     for (long ns = 0; ns < durationNs; ns += STEP_NS) {
@@ -44,13 +48,20 @@ class CompilerWatchTest {
   }
 
   @Test
-  void shouldCountEveryCompilerThreadEvenAfterItHasEnded() {
-    long[] busyMs = {10, 200};
-    LongSupplier sum = CompilerWatch.sumOf(List.of(0, 1), id -> busyMs[id]);
+  void shouldCountEveryCompilerThreadEvenAfterItHasEnded(@TempDir Path process) throws IOException {
+    LongSupplier sum = CompilerThreads.cpuMs(List.of(process));
+    assertEquals(0, sum.getAsLong());
+    write(process.resolve("task/1"), "C2 CompilerThre", 10);
+    write(process.resolve("task/2"), "C1 CompilerThre", 200);
+    write(process.resolve("task/3"), "java", 700);
     assertEquals(210, sum.getAsLong());
-
-    busyMs[0] = 15;
-    busyMs[1] = 0;
+    write(process.resolve("task/1"), "C2 CompilerThre", 15);
+    Files.delete(process.resolve("task/2/schedstat"));
     assertEquals(215, sum.getAsLong());
+  }
+
+  private static void write(Path thread, String name, long ms) throws IOException {
+    Files.writeString(Files.createDirectories(thread).resolve("comm"), name);
+    Files.writeString(thread.resolve("schedstat"), ms + "000000 5000000 1");
   }
 }

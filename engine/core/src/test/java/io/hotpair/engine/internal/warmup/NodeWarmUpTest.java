@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.snapshot.Pacer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -67,13 +66,6 @@ class NodeWarmUpTest {
   }
 
   private NodeWarmUp rehearsal(Path stage, EpochNanoClock epochClock) {
-    NodeWarmUp.ViewDelivery hearing =
-        (node, member, view) -> {
-          if (node.isNewerView(
-              member.nodeId(), member.incarnation(), view.version(), System.nanoTime())) {
-            node.onView(view);
-          }
-        };
-    return new NodeWarmUp(stage, epochClock, new QuietEvents(), hearing, Pacer.none());
+    return new NodeWarmUp(stage, epochClock, new QuietEvents(), () -> {});
   }
 }
