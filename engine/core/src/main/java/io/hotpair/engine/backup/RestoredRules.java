@@ -1,6 +1,6 @@
 package io.hotpair.engine.backup;
 
-import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.SnapshotPositions;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.RulesRecord;
@@ -27,7 +27,7 @@ final class RestoredRules {
   private RuleVersions rules = RuleVersions.FIRST;
 
   void onSnapshot(Path file) throws IOException {
-    rules = SnapshotFile.rulesOf(file);
+    rules = SnapshotPositions.read(file).rules();
   }
 
   void onRecord(RecordFlyweight record) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.duty;
 
+import io.hotpair.engine.internal.host.AgentWrapper;
 import io.hotpair.engine.kernel.node.Node;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,7 +38,7 @@ final class Duties {
    */
   Agent watch(Agent agent) {
     running.incrementAndGet();
-    return new Watched(agent);
+    return new Watched(agent, this);
   }
 
   /** Marks the start of a shutdown, after which the end of an agent is not a failure. */
@@ -55,17 +56,23 @@ final class Duties {
     }
   }
 
-  private final class Watched implements Agent {
-    private final Agent agent;
-
-    Watched(Agent agent) {
-      this.agent = agent;
+  private void onEnd(Agent agent) {
+    node.sharedRole().stop();
+    if (!isEndExpected) {
+      failure.fail(
+          new IllegalStateException(
+              "The thread of "
+                  + agent.roleName()
+                  + " was interrupted, so this replica has stopped. Restart it. Stop a replica"
+                  + " with close(), and do not leave the interrupt flag set in a callback."));
     }
-
-    @Override
-    public void onStart() {
-      agent.onStart();
+    agent.onClose();
+    if (running.decrementAndGet() == 0) {
+      node.endInProcess();
     }
+  }
+
+  private record Watched(Agent agent, Duties duties) implements AgentWrapper {
 
     @Override
     public int doWork() throws Exception {
@@ -73,31 +80,14 @@ final class Duties {
         return agent.doWork();
       } catch (Error e) {
         // Agrona would end the thread without calling onClose.
-        failure.fail(e);
+        duties.failure.fail(e);
         throw new AgentTerminationException(e);
       }
     }
 
     @Override
     public void onClose() {
-      node.sharedRole().stop();
-      if (!isEndExpected) {
-        failure.fail(
-            new IllegalStateException(
-                "The thread of "
-                    + roleName()
-                    + " was interrupted, so this replica has stopped. Restart it. Stop a replica"
-                    + " with close(), and do not leave the interrupt flag set in a callback."));
-      }
-      agent.onClose();
-      if (running.decrementAndGet() == 0) {
-        node.endInProcess();
-      }
-    }
-
-    @Override
-    public String roleName() {
-      return agent.roleName();
+      duties.onEnd(agent);
     }
   }
 }

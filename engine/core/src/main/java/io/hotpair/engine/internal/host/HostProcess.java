@@ -183,11 +183,7 @@ public final class HostProcess implements AutoCloseable {
     CloseHelper.quietCloseAll(duties, driver);
   }
 
-  private record Attributed(Agent agent, ErrorHandler handler) implements Agent {
-    @Override
-    public void onStart() {
-      agent.onStart();
-    }
+  private record Attributed(Agent agent, ErrorHandler handler) implements AgentWrapper {
 
     @Override
     public int doWork() throws Exception {
@@ -197,16 +193,6 @@ public final class HostProcess implements AutoCloseable {
       } finally {
         RUNNING.set(null); // remove() would allocate in the next cycle
       }
-    }
-
-    @Override
-    public void onClose() {
-      agent.onClose();
-    }
-
-    @Override
-    public String roleName() {
-      return agent.roleName();
     }
   }
 }

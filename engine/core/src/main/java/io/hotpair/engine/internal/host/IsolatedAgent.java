@@ -9,11 +9,7 @@ import org.agrona.concurrent.AgentTerminationException;
  * notice, and the task runs again in the next cycle. A {@link JournalException} still stops the
  * process, because the disk may have lost written data.
  */
-public record IsolatedAgent(Agent agent, IsolatedFaults faults) implements Agent {
-  @Override
-  public void onStart() {
-    agent.onStart();
-  }
+public record IsolatedAgent(Agent agent, IsolatedFaults faults) implements AgentWrapper {
 
   @Override
   public int doWork() throws InterruptedException {
@@ -28,15 +24,5 @@ public record IsolatedAgent(Agent agent, IsolatedFaults faults) implements Agent
       }
       return 0;
     }
-  }
-
-  @Override
-  public void onClose() {
-    agent.onClose();
-  }
-
-  @Override
-  public String roleName() {
-    return agent.roleName();
   }
 }

@@ -4,7 +4,7 @@ import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
 
 /** Wraps an agent and pins its thread to a core. {@link #ANY_CORE} disables pinning. */
-public record PinnedAgent(Agent agent, int core) implements Agent {
+public record PinnedAgent(Agent agent, int core) implements AgentWrapper {
   public static final int ANY_CORE = -1;
 
   /**
@@ -27,15 +27,5 @@ public record PinnedAgent(Agent agent, int core) implements Agent {
   @Override
   public int doWork() throws Exception {
     return agent.doWork();
-  }
-
-  @Override
-  public void onClose() {
-    agent.onClose();
-  }
-
-  @Override
-  public String roleName() {
-    return agent.roleName();
   }
 }

@@ -4,13 +4,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
-import io.hotpair.engine.kernel.state.SnapshotRules;
 import io.hotpair.engine.kernel.state.StateSnapshot;
-import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
-import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
-import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
-import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
-import io.hotpair.engine.kernel.state.sbe.StateEndDecoder;
 import io.hotpair.engine.service.SnapshotInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
-import org.agrona.collections.LongArrayList;
 
 /**
  * A snapshot file whose frames have all been verified. The state is not kept in memory: restoring
@@ -28,18 +21,18 @@ public final class SnapshotFile implements StateSnapshot {
   private final Path path;
   private final long length;
   private final SnapshotHeader header;
-  private final SessionList sessions;
+  private final SnapshotPositions positions;
 
-  private SnapshotFile(Path path, long length, SnapshotHeader header, SessionList sessions) {
+  private SnapshotFile(Path path, long length, SnapshotHeader header, SnapshotPositions positions) {
     this.path = path;
     this.length = length;
     this.header = header;
-    this.sessions = sessions;
+    this.positions = positions;
   }
 
   /** Returns a copy of this object that refers to the file's new path. */
   SnapshotFile movedTo(Path target) {
-    return new SnapshotFile(target, length, header, sessions);
+    return new SnapshotFile(target, length, header, positions);
   }
 
   /**
@@ -75,18 +68,6 @@ public final class SnapshotFile implements StateSnapshot {
     }
   }
 
-  /** Returns a snapshot's rules version, without reading the service's state. */
-  public static RuleVersions rulesOf(Path path) throws IOException {
-    SessionList sessions = new SessionList();
-    try (FrameReader reader = new FrameReader(path)) {
-      reader.next(); // the header
-      while (!sessions.isComplete && reader.next() == FrameKind.STATE) {
-        sessions.onFrame(reader);
-      }
-    }
-    return sessions.rules;
-  }
-
   private static SnapshotFile verify(Path path, FrameReader reader, Pacer pacer)
       throws IOException {
     HeaderCodec codec = new HeaderCodec();
@@ -95,10 +76,10 @@ public final class SnapshotFile implements StateSnapshot {
     }
     try {
       SnapshotHeader header = codec.readHeader(reader);
-      SessionList sessions = new SessionList();
+      SnapshotPositions positions = new SnapshotPositions(null);
       int kind = reader.next();
       while (kind == FrameKind.STATE) {
-        sessions.onFrame(reader);
+        positions.onFrame(reader);
         pacer.onWork();
         kind = reader.next();
       }
@@ -109,54 +90,9 @@ public final class SnapshotFile implements StateSnapshot {
       if (reader.next() != 0) {
         throw reader.damaged("there is data after its end");
       }
-      return new SnapshotFile(path, Files.size(path), header, sessions);
+      return new SnapshotFile(path, Files.size(path), header, positions);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw reader.damaged(e.getMessage(), e);
-    }
-  }
-
-  /**
-   * Collects the sessions, the rules version and the output position from a snapshot's frames, for
-   * use on the sequencing thread. The values do not change after the file has been read.
-   */
-  private static final class SessionList {
-    private final LongArrayList ids = new LongArrayList();
-    private final LongArrayList lasts = new LongArrayList();
-    private final LongArrayList closed = new LongArrayList();
-    private final MessageHeaderDecoder frame = new MessageHeaderDecoder();
-    private final SessionStateDecoder session = new SessionStateDecoder();
-    private final ClosedSessionsDecoder closedSessions = new ClosedSessionsDecoder();
-    private final StateEndDecoder end = new StateEndDecoder();
-    private final OutputStreamsDecoder outputStreams = new OutputStreamsDecoder();
-    private RuleVersions rules = RuleVersions.FIRST;
-    private long outputs;
-    private boolean isComplete;
-
-    void onFrame(FrameReader reader) {
-      if (isComplete || reader.length() < MessageHeaderDecoder.ENCODED_LENGTH) {
-        return;
-      }
-      frame.wrap(reader.buffer(), reader.offset());
-      int body = reader.offset() + MessageHeaderDecoder.ENCODED_LENGTH;
-      if (frame.templateId() == SessionStateDecoder.TEMPLATE_ID) {
-        session.wrap(reader.buffer(), body, frame.blockLength(), frame.version());
-        ids.addLong(session.sessionId());
-        lasts.addLong(session.lastClientSequence());
-      } else if (frame.templateId() == ClosedSessionsDecoder.TEMPLATE_ID) {
-        closedSessions.wrap(reader.buffer(), body, frame.blockLength(), frame.version());
-        for (ClosedSessionsDecoder.SessionsDecoder row : closedSessions.sessions()) {
-          closed.addLong(row.closedId());
-        }
-      } else if (frame.templateId() == OutputStreamsDecoder.TEMPLATE_ID) {
-        outputStreams.wrap(reader.buffer(), body, frame.blockLength(), frame.version());
-        for (OutputStreamsDecoder.StreamsDecoder row : outputStreams.streams()) {
-          outputs = Math.max(outputs, row.position());
-        }
-      } else if (frame.templateId() == StateEndDecoder.TEMPLATE_ID) {
-        end.wrap(reader.buffer(), body, frame.blockLength(), frame.version());
-        rules = SnapshotRules.of(end);
-        isComplete = true;
-      }
     }
   }
 
@@ -270,25 +206,25 @@ public final class SnapshotFile implements StateSnapshot {
 
   @Override
   public void forEachSession(SessionVisitor visitor) {
-    for (int i = 0; i < sessions.ids.size(); i++) {
-      visitor.onSession(sessions.ids.getLong(i), sessions.lasts.getLong(i));
+    for (int i = 0; i < positions.ids.size(); i++) {
+      visitor.onSession(positions.ids.getLong(i), positions.lasts.getLong(i));
     }
   }
 
   @Override
   public void forEachClosedSession(LongConsumer visitor) {
-    for (int i = 0; i < sessions.closed.size(); i++) {
-      visitor.accept(sessions.closed.getLong(i));
+    for (int i = 0; i < positions.closed.size(); i++) {
+      visitor.accept(positions.closed.getLong(i));
     }
   }
 
   @Override
   public RuleVersions rules() {
-    return sessions.rules;
+    return positions.rules();
   }
 
   @Override
   public long outputs() {
-    return sessions.outputs;
+    return positions.outputs;
   }
 }

@@ -1,5 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.SnapshotRules;
+import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
@@ -8,16 +11,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.agrona.collections.LongArrayList;
 
 /**
- * The last client sequence of each session, and the last output number of each stream, as stored in
- * a snapshot. Only the start of the snapshot file is read.
+ * The sessions, the output positions and the rules version in the frames that precede the service's
+ * state in a snapshot. The values do not change after the file has been read.
  */
 public final class SnapshotPositions {
-  private final Map<Long, Long> sessions = new HashMap<>();
-  private final Map<Long, Long> streams = new HashMap<>();
+  final LongArrayList ids = new LongArrayList();
+  final LongArrayList lasts = new LongArrayList();
+  final LongArrayList closed = new LongArrayList();
+  long outputs;
+  private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+  private final Map<Long, Long> streams;
+  private RuleVersions rules = RuleVersions.FIRST;
+  private boolean isComplete;
 
-  private SnapshotPositions() {}
+  /** {@code streams} receives each stream's last number. A node passes null, to save its heap. */
+  SnapshotPositions(Map<Long, Long> streams) {
+    this.streams = streams;
+  }
 
   /**
    * Reads the positions from a snapshot file. Only the frames that precede the service's state are
@@ -26,12 +39,12 @@ public final class SnapshotPositions {
    * @throws io.hotpair.engine.kernel.state.SnapshotException if those frames are corrupt.
    */
   public static SnapshotPositions read(Path snapshot) throws IOException {
-    SnapshotPositions positions = new SnapshotPositions();
+    SnapshotPositions positions = new SnapshotPositions(new HashMap<>());
     try (FrameReader reader = new FrameReader(snapshot)) {
       reader.next(); // the header
       try {
-        while (reader.next() == FrameKind.STATE && positions.onFrame(reader)) {
-          // until the service's first frame
+        while (!positions.isComplete && reader.next() == FrameKind.STATE) {
+          positions.onFrame(reader);
         }
       } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
         throw reader.damaged(e.getMessage(), e);
@@ -40,26 +53,48 @@ public final class SnapshotPositions {
     return positions;
   }
 
-  private boolean onFrame(FrameReader reader) {
-    MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reader.buffer(), reader.offset());
+  void onFrame(FrameReader reader) {
+    if (isComplete || reader.length() < MessageHeaderDecoder.ENCODED_LENGTH) {
+      return;
+    }
+    header.wrap(reader.buffer(), reader.offset());
     int body = reader.offset() + MessageHeaderDecoder.ENCODED_LENGTH;
     if (header.templateId() == SessionStateDecoder.TEMPLATE_ID) {
       SessionStateDecoder session = new SessionStateDecoder();
       session.wrap(reader.buffer(), body, header.blockLength(), header.version());
-      sessions.put(session.sessionId(), session.lastClientSequence());
+      ids.addLong(session.sessionId());
+      lasts.addLong(session.lastClientSequence());
+    } else if (header.templateId() == ClosedSessionsDecoder.TEMPLATE_ID) {
+      ClosedSessionsDecoder rows = new ClosedSessionsDecoder();
+      rows.wrap(reader.buffer(), body, header.blockLength(), header.version());
+      rows.sessions().forEach(row -> closed.addLong(row.closedId()));
     } else if (header.templateId() == OutputStreamsDecoder.TEMPLATE_ID) {
       OutputStreamsDecoder rows = new OutputStreamsDecoder();
       rows.wrap(reader.buffer(), body, header.blockLength(), header.version());
-      rows.streams().forEach(row -> streams.put(row.streamId(), row.number()));
+      for (OutputStreamsDecoder.StreamsDecoder row : rows.streams()) {
+        outputs = Math.max(outputs, row.position());
+        if (streams != null) {
+          streams.put(row.streamId(), row.number());
+        }
+      }
+    } else if (header.templateId() == StateEndDecoder.TEMPLATE_ID) {
+      StateEndDecoder end = new StateEndDecoder();
+      end.wrap(reader.buffer(), body, header.blockLength(), header.version());
+      rules = SnapshotRules.of(end);
+      isComplete = true;
     }
-    return header.templateId() != StateEndDecoder.TEMPLATE_ID;
+  }
+
+  public RuleVersions rules() {
+    return rules;
   }
 
   /**
    * Returns the session's last applied client sequence number, or 0 if the session does not exist.
    */
   public long lastClientSequence(long sessionId) {
-    return sessions.getOrDefault(sessionId, 0L);
+    int index = ids.indexOf(sessionId);
+    return index < 0 ? 0 : lasts.getLong(index);
   }
 
   /** Returns the number of the last output on a stream, or 0 if there is none. */

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * The background agent for a node's output log. It serves subscribers from the log, and deletes old
@@ -25,11 +26,10 @@ public final class NodeOutputs implements Agent {
   private final LinkHolds holds;
   private final ChronicleJournal log;
   private final Agent toucher;
+  private final PeriodicForce force;
   private final OutputRetention retention;
   private final StorageHealth health;
   private long nextUpkeepNs = System.nanoTime();
-  private long nextForceNs = nextUpkeepNs;
-  private long forcedRecords;
 
   /** Opens the output log, if the service uses outputs, and connects it to the node. */
   public NodeOutputs(ReplicaPlan plan, NodeStorage files, Node node, Runnable wake) {
@@ -37,6 +37,7 @@ public final class NodeOutputs implements Agent {
     retention = new OutputRetention(plan.settings().all);
     log = node.replicated().outputStreams() == null ? null : files.outputLog();
     toucher = log == null ? null : log.pageToucher();
+    force = log == null ? null : new PeriodicForce(log, 0, FORCE_NS, SystemNanoClock.INSTANCE);
     late = new LaggingFeeds(wake, why -> plan.log().event("outputsNotRead", "reason", why));
     // No link reads from an observer, so an observer retains no outputs for links.
     holds =
@@ -55,20 +56,9 @@ public final class NodeOutputs implements Agent {
         health.maintain(log, StorageHealth.Task.OUTPUT_PREALLOCATION);
         prune();
       }
-      if (nowNs - nextForceNs >= 0) {
-        nextForceNs = nowNs + FORCE_NS;
-        force();
-      }
+      force.doWork();
     }
     return count;
-  }
-
-  private void force() {
-    long records = log.appendedRecords();
-    if (records != forcedRecords) {
-      log.forceAppended();
-      forcedRecords = records;
-    }
   }
 
   private void prune() {
