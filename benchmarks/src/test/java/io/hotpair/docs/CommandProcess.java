@@ -2,44 +2,46 @@ package io.hotpair.docs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A child process that runs {@link CommandLoop}, and captures each command's output. */
 final class CommandProcess implements AutoCloseable {
-  private static final long PAUSE_MS = 5;
 
   private final Process process;
   private final BufferedReader out;
 
-  CommandProcess(ProcessBuilder builder) throws IOException {
-    process = builder.start();
+  CommandProcess(Program program) throws IOException {
+    process = program.builder().redirectErrorStream(true).start();
     out = process.inputReader(UTF_8);
   }
 
   /** Runs a command. Returns its output if it failed, otherwise an empty string. */
-  String failure(List<String> words, long timeoutS) throws IOException, InterruptedException {
+  String failure(List<String> words) throws IOException {
     process.getOutputStream().write((String.join("\t", words) + "\n").getBytes(UTF_8));
     process.getOutputStream().flush();
     StringBuilder said = new StringBuilder();
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
-    while (process.isAlive() || out.ready()) {
-      if (out.ready()) {
-        String line = out.readLine();
-        if (line.startsWith(CommandLoop.END)) {
-          return line.equals(CommandLoop.END + 0) ? "" : line + "\n" + said;
-        }
-        said.append(line).append('\n');
-      } else if (System.nanoTime() - deadlineNs > 0) {
-        close();
-        return "not done within " + timeoutS + " s:\n" + said;
-      } else {
-        Thread.sleep(PAUSE_MS);
-      }
+    try {
+      Await.PROCESSES.until(said::toString, () -> readOutput(said));
+    } catch (AssertionError timeout) {
+      close(); // The next command must not wait behind this one.
+      throw timeout;
     }
-    return "the process has ended:\n" + said;
+    return said.indexOf(CommandLoop.END + 0) >= 0 ? "" : "failed:\n" + said;
+  }
+
+  /** Appends the available output, and returns whether the command or the process has ended. */
+  private boolean readOutput(StringBuilder said) throws IOException {
+    boolean hasEnded = !process.isAlive();
+    while (out.ready()) {
+      String line = out.readLine();
+      said.append(line).append('\n');
+      hasEnded |= line.startsWith(CommandLoop.END);
+    }
+    return hasEnded;
   }
 
   boolean isAlive() {

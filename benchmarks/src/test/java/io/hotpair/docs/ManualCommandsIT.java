@@ -3,8 +3,10 @@ package io.hotpair.docs;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +26,7 @@ import picocli.CommandLine;
  * which commands are only parsed.
  */
 class ManualCommandsIT {
-  private static final Path HOME =
-      Path.of(System.getProperty("hotpair.home", "..")).toAbsolutePath().normalize();
+  private static final Path HOME = TestFiles.HOME.toAbsolutePath().normalize();
 
   /**
    * Selects the commands to run by searching "page:line: command". By default, all commands run.
@@ -41,9 +42,8 @@ class ManualCommandsIT {
           "./hotpair watchdog --config watchdog.properties --create",
           "./hotpair node --config node.properties");
 
-  /** The setup commands for a page, or for all pages in a directory. */
-  private static final Map<String, List<String>> BEFORE =
-      Map.of("docs/monitoring.md", PAIR, "docs/paged", PAIR);
+  /** These pages need a running pair. Their commands run last, and share one pair. */
+  private static final Pattern WITH_PAIR = Pattern.compile("docs/(monitoring\\.md|paged/.*)");
 
   /**
    * The commands to run after a given command, such as starting the second node and sending orders.
@@ -81,17 +81,23 @@ class ManualCommandsIT {
     assertTrue(commands.size() > 50, () -> "too few: " + commands);
     return commands.stream()
         .filter(command -> ONLY.matcher(command.toString()).find())
+        .sorted(Comparator.comparing(ManualCommandsIT::needsPair))
         .map(command -> DynamicTest.dynamicTest(command.toString(), () -> run(command)));
   }
 
-  private void run(ManualCommand command) throws IOException, InterruptedException {
-    String next = command.page().replaceFirst("^(docs/paged)/.*", "$1");
+  private static boolean needsPair(ManualCommand command) {
+    return WITH_PAIR.matcher(command.page()).matches();
+  }
+
+  private void run(ManualCommand command) throws IOException {
+    String next = needsPair(command) ? WITH_PAIR.pattern() : command.page();
     if (!page.equals(next)) {
       page = next;
       place.endServers();
-      for (String before : BEFORE.getOrDefault(page, List.of())) {
-        done.remove(before);
-        run(before);
+      if (needsPair(command)) {
+        for (String before : PAIR) {
+          run(before);
+        }
       }
     }
     if (page.equals(RESULTS)) {
@@ -101,7 +107,7 @@ class ManualCommandsIT {
     }
   }
 
-  private void run(String text) throws IOException, InterruptedException {
+  private void run(String text) throws IOException {
     boolean isHotpair = text.contains("./hotpair ");
     if (isHotpair) {
       look(place.words(text));
@@ -113,7 +119,7 @@ class ManualCommandsIT {
       return;
     }
     if (text.contains(SmallerCommands.JOURNALS + "/")) {
-      run("./hotpair drill --kill none --dir " + SmallerCommands.JOURNALS);
+      run("./hotpair drill");
     }
     String small = SmallerCommands.small(text);
     boolean isServer = SmallerCommands.isServer(small);

@@ -2,11 +2,13 @@ package io.hotpair.docs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
 
 /** A working directory with the files and servers that the manual's commands need. */
 final class ManualWorkspace implements AutoCloseable {
-  private static final long TIMEOUT_S = 300;
-  private static final long PAUSE_MS = 50;
 
   /** A long failure-detection timeout for shared machines. This test does not measure failovers. */
   private static final String PATIENT =
@@ -66,11 +65,9 @@ final class ManualWorkspace implements AutoCloseable {
   }
 
   /** Makes the directory a Git checkout, because {@code bench results} names its commit. */
-  private void commitLauncher() throws IOException {
+  private void commitLauncher() {
     String commit = "git -c user.name=test -c user.email=test@invalid commit -qnm launcher";
-    Process git = bash("git init -q && git add hotpair && " + commit).start();
-    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
-    assertTrue(git.onExit().join().exitValue() == 0, output);
+    bash("git init -q && git add hotpair && " + commit).expect(0);
   }
 
   private void write(String name, String content) throws IOException {
@@ -82,6 +79,7 @@ final class ManualWorkspace implements AutoCloseable {
     String java =
         """
         exec '%s/bin/java' '@%s' -Xmx1g -XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1 \\
+          ${HOTPAIR_CLASS_ARCHIVE:+"-XX:SharedArchiveFile=$HOTPAIR_CLASS_ARCHIVE"} -Xlog:cds=off \\
           $HOTPAIR_JAVA_OPTIONS -cp '%s' $main "$@"
         """
             .formatted(
@@ -112,72 +110,55 @@ final class ManualWorkspace implements AutoCloseable {
     }
   }
 
-  private ProcessBuilder bash(String command) {
-    ProcessBuilder bash = new ProcessBuilder("bash", "-c", command).directory(directory.toFile());
-    bash.environment().put("HOTPAIR_CHILD_OPTIONS", "-XX:TieredStopAtLevel=1");
-    return bash.redirectErrorStream(true);
+  private Program bash(String command) {
+    return Program.of("bash", "-c", command)
+        .in(directory)
+        .env("HOTPAIR_CHILD_OPTIONS", "-XX:TieredStopAtLevel=1")
+        .env("HOTPAIR_WARM_UP", "off");
   }
 
   /** Runs a command to completion. Returns its output if it failed, otherwise an empty string. */
-  private String failure(String command) throws IOException, InterruptedException {
+  private String failure(String command) throws IOException {
     if (command.startsWith("./hotpair ") && !command.startsWith("./hotpair drill")) {
       if (inTurn == null || !inTurn.isAlive()) {
         inTurn = new CommandProcess(bash("exec ./in-turn"));
       }
-      return inTurn.failure(List.of(words(command)), TIMEOUT_S);
+      return inTurn.failure(List.of(words(command)));
     }
-    Path output = Files.createTempFile(directory, "output", "");
-    Process process = bash(command).redirectOutput(output.toFile()).start();
-    boolean isDone = process.waitFor(TIMEOUT_S, TimeUnit.SECONDS);
-    if (!isDone) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly().onExit().join();
-    }
-    return process.exitValue() == 0
-        ? ""
-        : "exit code " + process.exitValue() + ": " + Files.readString(output);
+    Program.Result result = bash(command).run();
+    return result.exitCode() == 0 ? "" : result.toString();
   }
 
   /** Runs a command, which must succeed. */
-  void run(String command) throws IOException, InterruptedException {
+  void run(String command) throws IOException {
     String failure = failure(command);
     assertTrue(failure.isEmpty(), () -> command + "\n" + failure);
   }
 
   /** Runs a command that needs a running pair, and retries while the pair is starting. */
-  void ask(String command) throws IOException, InterruptedException {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
-    String failure = failure(command);
-    while (!failure.isEmpty()) {
-      if (servers.stream().noneMatch(Process::isAlive) || System.nanoTime() - deadlineNs > 0) {
-        fail(command + "\n" + failure);
-      }
-      Thread.sleep(PAUSE_MS);
-      failure = failure(command);
-    }
+  void ask(String command) {
+    String failure =
+        Await.COMMANDS.state(
+            () -> failure(command),
+            output -> output.isEmpty() || servers.stream().noneMatch(Process::isAlive));
+    assertTrue(failure.isEmpty(), () -> command + "\n" + failure);
   }
 
   /** Starts a server command, and waits until it prints that it is ready. */
-  void serve(String command) throws IOException, InterruptedException {
+  void serve(String command) throws IOException {
     Path output = Files.createTempFile(directory, "server", "");
-    Process process = bash(command).redirectOutput(output.toFile()).start();
+    Process process = bash(command).start(output);
     servers.add(process);
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
-    while (!Files.readString(output).matches("(?s).*( runs, |console: http).*")) {
-      if (!process.isAlive() || System.nanoTime() - deadlineNs > 0) {
-        fail(command + "\n" + Files.readString(output));
-      }
-      Thread.sleep(PAUSE_MS);
-    }
+    Await.PROCESSES.state(
+        () -> TestFiles.text(output),
+        text -> text.matches("(?s).*( runs, |console: http).*") || !process.isAlive());
+    assertTrue(process.isAlive(), () -> command + "\n" + TestFiles.text(output));
   }
 
   /** Returns a command's arguments, as split by the shell. */
-  String[] words(String command) throws IOException, InterruptedException {
+  String[] words(String command) {
     String said = "said() { printf '%s\\t' \"$@\"; }; " + command.replace("./hotpair", "said");
-    Process process = bash(said).start();
-    String words = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertTrue(process.waitFor() == 0, () -> command + ": " + words);
-    return words.strip().split("\t", -1);
+    return bash(said).expect(0).strip().split("\t", -1);
   }
 
   /** Kills all servers. */

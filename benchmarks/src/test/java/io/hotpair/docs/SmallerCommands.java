@@ -24,7 +24,7 @@ final class SmallerCommands {
           "\\./hotpair cache", // needs the real script: ArchiveIT
           "(perf|jfr) .*", // third-party tools
           // Drill variants: DrillIT
-          ".* drill .*(--kill (?!none)|--fault|--orders|--service|--jar|--system|--set|--netns).*",
+          ".* drill .*(--kill|--fault|--orders|--service|--jar|--system|--set|--netns).*",
           ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
           ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT,
           // StorageIdentityIT
@@ -45,6 +45,7 @@ final class SmallerCommands {
 
   /**
    * The options that override a command's own options to reduce its load. The first match applies.
+   * Commands that become equal run only once.
    */
   private static final Map<String, String> LOADS = new LinkedHashMap<>();
 
@@ -80,14 +81,13 @@ final class SmallerCommands {
     // With this seed, the random delay before the fault is short.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
     LOADS.put("bench burst", bench + " --idle 0");
+    LOADS.put("bench latency", bench + " --quick");
     LOADS.put("bench", bench);
-    LOADS.put("drill .*--system", "--count 1000 --rate 500 --repeat 1");
-    LOADS.put("drill .*succession", "--count 6000 --rate 500");
-    LOADS.put("drill", "--count 2000 --rate 1000 --repeat 1 --json json");
-    LOADS.put("matrix", "--runs 1 --cells kill:hot/kv");
-    LOADS.put("soak", "--windows 1 --window 1 --book 1000 --fill-rate 5000 --rate 500");
+    LOADS.put(
+        "drill", "--count 2000 --rate 1000 --repeat 1 --json json --html html --dir " + JOURNALS);
     // Long lives take seconds each, and cannot be shortened. Two of the commands include them.
-    LOADS.put("simulate($| --service)", "--seeds 2");
+    LOADS.put("simulate$", "--seeds 2");
+    LOADS.put("simulate --service", "--seeds 2 --nodes 2");
     LOADS.put("simulate", "--seeds 2 --kinds transient,permanent");
     LOADS.put("check", "--count 100");
     LOADS.put("journal export", "--overwrite"); // Several pages use the same file name.
@@ -135,7 +135,8 @@ final class SmallerCommands {
     String changed = text;
     for (String option : options.split(" (?=--)")) {
       String name = Matcher.quoteReplacement(option.split(" ")[0]);
-      changed = name.isEmpty() ? changed : changed.replaceAll(" " + name + " \\S+", "");
+      changed =
+          name.isEmpty() ? changed : changed.replaceAll(" " + name + "( [^-]\\S*|(?= |$))", "");
     }
     return (changed + " " + options).strip();
   }

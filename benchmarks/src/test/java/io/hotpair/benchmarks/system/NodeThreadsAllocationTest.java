@@ -56,7 +56,10 @@ final class NodeThreadsAllocationTest {
                     NODES,
                     PublishingService::new,
                     TimeUnit.SECONDS.toNanos(1),
-                    settings -> settings.with(Setting.THREADS, "dedicated"))
+                    settings ->
+                        settings
+                            .with(Setting.THREADS, "dedicated")
+                            .with(Setting.WARM_UP, "failover"))
                 .startAll();
         HotpairClient client = connect(pair, nodesOfClient)) {
       await("the pair is fully redundant", client::poll, () -> pair.isWhole() && client.isOpen());

@@ -85,7 +85,7 @@ public final class PairHarness implements AutoCloseable {
                 .with(Setting.CHANNEL, channel)
                 .with(Setting.NODES, hosts)
                 .with(Setting.IDLE, "wait")
-                .with(Setting.WARM_UP, "failover")
+                .with(Setting.WARM_UP, "off")
                 .with(Setting.PATIENCE_FLOOR_US, patienceNs / 1000)
                 .with(Setting.PATIENCE_CEILING_US, 2 * patienceNs / 1000)
                 .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow()));

@@ -64,6 +64,7 @@ class RunModesTest {
                         settings
                             .with(Setting.CHANNEL, channel)
                             .with(Setting.THREADS, threads)
+                            .with(Setting.WARM_UP, "failover")
                             .with(Setting.IDLE, idle))
                 .startAll();
         HotpairClient client = pair.connect(load)) {

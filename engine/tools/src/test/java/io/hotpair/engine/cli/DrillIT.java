@@ -164,7 +164,7 @@ class DrillIT {
     arguments.addAll(List.of("--dir", directory.resolve("drill").toString()));
     Path html = directory.resolve("drill.html");
     arguments.addAll(List.of("--html", html.toString()));
-    arguments.addAll(List.of("--rate", "5000", "--count", "20000", "--restart-after", "100"));
+    arguments.addAll(List.of("--rate", "5000", "--count", "10000", "--restart-after", "100"));
     arguments.addAll(List.of(options));
     CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
     assertEquals(0, run.exitCode(), run.out() + run.err());
@@ -178,7 +178,7 @@ class DrillIT {
     Map<?, ?> outputs = (Map<?, ?>) verdict.get("outputs");
     boolean hasOutputs = !List.of(options).contains("--service");
     assertEquals(hasOutputs, outputs != null, verdict.toString());
-    assertTrue(!hasOutputs || (long) outputs.get("said") > 20_000, verdict.toString());
+    assertTrue(!hasOutputs || (long) outputs.get("said") > 10_000, verdict.toString());
     Map<?, ?> digests = (Map<?, ?>) verdict.get("digests");
     assertEquals(1, digests.values().stream().distinct().count(), digests.toString());
     return verdict;

@@ -47,6 +47,7 @@ class SystemOperatorIT {
         component.matching.service = orderbook
         component.matching.replicas = %s
         hotpair.idle = wait
+        hotpair.warm.up = off
         hotpair.patience.floor.us = %d
         hotpair.port.base = %d
         hotpair.dir = %s

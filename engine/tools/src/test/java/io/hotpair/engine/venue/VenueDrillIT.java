@@ -29,6 +29,7 @@ class VenueDrillIT {
     List<String> arguments = new ArrayList<>(List.of(command, subject));
     arguments.add("--operations=" + VenueOrders.file(directory, 5_000));
     arguments.add("--dir=" + directory.resolve("run"));
+    arguments.add("--set=hotpair.warm.up=off");
     arguments.addAll(List.of(options));
     return CommandRun.of(arguments.toArray(String[]::new));
   }

@@ -42,7 +42,10 @@ class LastObserverIT {
   @Test
   void shouldServeWithItsFullJournalAfterAForcedPromotion()
       throws IOException, InterruptedException {
-    Settings observed = Settings.defaults().with(Setting.OBSERVERS, OBSERVER + "=127.0.0.1");
+    Settings observed =
+        Settings.defaults()
+            .with(Setting.WARM_UP, "off")
+            .with(Setting.OBSERVERS, OBSERVER + "=127.0.0.1");
     pair = new ProcessPair(directory.resolve("pair"), observed);
     pair.startAll();
     load("before");

@@ -47,6 +47,7 @@ class OperatorForceIT {
   void startPair() throws IOException {
     Settings often =
         Settings.defaults()
+            .with(Setting.WARM_UP, "off")
             .with(Setting.SNAPSHOT_OPERATIONS, OPERATIONS / 2)
             .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 1);
     pair = new ProcessPair(directory.resolve("pair"), often);

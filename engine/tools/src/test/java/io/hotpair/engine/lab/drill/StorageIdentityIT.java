@@ -40,7 +40,9 @@ class StorageIdentityIT {
 
   @BeforeEach
   void startPair() throws IOException {
-    pair = new ProcessPair(directory.resolve("pair"), Settings.defaults());
+    pair =
+        new ProcessPair(
+            directory.resolve("pair"), Settings.defaults().with(Setting.WARM_UP, "off"));
     site = pair.site();
     observer = pair.observer();
     pair.startAll();

@@ -32,10 +32,9 @@ class FaultMatrixIT {
   /** How long the matrix stops a process. */
   private static final long STOPPED_FOR_MS = 3_000;
 
-  private static final long CHAINED_FOR_MS = 500;
-
-  /** Matches the median and maximum gap in a row. */
-  private static final Pattern GAP = Pattern.compile("\\| ([0-9.]+) / [0-9.]+ \\|");
+  /** Matches the median and maximum gap while both nodes are stopped. */
+  private static final Pattern GAP =
+      Pattern.compile("stop:primary\\+hot/kv .*?\\| ([0-9.]+) / [0-9.]+ \\|");
 
   private static Optional<String> noLab;
 
@@ -61,35 +60,13 @@ class FaultMatrixIT {
     assumeTrue(
         !cell.fault().get().isOfLinks() || noLab.isEmpty(),
         () -> "links cannot be disturbed here: " + noLab.get());
-    run(name, true);
+    run(name, false);
   }
 
   @Test
-  void shouldMeasureTheFullGapWhenThereIsNoFailover() throws IOException, InterruptedException {
-    String row = run("stop:primary+hot/kv", false);
-    Matcher gap = GAP.matcher(row);
-    assertTrue(gap.find(), row);
-    assertTrue(Double.parseDouble(gap.group(1)) >= STOPPED_FOR_MS, row);
-  }
-
-  @Test
-  void shouldGiveEachFaultOfAChainItsOwnGap() throws IOException, InterruptedException {
+  void shouldGiveEachFaultOfAChainItsOwnFullGap() throws IOException, InterruptedException {
     Path json = directory.resolve("matrix.json");
-    Matrix matrix =
-        new Matrix(
-            1,
-            false,
-            "stop:watchdog/kv,stop:primary+hot/kv",
-            RATE,
-            1,
-            directory.resolve("m"),
-            Settings.defaults().with(Setting.IDLE, "wait"),
-            Optional.empty(),
-            true,
-            CHAINED_FOR_MS,
-            Optional.of(json));
-    StringWriter out = new StringWriter();
-    assertTrue(matrix.run(new PrintWriter(out)), out.toString());
+    String out = run("stop:watchdog/kv,stop:primary+hot/kv", true);
     List<?> cells = (List<?>) JsonReader.object(Files.readString(json).strip()).get("cells");
     Map<?, ?> watchdog = (Map<?, ?>) cells.get(0);
     Map<?, ?> nodes = (Map<?, ?>) cells.get(1);
@@ -97,26 +74,29 @@ class FaultMatrixIT {
     assertEquals(1, ((List<?>) watchdog.get("gapsMillis")).size());
     List<?> gaps = (List<?>) nodes.get("gapsMillis");
     assertEquals(1, gaps.size());
-    assertTrue(((Number) gaps.get(0)).doubleValue() >= CHAINED_FOR_MS, out.toString());
+    assertTrue(((Number) gaps.get(0)).doubleValue() >= STOPPED_FOR_MS, out);
+    Matcher gap = GAP.matcher(out);
+    assertTrue(gap.find(), out);
+    assertTrue(Double.parseDouble(gap.group(1)) >= STOPPED_FOR_MS, out);
   }
 
-  /** Runs a cell once, and returns the output. */
-  private String run(String cell, boolean isQuick) throws IOException, InterruptedException {
-    Settings settings = Settings.defaults().with(Setting.IDLE, "wait");
+  /** Runs one quick cell or a chain of any cells, and returns the output. */
+  private String run(String cells, boolean isChained) throws IOException, InterruptedException {
+    Settings settings = Settings.defaults().with(Setting.IDLE, "wait").with(Setting.WARM_UP, "off");
     StringWriter out = new StringWriter();
     Matrix matrix =
         new Matrix(
             1,
-            isQuick,
-            cell,
+            !isChained,
+            cells,
             RATE,
             Long.getLong("hotpair.test.seed", 1),
             directory.resolve("m"),
             settings,
             Optional.empty(),
-            false,
+            isChained,
             STOPPED_FOR_MS,
-            Optional.empty());
+            Optional.of(directory.resolve("matrix.json")));
     assertTrue(matrix.run(new PrintWriter(out)), out.toString());
     return out.toString();
   }
