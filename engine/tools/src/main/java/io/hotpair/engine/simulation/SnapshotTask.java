@@ -3,6 +3,7 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.pipeline.DigestLog;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
@@ -168,10 +169,6 @@ final class SnapshotTask implements SnapshotTransfers {
     return SimSnapshot.of(state, timestampNs, epochs);
   }
 
-  /**
-   * Prunes the journal. As in production, a bounded number of records is retained for a joining
-   * replica.
-   */
   private void prune() {
     Node pipeline = node.pipeline();
     Journal journal = node.journal();
@@ -180,11 +177,9 @@ final class SnapshotTask implements SnapshotTransfers {
     if (oldest == null) {
       return;
     }
-    long held =
-        Math.max(
-            pipeline.heldFrom(),
-            journal.lastSequence() - sim.parameters().snapshots().heldRecords());
-    long upTo = Math.min(oldest.sequence(), held - 1);
+    int maxHeld = sim.parameters().snapshots().heldRecords();
+    long held = SnapshotRules.heldFrom(pipeline.heldFrom(), journal.lastSequence(), maxHeld);
+    long upTo = SnapshotRules.pruneUpTo(oldest.sequence(), held);
     if (upTo >= journal.firstSequence()) {
       journal.prune(upTo);
       sim.event(node.name(), "prunes up to #", upTo);
@@ -227,7 +222,7 @@ final class SnapshotTask implements SnapshotTransfers {
     SimSnapshots.Partial partial = snapshots.partial();
     boolean isOther =
         partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength());
-    if (!isAcceptingChunks() || chunk.offset() != (isOther ? 0 : partial.length())) {
+    if (!isAcceptingChunks() || !SnapshotRules.isNext(chunk, isOther, partialLength())) {
       return;
     }
     if (isOther) {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -113,14 +114,13 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
       return;
     }
     try {
-      if (partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength())) {
-        if (chunk.offset() != 0) {
-          return;
-        }
-        beginPartial(chunk);
-      }
-      if (chunk.offset() != partial.length()) {
+      boolean isDifferent =
+          partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength());
+      if (!SnapshotRules.isNext(chunk, isDifferent, partialLength())) {
         return;
+      }
+      if (isDifferent) {
+        beginPartial(chunk);
       }
       partial.append(chunk.bytes());
       report();

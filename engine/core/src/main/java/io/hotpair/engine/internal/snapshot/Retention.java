@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.Journal;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class Retention {
     }
     long first = journal.firstSequence();
     long needed = heldFrom.getAsLong();
-    journal.prune(Math.min(oldest.sequence(), needed - 1));
+    journal.prune(SnapshotRules.pruneUpTo(oldest.sequence(), needed));
     if (journal.firstSequence() != first) {
       events.onPruned(journal.firstSequence());
     }

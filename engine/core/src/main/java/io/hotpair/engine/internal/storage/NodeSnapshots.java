@@ -17,6 +17,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -141,7 +142,7 @@ public final class NodeSnapshots implements AutoCloseable {
     if (settings.policy() == RetentionPolicy.KEEP) {
       return Retention.KEEP_ALL;
     }
-    return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
+    return SnapshotRules.heldFrom(node.heldFrom(), journal.lastSequence(), settings.holdRecords());
   }
 
   private int factor(NodeRole role) {
