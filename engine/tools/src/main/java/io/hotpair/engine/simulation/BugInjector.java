@@ -1,5 +1,7 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.kernel.model.ClusterMetadata;
+
 /**
  * Hooks that inject a bug from outside the production code, by altering that code's inputs or
  * effects. Each simulation run has its own instance. The default methods inject nothing.
@@ -59,5 +61,10 @@ interface BugInjector {
    */
   default boolean afterStep(SimWatchdog watchdog) {
     return false;
+  }
+
+  /** Returns the cluster metadata that a register stores in place of the given metadata. */
+  default ClusterMetadata stored(ClusterMetadata metadata) {
+    return metadata;
   }
 }

@@ -14,10 +14,7 @@ import java.util.function.Consumer;
  */
 record Focus(
     String invariant,
-    RunKind kind,
-    int nodes,
-    int watchdogs,
-    Set<Fault> faults,
+    SimulationOptions options,
     Durability durability,
     Consumer<Scenarios> scenario) {
   /**
@@ -29,7 +26,11 @@ record Focus(
 
   /** Returns a focus with transient faults, two nodes and one watchdog. */
   static Focus detectedBy(String invariant, Fault... faults) {
-    return new Focus(invariant, RunKind.TRANSIENT, 2, 1, Set.of(faults), null, null);
+    return new Focus(
+        invariant,
+        new SimulationOptions(RunKind.TRANSIENT, 2, 1, Set.of(faults), UserService.NONE),
+        null,
+        null);
   }
 
   /** Returns whether a violation of the given invariant counts as detecting the bug. */
@@ -39,27 +40,22 @@ record Focus(
   }
 
   Focus kind(RunKind other) {
-    return new Focus(invariant, other, nodes, watchdogs, faults, durability, scenario);
+    return new Focus(invariant, options.with(other), durability, scenario);
   }
 
   Focus nodes(int count) {
-    return new Focus(invariant, kind, count, watchdogs, faults, durability, scenario);
+    return new Focus(invariant, options.withSize(count, options.watchdogs()), durability, scenario);
   }
 
   Focus watchdogs(int count) {
-    return new Focus(invariant, kind, nodes, count, faults, durability, scenario);
+    return new Focus(invariant, options.withSize(options.nodes(), count), durability, scenario);
   }
 
   Focus durability(Durability mode) {
-    return new Focus(invariant, kind, nodes, watchdogs, faults, mode, scenario);
+    return new Focus(invariant, options, mode, scenario);
   }
 
   Focus scenario(Consumer<Scenarios> script) {
-    return new Focus(invariant, kind, nodes, watchdogs, faults, durability, script);
-  }
-
-  SimulationOptions options(long seed) {
-    return new SimulationOptions(
-        seed, 1, nodes, faults, 1, false, UserService.NONE, watchdogs, kind);
+    return new Focus(invariant, options, durability, script);
   }
 }

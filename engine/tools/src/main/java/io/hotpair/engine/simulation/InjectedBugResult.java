@@ -28,7 +28,7 @@ public record InjectedBugResult(
     Focus focus = Focuses.of(what);
     Map<String, Integer> others = new TreeMap<>();
     for (long seed = from; seed < from + limit; seed++) {
-      SimRunResult result = Simulator.run(seed, focus, what.newInjector());
+      SimRunResult result = Simulator.run(seed, focus, Injectors.of(what));
       String invariant = result.isFailed() ? result.violation().invariant() : "";
       if (focus.expects(invariant) && !Simulator.run(seed, focus, BugInjector.NONE).isFailed()) {
         return new InjectedBugResult(what, seed - from + 1, result, others);

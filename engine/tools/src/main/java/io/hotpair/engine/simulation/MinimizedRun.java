@@ -72,7 +72,7 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
 
     /** Removes faults in batches of decreasing size. */
     private void leaveOutFaults() {
-      List<SingleFault> all = run(0).happened();
+      List<SingleFault> all = run(0).inputs().happened();
       for (int size = all.size(); size > 0; size /= 2) {
         for (int end = all.size(); end > 0; end -= size) {
           List<SingleFault> some = all.subList(Math.max(0, end - size), end);
@@ -86,7 +86,7 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
     /** Finds the smallest limit with which the run still fails, by binary search. */
     private void cut(ToLongFunction<RunLimits> size, LongFunction<RunLimits> cutTo) {
       long tooLittle = -1;
-      long enough = size.applyAsLong(run(0).limits());
+      long enough = size.applyAsLong(run(0).inputs().limits());
       while (enough - tooLittle > 1) {
         long tried = (tooLittle + enough) / 2;
         if (isEnough(cutTo.apply(tried))) {
@@ -118,7 +118,7 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
   }
 
   private String times(Fault kind) {
-    long count = result.happened().stream().filter(fault -> fault.kind() == kind).count();
+    long count = result.inputs().happened().stream().filter(fault -> fault.kind() == kind).count();
     return count == 0 ? kind.name() : kind + " x " + count;
   }
 
@@ -131,7 +131,7 @@ public record MinimizedRun(Set<Fault> kinds, SimRunResult result) {
         kinds.isEmpty()
             ? "no fault at all"
             : kinds.stream().map(this::times).collect(Collectors.joining(", ")),
-        result.limits().operations(),
-        result.limits().lengthNs() / 1e6);
+        result.inputs().limits().operations(),
+        result.inputs().limits().lengthNs() / 1e6);
   }
 }

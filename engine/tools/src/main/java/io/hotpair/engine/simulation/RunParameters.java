@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -23,6 +24,9 @@ final class RunParameters {
   static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
   static final String CLUSTER_NAME = "simulated";
   static final long CLUSTER_ID = 0x51;
+
+  /** A duration that is longer than any run. */
+  static final long FOREVER_NS = 3_600_000_000_000L;
 
   /**
    * How long a process that has no cluster id yet listens for a second cluster with the same name.
@@ -78,11 +82,14 @@ final class RunParameters {
    */
   record Snapshots(int kept, int heldRecords, int padding) {}
 
+  /** Asks for a high load and frequent faults. If the durability is null, the seed chooses it. */
+  record Stress(Durability durability) {}
+
   RunParameters(
       SimulationOptions options,
       boolean isWireMixed,
-      Focus focus,
-      BugInjector injector,
+      Stress stress,
+      Predicate<InjectedBug> isInjected,
       SimRandom random) {
     nodes = options.nodes();
     boolean isLong = options.kind() == RunKind.LONG_LIFE;
@@ -93,9 +100,9 @@ final class RunParameters {
       allowed.retainAll(SCRIPTED_RUN_FAULTS);
     }
     clients = 1 + random.below(3);
-    boolean isFocused = focus != null && !isScripted;
+    boolean isFocused = stress != null && !isScripted;
     Durability drawn = random.oneOf(Durability.values());
-    durability = focus == null || focus.durability() == null ? drawn : focus.durability();
+    durability = stress == null || stress.durability() == null ? drawn : stress.durability();
     double share = isFocused ? 1 : random.between(0.1, 0.7);
     long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
     for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
@@ -119,14 +126,14 @@ final class RunParameters {
     meanDownNs = random.scaled(2 * MS, isScripted || isFocused ? 20 * MS : 150 * MS);
     meanFaultNs = random.scaled(5 * MS, 150 * MS);
     boolean isExpiring =
-        (isLong || random.happens(0.2)) && !injector.injects(InjectedBug.NEVER_EXPIRE_SESSIONS);
+        (isLong || random.happens(0.2)) && !isInjected.test(InjectedBug.NEVER_EXPIRE_SESSIONS);
     long timeoutNs = random.scaled(200 * MS, isLong ? 400 * MS : 2_000 * MS);
-    sessionTimeoutNs = isExpiring ? timeoutNs : SimRun.FOREVER_NS;
+    sessionTimeoutNs = isExpiring ? timeoutNs : FOREVER_NS;
     writeBackNs = random.scaled(5 * MS, 1_000 * MS);
     // Without a progress timeout, a hung member blocks commits for as long as it hangs.
     boolean isProgressWatched =
         (options.kind() == RunKind.PERMANENT || random.happens(0.7))
-            && !injector.injects(InjectedBug.TRUST_HEARTBEATS_WITHOUT_PROGRESS);
+            && !isInjected.test(InjectedBug.TRUST_HEARTBEATS_WITHOUT_PROGRESS);
     long stuckNs = random.scaled(60 * MS, 300 * MS);
     progressTimeoutNs = isProgressWatched ? stuckNs : 0;
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;

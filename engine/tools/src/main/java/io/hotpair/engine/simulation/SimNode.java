@@ -494,7 +494,7 @@ final class SimNode {
 
   /** Pauses the process, or keeps it down, until {@link #repair} is called. */
   void suspend() {
-    nextNs = Math.max(nextNs, SimRun.FOREVER_NS);
+    nextNs = Math.max(nextNs, RunParameters.FOREVER_NS);
   }
 
   /**

@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -30,12 +28,12 @@ final class SimRegister implements Register {
   static final long FIRST_ID = 1;
 
   private final SimRandom random;
-  private final LongSupplier wallClockNs;
+  private final SimRun sim;
   private final CrashPoints points;
   private final BugInjector injector;
-  private final Consumer<View> onWritten;
+
   private final MetadataListener onMetadata;
-  private final int nodes;
+
   private final SortedSet<Integer> nodeIds = new TreeSet<>();
   private Entry entry = new Entry(View.NONE, List.of());
   private Entry lastEntry = entry;
@@ -58,8 +56,7 @@ final class SimRegister implements Register {
 
   /** Returns the register that results from opening a copy of the file in another location. */
   SimRegister copy() {
-    SimRegister copy =
-        new SimRegister(nodes, random, wallClockNs, points, injector, onWritten, onMetadata);
+    SimRegister copy = created();
     copy.nodeIds.retainAll(nodeIds);
     copy.entry = entry;
     copy.lastEntry = entry;
@@ -73,27 +70,19 @@ final class SimRegister implements Register {
     return copy;
   }
 
-  SimRegister(
-      int nodes,
-      SimRandom random,
-      LongSupplier wallClockNs,
-      CrashPoints points,
-      BugInjector injector,
-      Consumer<View> onWritten,
-      MetadataListener onMetadata) {
-    this.onMetadata = onMetadata;
+  SimRegister(SimRun sim, SimRandom random, CrashPoints points, MetadataListener onMetadata) {
+    this.sim = sim;
     this.random = random;
-    this.wallClockNs = wallClockNs;
-    this.injector = injector;
     this.points = points;
-    this.onWritten = onWritten;
-    this.nodes = nodes;
+    this.onMetadata = onMetadata;
+    injector = sim.injector();
     list(id -> true);
   }
 
   /** Changes the node list, unless that would remove a node that is still needed. */
   void list(IntPredicate isListed) {
-    Set<Integer> next = IntStream.range(0, nodes).filter(isListed).boxed().collect(toSet());
+    Set<Integer> next =
+        IntStream.range(0, sim.parameters().nodes()).filter(isListed).boxed().collect(toSet());
     boolean isAllowed =
         injector.injects(InjectedBug.LEAVE_OUT_A_NODE_THAT_IS_NEEDED)
             || NodeListRule.missing(next, entry.view(), entry.former()).isEmpty();
@@ -132,7 +121,7 @@ final class SimRegister implements Register {
     if (read().version() != expectedVersion) {
       return false;
     }
-    onWritten.accept(next);
+    sim.checks().onRegister(next);
     lastEntry = entry;
     entry = new Entry(next, former);
     points.pass();
@@ -169,13 +158,13 @@ final class SimRegister implements Register {
       ClusterMetadata nextMetadata) {
     points.pass();
     if (view.version() > 0) {
-      onWritten.accept(view);
+      sim.checks().onRegister(view);
     }
     onMetadata.on(metadata, nextMetadata, view);
     entry = new Entry(view, former);
     lastEntry = entry;
     forgotten = entry;
-    metadata = WatchdogBugs.stored(injector, nextMetadata);
+    metadata = injector.stored(nextMetadata);
     id = nextId;
     clusterId = nextClusterId;
     isMoved = false;
@@ -193,7 +182,7 @@ final class SimRegister implements Register {
 
   /** Returns the register of a new cluster. */
   SimRegister created() {
-    return new SimRegister(nodes, random, wallClockNs, points, injector, onWritten, onMetadata);
+    return new SimRegister(sim, random, points, onMetadata);
   }
 
   @Override
@@ -205,7 +194,7 @@ final class SimRegister implements Register {
 
   @Override
   public long wallClockMs() {
-    return TimeUnit.NANOSECONDS.toMillis(wallClockNs.getAsLong());
+    return TimeUnit.NANOSECONDS.toMillis(SimClock.trueNs(sim.nowNs()));
   }
 
   @Override
@@ -217,7 +206,7 @@ final class SimRegister implements Register {
   public void keep(ClusterMetadata next) {
     points.pass();
     onMetadata.on(metadata, next, null);
-    metadata = WatchdogBugs.stored(injector, next);
+    metadata = injector.stored(next);
     points.pass();
   }
 

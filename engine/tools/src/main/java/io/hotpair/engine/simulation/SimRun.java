@@ -7,15 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** One simulation run: the cluster, clients, network and simulated time that a seed produces. */
 final class SimRun {
   /** A node id that matches no node. */
   static final int NOBODY = -1;
-
-  /** A duration that is longer than any run. */
-  static final long FOREVER_NS = 3_600_000_000_000L;
 
   /** In one of this many runs, an upstream component also feeds the nodes. */
   private static final int ONE_WITH_A_SOURCE = 4;
@@ -44,8 +40,7 @@ final class SimRun {
   private static final int MAX_EXTRA_PROCESSES = 6;
 
   private final long seed;
-  private final RunKind kind;
-  private final Consumer<Scenarios> scenario;
+
   private final RunLimits limits;
   private final RunParameters parameters;
   private final Trace trace;
@@ -72,17 +67,17 @@ final class SimRun {
   private long lastReceivedAnswer;
   private long lastReceivedCount;
 
-  /** Creates a run. The focus is null except in the search for an injected bug. */
+  /** Creates a run. The stress is null except in the search for an injected bug. */
   SimRun(
       long seed,
       SimulationOptions options,
       RunLimits limits,
-      Focus focus,
+      RunParameters.Stress stress,
       BugInjector injector,
       Trace trace) {
-    scenario = focus == null ? null : focus.scenario();
+
     this.seed = seed;
-    kind = options.kind();
+
     this.limits = limits;
     userService = options.userService();
     int nodeCount = options.nodes();
@@ -92,9 +87,9 @@ final class SimRun {
     parameters =
         new RunParameters(
             options,
-            seed % ONE_WITH_MIXED_WIRE == 0 || focus != null,
-            focus,
-            injector,
+            seed % ONE_WITH_MIXED_WIRE == 0 || stress != null,
+            stress,
+            injector::injects,
             random.split());
     network = new SimNetwork(maxEndpoints() + options.watchdogs() - 1, parameters, random.split());
     checks = new Checks(this);
@@ -106,7 +101,7 @@ final class SimRun {
     }
     watchdogs.add(new SimWatchdog(this, 0, nodeCount, random.split()));
     // Links, queries and names expect one history, which a recovery run does not have.
-    boolean isLossless = kind != RunKind.RECOVERY;
+    boolean isLossless = options.kind() != RunKind.RECOVERY;
     source = isLossless && seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
     clients = new ClientProcess[parameters.clients()];
     boolean isAsking = isLossless && seed % ONE_WITH_QUERIES == 1;
@@ -203,25 +198,16 @@ final class SimRun {
     return rejections;
   }
 
-  /**
-   * Runs the simulation to its end.
-   *
-   * @throws Violation if an invariant is violated.
-   */
-  void run() {
-    if (kind == RunKind.LONG_LIFE) {
-      new LongLife(this, others.split()).run();
-    } else if (kind == RunKind.RECOVERY) {
-      new Recoveries(this, others.split()).run();
-    } else if (scenario != null) {
-      scenario.accept(new Scenarios(this, others.split()));
-    } else {
-      runFor(Math.min(parameters.safetyNs(), limits.lengthNs()));
-    }
+  SimRandom newRandom() {
+    return others.split();
+  }
+
+  void endFaultPhase() {
     faultPhaseNs = nowNs;
-    if (kind == RunKind.PERMANENT) {
-      new PermanentFaults(this, others.split()).run();
-    }
+  }
+
+  /** Removes all faults, waits for the recovery, and makes the final checks. */
+  void heal() {
     faults.heal();
     require(() -> checks.hasRecovered() && builds.hasRecovered());
     checkTime();

@@ -6,32 +6,33 @@ import java.util.Map;
 /**
  * The result of one simulation run.
  *
- * @param seed the seed of the run.
- * @param nodes the number of nodes.
  * @param violation the violated invariant, or null if the run passed.
  * @param traceDigest a digest of all events.
- * @param simulatedNs the simulated time in nanoseconds.
- * @param answered the number of answered operations.
- * @param views the number of views granted since the last watchdog takeover.
- * @param mix a description of the run's randomly chosen parameters.
- * @param limits the time and the number of operations that the run used.
- * @param happened the injected faults.
- * @param counts how often notable events, such as takeovers, occurred, by name.
  * @param trace the last events as text, or an empty list if no trace was requested.
  */
 public record SimRunResult(
     long seed,
-    int nodes,
+    Inputs inputs,
     Violation violation,
+    Totals totals,
     long traceDigest,
-    long simulatedNs,
-    long answered,
-    long views,
-    String mix,
-    RunLimits limits,
-    List<SingleFault> happened,
-    Map<String, Long> counts,
     List<String> trace) {
+  /**
+   * What the seed has chosen.
+   *
+   * @param mix a description of the run's parameters.
+   * @param limits the time and the number of operations that the run used.
+   * @param happened the injected faults.
+   */
+  public record Inputs(String mix, RunLimits limits, List<SingleFault> happened) {}
+
+  /** The simulated time, the answered operations, and the notable events by name. */
+  record Totals(long simulatedNs, long answered, Map<String, Long> counts) {}
+
+  SimRunResult failedWith(Violation failure) {
+    return new SimRunResult(seed, inputs, failure, totals, traceDigest, trace);
+  }
+
   /** Returns whether an invariant was violated. */
   public boolean isFailed() {
     return violation != null;

@@ -40,7 +40,7 @@ final class SimSink implements FrameSink {
     int total = prefixLength + length;
     if (total > limit) {
       throw new Violation(
-          SizeLimits.INVARIANT, "a " + stream + " frame has " + total + " bytes, limit " + limit);
+          Violation.UNBOUNDED, "a " + stream + " frame has " + total + " bytes, limit " + limit);
     }
     byte[] bytes = new byte[total];
     prefix.getBytes(0, bytes, 0, prefixLength);

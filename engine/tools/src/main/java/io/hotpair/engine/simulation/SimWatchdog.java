@@ -52,15 +52,7 @@ final class SimWatchdog {
     this.sim = sim;
     this.random = random;
     trace = new WatchdogTrace(sim, this);
-    register =
-        new SimRegister(
-            sim.parameters().nodes(),
-            random,
-            () -> SimClock.trueNs(sim.nowNs()),
-            points,
-            sim.injector(),
-            view -> sim.checks().onRegister(view),
-            this::onMetadata);
+    register = new SimRegister(sim, random, points, this::onMetadata);
     if (turn > 0) {
       register = register.lost();
     }
@@ -385,7 +377,7 @@ final class SimWatchdog {
 
   /** Pauses the process, or keeps it down, until {@link #heal} is called. */
   void suspend() {
-    nextNs = SimRun.FOREVER_NS;
+    nextNs = RunParameters.FOREVER_NS;
   }
 
   /**

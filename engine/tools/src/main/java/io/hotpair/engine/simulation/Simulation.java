@@ -80,9 +80,9 @@ public final class Simulation {
     CheckedServiceFactory factory = new CheckedServiceFactory(services);
     factory.launch(null); // Otherwise a singleton would be reported as a failed simulation run.
     UserService userService = new UserService(factory, operations);
-    SimulationOptions options =
-        new SimulationOptions(from, seeds, nodes, Fault.all(), 1, false, userService);
-    for (long seed = from; seed < from + seeds; seed++) {
+    SimulationOptions options = SimulationOptions.of(nodes, userService);
+    SeedRange range = new SeedRange(from, seeds, 1, false);
+    for (long seed = from; seed < from + range.count(); seed++) {
       SimRunResult result = Simulator.trace(seed, options, 0);
       if (result.isFailed()) {
         throw failure(MinimizedRun.of(result, options, EVENTS));
@@ -90,13 +90,13 @@ public final class Simulation {
     }
   }
 
-  private static AssertionError failure(MinimizedRun least) {
+  private AssertionError failure(MinimizedRun least) {
     SimRunResult result = least.result();
     return new AssertionError(
         "seed "
             + result.seed()
             + " with "
-            + result.nodes()
+            + nodes
             + " nodes: "
             + result.violation().getMessage()
             + "\n"

@@ -3,51 +3,18 @@ package io.hotpair.engine.simulation;
 import java.util.Set;
 
 /**
- * The options for a range of simulation runs.
+ * What determines a simulation run, apart from its seed.
  *
- * @param from the first seed.
- * @param seeds the number of consecutive seeds.
  * @param nodes the number of nodes, 2 or 3.
  * @param faults the allowed kinds of fault. Each run uses a random subset.
- * @param threads the number of runs that execute in parallel.
- * @param isTwice whether each seed runs twice, to check that both trace digests are equal.
  * @param userService the user's service, or {@link UserService#NONE}.
  * @param watchdogs the number of watchdogs, 1 to 3.
- * @param kind the kind of run.
  */
 public record SimulationOptions(
-    long from,
-    long seeds,
-    int nodes,
-    Set<Fault> faults,
-    int threads,
-    boolean isTwice,
-    UserService userService,
-    int watchdogs,
-    RunKind kind) {
-  /** Creates options for runs with transient faults. */
-  public SimulationOptions(
-      long from,
-      long seeds,
-      int nodes,
-      Set<Fault> faults,
-      int threads,
-      boolean isTwice,
-      UserService userService,
-      int watchdogs) {
-    this(from, seeds, nodes, faults, threads, isTwice, userService, watchdogs, RunKind.TRANSIENT);
-  }
-
-  /** Creates options for runs with transient faults and one watchdog. */
-  public SimulationOptions(
-      long from,
-      long seeds,
-      int nodes,
-      Set<Fault> faults,
-      int threads,
-      boolean isTwice,
-      UserService userService) {
-    this(from, seeds, nodes, faults, threads, isTwice, userService, 1);
+    RunKind kind, int nodes, int watchdogs, Set<Fault> faults, UserService userService) {
+  /** Returns the options for all transient faults and one watchdog. */
+  public static SimulationOptions of(int nodes, UserService userService) {
+    return new SimulationOptions(RunKind.TRANSIENT, nodes, 1, Fault.all(), userService);
   }
 
   /** Validates the options. */
@@ -55,10 +22,7 @@ public record SimulationOptions(
     if (nodes < 2 || nodes > 3) {
       throw new IllegalArgumentException("nodes " + nodes + ": 2 or 3");
     }
-    if (seeds < 1 || threads < 1) {
-      throw new IllegalArgumentException(
-          "seeds " + seeds + " and threads " + threads + " must be 1 or more");
-    }
+
     if (watchdogs < 1 || watchdogs > 3) {
       throw new IllegalArgumentException("watchdogs " + watchdogs + ": 1 to 3");
     }
@@ -67,8 +31,15 @@ public record SimulationOptions(
 
   /** Returns a copy with different faults. */
   SimulationOptions with(Set<Fault> otherFaults) {
-    return new SimulationOptions(
-        from, seeds, nodes, otherFaults, threads, isTwice, userService, watchdogs, kind);
+    return new SimulationOptions(kind, nodes, watchdogs, otherFaults, userService);
+  }
+
+  public SimulationOptions with(RunKind otherKind) {
+    return new SimulationOptions(otherKind, nodes, watchdogs, faults, userService);
+  }
+
+  SimulationOptions withSize(int nodeCount, int watchdogCount) {
+    return new SimulationOptions(kind, nodeCount, watchdogCount, faults, userService);
   }
 
   /**

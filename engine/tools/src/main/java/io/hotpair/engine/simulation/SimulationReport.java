@@ -22,9 +22,9 @@ public final class SimulationReport {
   synchronized void add(SimRunResult result, int timesRun) {
     seeds++;
     runs += timesRun;
-    simulatedNs += result.simulatedNs();
-    answered += result.answered();
-    result.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
+    simulatedNs += result.totals().simulatedNs();
+    answered += result.totals().answered();
+    result.totals().counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
     digest += Mix.of(result.seed(), result.traceDigest());
     if (result.isFailed()) {
       failures.add(result);

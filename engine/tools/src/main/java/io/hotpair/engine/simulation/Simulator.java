@@ -1,6 +1,5 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.kernel.model.Ballot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,19 +16,21 @@ public final class Simulator {
    * Runs a range of seeds and returns the results.
    *
    * @param onResult a callback that receives the result of each run. The callback must be
-   *     thread-safe if the options specify several threads.
+   *     thread-safe if the range specifies several threads.
    */
-  public static SimulationReport run(SimulationOptions options, Consumer<SimRunResult> onResult) {
+  public static SimulationReport run(
+      SeedRange seeds, SimulationOptions options, Consumer<SimRunResult> onResult) {
     SimulationReport report = new SimulationReport();
-    AtomicLong next = new AtomicLong(options.from());
+    AtomicLong next = new AtomicLong(seeds.from());
     long begunNs = System.nanoTime();
     List<Thread> threads = new ArrayList<>();
-    for (int i = 1; i < options.threads(); i++) {
-      Thread thread = new Thread(() -> runSome(options, next, report, onResult), "simulator-" + i);
+    for (int i = 1; i < seeds.threads(); i++) {
+      Thread thread =
+          new Thread(() -> runSome(seeds, options, next, report, onResult), "simulator-" + i);
       thread.start();
       threads.add(thread);
     }
-    runSome(options, next, report, onResult);
+    runSome(seeds, options, next, report, onResult);
     for (Thread thread : threads) {
       join(thread);
     }
@@ -47,18 +48,19 @@ public final class Simulator {
   }
 
   private static void runSome(
+      SeedRange seeds,
       SimulationOptions options,
       AtomicLong next,
       SimulationReport report,
       Consumer<SimRunResult> onResult) {
-    long end = options.from() + options.seeds();
+    long end = seeds.from() + seeds.count();
     for (long seed; (seed = next.getAndIncrement()) < end; ) {
       SimRunResult result = trace(seed, options, 0);
-      if (options.isTwice()) {
+      if (seeds.isTwice()) {
         SimRunResult second = trace(seed, options, 0);
         result = same(result, second);
       }
-      report.add(result, options.isTwice() ? 2 : 1);
+      report.add(result, seeds.isTwice() ? 2 : 1);
       onResult.accept(result);
     }
   }
@@ -67,19 +69,8 @@ public final class Simulator {
     if (first.isFailed() || first.traceDigest() == second.traceDigest()) {
       return first;
     }
-    return new SimRunResult(
-        first.seed(),
-        first.nodes(),
-        new Violation(SAME_TRACE, "two runs of seed " + first.seed() + " differ"),
-        first.traceDigest(),
-        first.simulatedNs(),
-        first.answered(),
-        first.views(),
-        first.mix(),
-        first.limits(),
-        first.happened(),
-        first.counts(),
-        first.trace());
+    return first.failedWith(
+        new Violation(SAME_TRACE, "two runs of seed " + first.seed() + " differ"));
   }
 
   /**
@@ -104,7 +95,7 @@ public final class Simulator {
   static SimRunResult run(
       long seed, int nodes, int watchdogs, Set<Fault> faults, BugInjector injector, int events) {
     SimulationOptions options =
-        new SimulationOptions(seed, 1, nodes, faults, 1, false, UserService.NONE, watchdogs);
+        new SimulationOptions(RunKind.TRANSIENT, nodes, watchdogs, faults, UserService.NONE);
     return run(seed, options, RunLimits.ALL, null, injector, events);
   }
 
@@ -113,7 +104,7 @@ public final class Simulator {
    * injected bug.
    */
   static SimRunResult run(long seed, Focus focus, BugInjector injector) {
-    return run(seed, focus.options(seed), RunLimits.ALL, focus, injector, 0);
+    return run(seed, focus.options(), RunLimits.ALL, focus, injector, 0);
   }
 
   private static SimRunResult run(
@@ -124,28 +115,41 @@ public final class Simulator {
       BugInjector injector,
       int events) {
     Trace trace = new Trace(events);
-    SimRun sim = new SimRun(seed, options, limits, focus, injector, trace);
+    RunParameters.Stress stress =
+        focus == null ? null : new RunParameters.Stress(focus.durability());
+    SimRun sim = new SimRun(seed, options, limits, stress, injector, trace);
     Violation violation = null;
     try {
-      sim.run();
+      play(sim, options.kind(), focus == null ? null : focus.scenario());
     } catch (Violation e) {
       violation = e;
     } catch (RuntimeException | AssertionError e) {
       violation = new Violation("nobody-fails", e + " at " + e.getStackTrace()[0], e);
     }
-    long version = sim.watchdog().view().version();
     return new SimRunResult(
         seed,
-        options.nodes(),
+        new SimRunResult.Inputs(sim.parameters().toString(), sim.took(), sim.faults().happened()),
         violation,
+        new SimRunResult.Totals(sim.nowNs(), sim.history().answered(), sim.counts()),
         trace.digest(),
-        sim.nowNs(),
-        sim.history().answered(),
-        version - Ballot.baseOf(version),
-        sim.parameters().toString(),
-        sim.took(),
-        sim.faults().happened(),
-        sim.counts(),
         trace.lines());
+  }
+
+  /** Takes a run through its phases. The scenario may be null. */
+  private static void play(SimRun sim, RunKind kind, Consumer<Scenarios> scenario) {
+    if (kind == RunKind.LONG_LIFE) {
+      new LongLife(sim, sim.newRandom()).run();
+    } else if (kind == RunKind.RECOVERY) {
+      new Recoveries(sim, sim.newRandom()).run();
+    } else if (scenario != null) {
+      scenario.accept(new Scenarios(sim, sim.newRandom()));
+    } else {
+      sim.runFor(Math.min(sim.parameters().safetyNs(), sim.limits().lengthNs()));
+    }
+    sim.endFaultPhase();
+    if (kind == RunKind.PERMANENT) {
+      new PermanentFaults(sim, sim.newRandom()).run();
+    }
+    sim.heal();
   }
 }

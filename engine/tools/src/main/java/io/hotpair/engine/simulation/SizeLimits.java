@@ -30,7 +30,6 @@ import org.agrona.collections.MutableLong;
  * {@link SimSink} checks the sizes of frames. The state of a user's service has no limit.
  */
 final class SizeLimits {
-  static final String INVARIANT = "everything-is-bounded";
 
   /**
    * The maximum size of a table that has no entry in {@link #LIMITS}. The value is sufficient for
@@ -181,7 +180,7 @@ final class SizeLimits {
   private static void require(String process, String what, long size, long limit) {
     if (size > limit) {
       throw new Violation(
-          INVARIANT, what + " of " + process + " has size " + size + ", limit " + limit);
+          Violation.UNBOUNDED, what + " of " + process + " has size " + size + ", limit " + limit);
     }
   }
 }

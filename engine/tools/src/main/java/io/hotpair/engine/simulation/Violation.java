@@ -2,6 +2,9 @@ package io.hotpair.engine.simulation;
 
 /** Thrown when an invariant is violated. It ends the simulation run. */
 public final class Violation extends RuntimeException {
+  /** The invariant that limits the sizes of frames, tables and files (L3). */
+  static final String UNBOUNDED = "everything-is-bounded";
+
   private static final long serialVersionUID = 1L;
 
   private final String invariant;

@@ -86,14 +86,12 @@ final class WatchdogBugs {
         });
   }
 
-  /** Returns the cluster metadata that a register stores in place of the given metadata. */
-  static ClusterMetadata stored(BugInjector injector, ClusterMetadata metadata) {
-    if (injector.injects(InjectedBug.ORDER_HISTORIES_BY_BALLOT)) {
-      return metadata.in(Timeline.ROOT, metadata.lossEpoch());
-    }
-    return injector.injects(InjectedBug.ACCEPT_THE_NEW_HOSTS_BOOT)
-        ? metadata.with(metadata.registrations().stream().map(WatchdogBugs::inFirstBoot).toList())
-        : metadata;
+  static ClusterMetadata withoutTimeline(ClusterMetadata metadata) {
+    return metadata.in(Timeline.ROOT, metadata.lossEpoch());
+  }
+
+  static ClusterMetadata withFirstBoots(ClusterMetadata metadata) {
+    return metadata.with(metadata.registrations().stream().map(WatchdogBugs::inFirstBoot).toList());
   }
 
   private static ProcessRegistration inFirstBoot(ProcessRegistration registration) {

@@ -28,7 +28,7 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void shouldPassAndReproduceTheFirstRuns(int nodes) {
-    run(range(0, QUICK_REPEATED_SEEDS, nodes, true));
+    run(0, QUICK_REPEATED_SEEDS, nodes, true);
   }
 
   @ParameterizedTest
@@ -36,7 +36,7 @@ class SimulationTest {
   @Tag("slow")
   @Tag("optimized")
   void shouldPassAndReproduceFurtherRuns(int nodes) {
-    run(range(QUICK_REPEATED_SEEDS, REPEATED_SEEDS - QUICK_REPEATED_SEEDS, nodes, true));
+    run(QUICK_REPEATED_SEEDS, REPEATED_SEEDS - QUICK_REPEATED_SEEDS, nodes, true);
   }
 
   @ParameterizedTest
@@ -44,7 +44,7 @@ class SimulationTest {
   @Tag("slow")
   @Tag("optimized")
   void shouldPassFurtherRuns(int nodes) {
-    run(range(REPEATED_SEEDS, FURTHER_SEEDS, nodes, false));
+    run(REPEATED_SEEDS, FURTHER_SEEDS, nodes, false);
   }
 
   @ParameterizedTest
@@ -52,35 +52,26 @@ class SimulationTest {
   @Tag("slow")
   @Tag("optimized")
   void shouldPassWithSeveralWatchdogs(int count) {
-    run(
-        new SimulationOptions(
-            FIRST_SEED,
-            REPEATED_SEEDS,
-            count,
-            Fault.all(),
-            THREADS,
-            false,
-            UserService.NONE,
-            count));
+    run(RunKind.TRANSIENT, REPEATED_SEEDS, count);
   }
 
   @Test
   void shouldKeepCommittingUnderPermanentFaults() {
-    SimulationReport report = run(of(RunKind.PERMANENT, QUICK_SEEDS, 2));
+    SimulationReport report = run(RunKind.PERMANENT, QUICK_SEEDS, 2);
     assertTrue(report.count("cores that kept committing") >= QUICK_SEEDS / 3, report::summary);
   }
 
   @Test
   @Tag("slow")
   void shouldStayBoundedOverALongLife() {
-    SimulationReport report = run(of(RunKind.LONG_LIFE, 1, 2));
+    SimulationReport report = run(RunKind.LONG_LIFE, 1, 2);
     assertTrue(report.count("sessions") >= 200, report::summary);
   }
 
   @Test
   @Tag("slow")
   void shouldLoseOnlyWhatAnOperatorHasConfirmed() {
-    SimulationReport report = run(of(RunKind.RECOVERY, 20, 2));
+    SimulationReport report = run(RunKind.RECOVERY, 20, 2);
     assertTrue(report.count("forced promotions") >= 10, report::summary);
     assertTrue(report.count("journals set aside") >= 10, report::summary);
   }
@@ -94,7 +85,7 @@ class SimulationTest {
     for (long seed = 1; seed <= QUICK_SEEDS && gaps == 0; seed++) {
       SimRunResult result = Simulator.run(seed, focus, BugInjector.NONE);
       assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
-      gaps += result.counts().getOrDefault("reported gaps in outputs", 0L);
+      gaps += result.totals().counts().getOrDefault("reported gaps in outputs", 0L);
     }
     assertTrue(gaps > 0, "no subscriber needed a lost output");
   }
@@ -104,28 +95,31 @@ class SimulationTest {
   @Tag("slow")
   @Tag("optimized")
   void shouldPassFurtherRunsWithPermanentFaultsAndLongLives(int watchdogs) {
-    run(of(RunKind.PERMANENT, 100, watchdogs));
-    run(of(RunKind.LONG_LIFE, 2, watchdogs));
-    run(of(RunKind.RECOVERY, 50, watchdogs));
+    run(RunKind.PERMANENT, 100, watchdogs);
+    run(RunKind.LONG_LIFE, 2, watchdogs);
+    run(RunKind.RECOVERY, 50, watchdogs);
   }
 
-  private static SimulationOptions of(RunKind kind, int seeds, int watchdogs) {
-    int nodes = Math.max(2, watchdogs);
-    return new SimulationOptions(
-        FIRST_SEED, seeds, nodes, Fault.all(), THREADS, false, UserService.NONE, watchdogs, kind);
+  private static SimulationReport run(RunKind kind, int seeds, int watchdogs) {
+    return run(
+        new SeedRange(FIRST_SEED, seeds, THREADS, false),
+        options(2).with(kind).withSize(Math.max(2, watchdogs), watchdogs));
   }
 
-  private static SimulationOptions range(int offset, int seeds, int nodes, boolean isTwice) {
-    return new SimulationOptions(
-        FIRST_SEED + offset, seeds, nodes, Fault.all(), THREADS, isTwice, UserService.NONE);
+  private static void run(int offset, int seeds, int nodes, boolean isTwice) {
+    run(new SeedRange(FIRST_SEED + offset, seeds, THREADS, isTwice), options(nodes));
   }
 
-  private static SimulationReport run(SimulationOptions options) {
-    SimulationReport report = Simulator.run(options, result -> {});
+  private static SimulationReport run(SeedRange seeds, SimulationOptions options) {
+    SimulationReport report = Simulator.run(seeds, options, result -> {});
     System.out.println(options.label() + ": " + report.summary());
     List<SimRunResult> failures = report.failures();
     assertTrue(failures.isEmpty(), () -> describe(failures, options));
     return report;
+  }
+
+  private static SimulationOptions options(int nodes) {
+    return SimulationOptions.of(nodes, UserService.NONE);
   }
 
   private static String describe(List<SimRunResult> failures, SimulationOptions options) {
@@ -136,9 +130,9 @@ class SimulationTest {
         "%d runs failed; seed %d with %d nodes: %s%n%s%n%s",
         failures.size(),
         first.seed(),
-        first.nodes(),
+        options.nodes(),
         first.violation().getMessage(),
-        first.mix(),
+        first.inputs().mix(),
         String.join(System.lineSeparator(), traced.trace()));
   }
 
@@ -159,9 +153,7 @@ class SimulationTest {
   @Test
   void shouldGiveTheSameDigestWithAndWithoutATextTrace() {
     SimRunResult kept = Simulator.run(7, 3, Fault.all(), BugInjector.NONE, EVENTS);
-    SimulationOptions options =
-        new SimulationOptions(7, 1, 3, Fault.all(), 1, true, UserService.NONE);
-    SimulationReport report = Simulator.run(options, result -> {});
+    SimulationReport report = Simulator.run(new SeedRange(7, 1, 1, true), options(3), result -> {});
     assertEquals(EVENTS, kept.trace().size());
     assertEquals(Mix.of(7, kept.traceDigest()), report.digest());
   }
@@ -177,11 +169,8 @@ class SimulationTest {
   @Tag("slow")
   @Tag("optimized")
   void shouldDoTheSameWhateverTheNumberOfThreads() {
-    SimulationOptions one =
-        new SimulationOptions(1, 40, 2, Fault.all(), 1, false, UserService.NONE);
-    SimulationOptions two =
-        new SimulationOptions(1, 40, 2, Fault.all(), 2, false, UserService.NONE);
     assertEquals(
-        Simulator.run(one, result -> {}).digest(), Simulator.run(two, result -> {}).digest());
+        Simulator.run(new SeedRange(1, 40, 1, false), options(2), result -> {}).digest(),
+        Simulator.run(new SeedRange(1, 40, 2, false), options(2), result -> {}).digest());
   }
 }

@@ -75,7 +75,7 @@ class UserServiceTest {
   private static Set<String> brokenBy(Supplier<ReplicatedService> services) {
     UserService userService = new UserService(services, OPERATIONS);
     return Simulator.run(
-            new SimulationOptions(1, SEEDS, 2, Fault.all(), 1, false, userService), result -> {})
+            new SeedRange(1, SEEDS, 1, false), SimulationOptions.of(2, userService), result -> {})
         .failures()
         .stream()
         .map(result -> result.violation().invariant())
@@ -109,15 +109,17 @@ class UserServiceTest {
   @Test
   void shouldLeaveOutWhatAFailureDoesNotNeed() {
     UserService userService = new UserService(() -> new Adder(true), OPERATIONS);
-    SimulationOptions options =
-        new SimulationOptions(1, SEEDS, 2, Fault.all(), 1, false, userService);
-    SimRunResult whole = Simulator.run(options, result -> {}).failures().get(0);
+    SimulationOptions options = SimulationOptions.of(2, userService);
+    SimRunResult whole =
+        Simulator.run(new SeedRange(1, SEEDS, 1, false), options, result -> {}).failures().get(0);
     MinimizedRun least = MinimizedRun.of(whole, options, 0);
     SimRunResult left = least.result();
     assertEquals(whole.violation().invariant(), left.violation().invariant());
     assertTrue(least.kinds().contains(Fault.SNAPSHOT), least::toString);
-    assertTrue(left.happened().size() <= 4, least::toString);
-    assertTrue(left.happened().size() < whole.happened().size(), least::toString);
-    assertTrue(left.limits().operations() <= whole.limits().operations(), least::toString);
+    assertTrue(left.inputs().happened().size() <= 4, least::toString);
+    assertTrue(left.inputs().happened().size() < whole.inputs().happened().size(), least::toString);
+    assertTrue(
+        left.inputs().limits().operations() <= whole.inputs().limits().operations(),
+        least::toString);
   }
 }

@@ -3,7 +3,6 @@ package io.hotpair.engine.venue;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.simulation.Fault;
 import io.hotpair.engine.simulation.RunKind;
 import io.hotpair.engine.simulation.SimRunResult;
 import io.hotpair.engine.simulation.Simulation;
@@ -52,8 +51,7 @@ class SimulatedVenueTest {
   @Test
   void shouldFindAnIncompleteSnapshot() {
     UserService venue = new UserService(FaultyVenues.ForgottenField::new, VenueOrders.list(500));
-    SimulationOptions options =
-        new SimulationOptions(1, 1, 2, Fault.all(), 1, false, venue, 1, RunKind.LONG_LIFE);
+    SimulationOptions options = SimulationOptions.of(2, venue).with(RunKind.LONG_LIFE);
     List<String> found = new ArrayList<>();
     for (long seed = 1; seed <= 5; seed++) {
       SimRunResult result = Simulator.trace(seed, options, 0);

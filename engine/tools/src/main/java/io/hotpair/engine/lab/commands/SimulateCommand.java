@@ -10,6 +10,7 @@ import io.hotpair.engine.simulation.InjectedBug;
 import io.hotpair.engine.simulation.InjectedBugResult;
 import io.hotpair.engine.simulation.MinimizedRun;
 import io.hotpair.engine.simulation.RunKind;
+import io.hotpair.engine.simulation.SeedRange;
 import io.hotpair.engine.simulation.SimRunResult;
 import io.hotpair.engine.simulation.SimulationOptions;
 import io.hotpair.engine.simulation.SimulationReport;
@@ -138,6 +139,8 @@ public final class SimulateCommand extends Subcommand {
               + "simulator chooses the faults and the cluster size that provoke each bug.")
   private boolean isBreaks;
 
+  private record Batch(SimulationOptions options, SeedRange range) {}
+
   @Override
   public Integer call() {
     if (isBreaks) {
@@ -145,9 +148,9 @@ public final class SimulateCommand extends Subcommand {
     }
     Map<RunKind, Long> runs = new EnumMap<>(RunKind.class);
     long failed = 0;
-    for (SimulationOptions batch : batches()) {
-      failed += simulate(batch);
-      runs.merge(batch.kind(), batch.seeds(), Long::sum);
+    for (Batch batch : batches()) {
+      failed += simulate(batch.range(), batch.options());
+      runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
     }
     StringJoiner byKind = new StringJoiner(", ");
     runs.forEach((kind, count) -> byKind.add(count + " " + kind));
@@ -160,10 +163,10 @@ public final class SimulateCommand extends Subcommand {
    * Returns the options for each combination of run kind and cluster size that is to be simulated.
    * All combinations are validated before any run starts.
    */
-  private List<SimulationOptions> batches() {
+  private List<Batch> batches() {
     Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
     Set<RunKind> selected = EnumSet.copyOf(kinds);
-    List<SimulationOptions> batches = new ArrayList<>();
+    List<Batch> batches = new ArrayList<>();
     try {
       UserService userService = userService();
       for (RunKind kind : selected) {
@@ -171,17 +174,9 @@ public final class SimulateCommand extends Subcommand {
         long count = isSampled ? Math.max(1, seeds / SEEDS_PER_LONG_LIFE) : seeds;
         for (int nodeCount : nodes) {
           for (int watchdogCount : watchdogs) {
-            batches.add(
-                new SimulationOptions(
-                    from,
-                    count,
-                    nodeCount,
-                    allowed,
-                    threads,
-                    isTwice,
-                    userService,
-                    watchdogCount,
-                    kind));
+            SimulationOptions options =
+                new SimulationOptions(kind, nodeCount, watchdogCount, allowed, userService);
+            batches.add(new Batch(options, new SeedRange(from, count, threads, isTwice)));
           }
         }
       }
@@ -191,17 +186,18 @@ public final class SimulateCommand extends Subcommand {
     return batches;
   }
 
-  /** Runs the range of seeds in the given options, and returns the number of failed runs. */
-  private int simulate(SimulationOptions options) {
+  /** Runs a range of seeds, and returns the number of failed runs. */
+  private int simulate(SeedRange range, SimulationOptions options) {
     AtomicLong done = new AtomicLong();
     SimulationReport report =
         Simulator.run(
+            range,
             options,
             result -> {
               if (result.isFailed()) {
                 printLine(oneLine(result, options));
               } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
-                printf("%s: %d of %d seeds%n", options.label(), done.get(), options.seeds());
+                printf("%s: %d of %d seeds%n", options.label(), done.get(), range.count());
               }
             });
     List<SimRunResult> failures = report.failures();
@@ -210,7 +206,7 @@ public final class SimulateCommand extends Subcommand {
         .forEach(failed -> show(failed, options));
     printf(
         "%s, seeds %d to %d: %s%n",
-        options.label(), from, from + options.seeds() - 1, report.summary());
+        options.label(), from, from + range.count() - 1, report.summary());
     return failures.size();
   }
 
@@ -254,7 +250,7 @@ public final class SimulateCommand extends Subcommand {
       out().println(oneLine(result, options));
       out().println(least);
     }
-    out().println(result.mix());
+    out().println(result.inputs().mix());
     result.trace().forEach(out()::println);
     printf(
         "again: hotpair simulate --from %d --seeds 1 --kinds %s --nodes %d --watchdogs %d%s --trace 400%n%n",
