@@ -56,7 +56,7 @@ class ArchitectureTest {
   static final ArchRule simulatorShouldReadNoFilesAndUseNoNetwork =
       noClasses()
           .that()
-          .resideInAPackage("io.hotpair.engine.simulation")
+          .resideInAnyPackage("io.hotpair.engine.simulation", "io.hotpair.engine.lab.simulator..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

@@ -1,6 +1,12 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.lab.simulator.MinimizedRun;
+import io.hotpair.engine.lab.simulator.SeedRange;
+import io.hotpair.engine.lab.simulator.SimRunResult;
+import io.hotpair.engine.lab.simulator.Simulator;
+import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.List;
 import java.util.function.Supplier;

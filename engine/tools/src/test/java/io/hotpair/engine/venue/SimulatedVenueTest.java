@@ -2,13 +2,13 @@ package io.hotpair.engine.venue;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.lab.simulator.SimRunResult;
+import io.hotpair.engine.lab.simulator.Simulator;
+import io.hotpair.engine.lab.simulator.plan.RunKind;
+import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.engine.simulation.RunKind;
-import io.hotpair.engine.simulation.SimRunResult;
 import io.hotpair.engine.simulation.Simulation;
-import io.hotpair.engine.simulation.SimulationOptions;
-import io.hotpair.engine.simulation.Simulator;
-import io.hotpair.engine.simulation.UserService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,0 +1,170 @@
+package io.hotpair.engine.lab.simulator;
+
+import io.hotpair.engine.lab.simulator.base.Trace;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.bugs.Focus;
+import io.hotpair.engine.lab.simulator.cluster.BugInjector;
+import io.hotpair.engine.lab.simulator.cluster.SimRun;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.RunKind;
+import io.hotpair.engine.lab.simulator.plan.RunLimits;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.scripts.LongLife;
+import io.hotpair.engine.lab.simulator.scripts.PermanentFaults;
+import io.hotpair.engine.lab.simulator.scripts.Recoveries;
+import io.hotpair.engine.lab.simulator.scripts.Scenarios;
+import io.hotpair.engine.lab.simulator.service.UserService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Executes simulation runs. */
+public final class Simulator {
+  private static final String SAME_TRACE = "same-seed-same-trace";
+
+  private Simulator() {}
+
+  /**
+   * Runs a range of seeds and returns the results.
+   *
+   * @param onResult a callback that receives the result of each run. The callback must be
+   *     thread-safe if the range specifies several threads.
+   */
+  public static SimulationReport run(
+      SeedRange seeds, SimulationOptions options, Consumer<SimRunResult> onResult) {
+    SimulationReport report = new SimulationReport();
+    AtomicLong next = new AtomicLong(seeds.from());
+    long begunNs = System.nanoTime();
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 1; i < seeds.threads(); i++) {
+      Thread thread =
+          new Thread(() -> runSome(seeds, options, next, report, onResult), "simulator-" + i);
+      thread.start();
+      threads.add(thread);
+    }
+    runSome(seeds, options, next, report, onResult);
+    for (Thread thread : threads) {
+      join(thread);
+    }
+    report.took(System.nanoTime() - begunNs);
+    return report;
+  }
+
+  private static void join(Thread thread) {
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while worlds were running", e);
+    }
+  }
+
+  private static void runSome(
+      SeedRange seeds,
+      SimulationOptions options,
+      AtomicLong next,
+      SimulationReport report,
+      Consumer<SimRunResult> onResult) {
+    long end = seeds.from() + seeds.count();
+    for (long seed; (seed = next.getAndIncrement()) < end; ) {
+      SimRunResult result = trace(seed, options, 0);
+      if (seeds.isTwice()) {
+        SimRunResult second = trace(seed, options, 0);
+        result = same(result, second);
+      }
+      report.add(result, seeds.isTwice() ? 2 : 1);
+      onResult.accept(result);
+    }
+  }
+
+  private static SimRunResult same(SimRunResult first, SimRunResult second) {
+    if (first.isFailed() || first.traceDigest() == second.traceDigest()) {
+      return first;
+    }
+    return first.failedWith(
+        new Violation(SAME_TRACE, "two runs of seed " + first.seed() + " differ"));
+  }
+
+  /**
+   * Runs one seed and returns its result with the trace.
+   *
+   * @param events how many of the last events to keep in the trace.
+   */
+  public static SimRunResult trace(long seed, SimulationOptions options, int events) {
+    return trace(seed, options, RunLimits.ALL, events);
+  }
+
+  static SimRunResult trace(long seed, SimulationOptions options, RunLimits limits, int events) {
+    return run(seed, options, limits, null, BugInjector.NONE, events);
+  }
+
+  /** Runs one seed with one watchdog and an optional injected bug. */
+  static SimRunResult run(
+      long seed, int nodes, Set<Fault> faults, BugInjector injector, int events) {
+    return run(seed, nodes, 1, faults, injector, events);
+  }
+
+  static SimRunResult run(
+      long seed, int nodes, int watchdogs, Set<Fault> faults, BugInjector injector, int events) {
+    SimulationOptions options =
+        new SimulationOptions(RunKind.TRANSIENT, nodes, watchdogs, faults, UserService.NONE);
+    return run(seed, options, RunLimits.ALL, null, injector, events);
+  }
+
+  /**
+   * Runs one seed with the faults and the cluster size that {@code focus} chooses to trigger an
+   * injected bug.
+   */
+  static SimRunResult run(long seed, Focus focus, BugInjector injector) {
+    return run(seed, focus.options(), RunLimits.ALL, focus, injector, 0);
+  }
+
+  private static SimRunResult run(
+      long seed,
+      SimulationOptions options,
+      RunLimits limits,
+      Focus focus,
+      BugInjector injector,
+      int events) {
+    Trace trace = new Trace(events);
+    RunParameters.Stress stress =
+        focus == null ? null : new RunParameters.Stress(focus.durability());
+    SimRun sim = new SimRun(seed, options, limits, stress, injector, trace);
+    Violation violation = null;
+    try {
+      play(sim, options.kind(), focus == null ? null : focus.scenario());
+    } catch (Violation e) {
+      violation = e;
+    } catch (RuntimeException | AssertionError e) {
+      violation = new Violation("nobody-fails", e + " at " + e.getStackTrace()[0], e);
+    }
+    return new SimRunResult(
+        seed,
+        new SimRunResult.Inputs(sim.parameters().toString(), sim.took(), sim.faults().happened()),
+        violation,
+        new SimRunResult.Totals(sim.nowNs(), sim.history().answered(), sim.counts()),
+        trace.digest(),
+        trace.lines());
+  }
+
+  /** Takes a run through its phases. The scenario may be null. */
+  private static void play(SimRun sim, RunKind kind, Consumer<Scenarios> scenario) {
+    if (kind == RunKind.LONG_LIFE) {
+      new LongLife(sim, sim.newRandom()).run();
+    } else if (kind == RunKind.RECOVERY) {
+      new Recoveries(sim, sim.newRandom()).run();
+    } else if (scenario != null) {
+      scenario.accept(new Scenarios(sim, sim.newRandom()));
+    } else {
+      sim.runFor(Math.min(sim.parameters().safetyNs(), sim.limits().lengthNs()));
+    }
+    sim.endFaultPhase();
+    if (kind == RunKind.PERMANENT) {
+      new PermanentFaults(sim, sim.newRandom()).run();
+    }
+    sim.heal();
+  }
+}

@@ -1,0 +1,39 @@
+package io.hotpair.engine.lab.simulator.base;
+
+/**
+ * Counts the points within a step at which a process can crash, and tracks the step's elapsed time.
+ */
+public final class CrashPoints {
+  private int countdown;
+  private boolean isPowerLoss;
+  private long spentNs;
+
+  /** Makes the process crash when it has passed {@code atPoint} more crash points. */
+  public void arm(int atPoint, boolean losesPower) {
+    countdown = atPoint;
+    isPowerLoss = losesPower;
+  }
+
+  public void disarm() {
+    countdown = 0;
+  }
+
+  /** Passes a crash point, and throws {@link SimulatedCrash} if a crash is due. */
+  public void pass() {
+    if (countdown > 0 && --countdown == 0) {
+      throw new SimulatedCrash(isPowerLoss);
+    }
+  }
+
+  public void spend(long ns) {
+    spentNs += ns;
+  }
+
+  public void beginStep() {
+    spentNs = 0;
+  }
+
+  public long spentNs() {
+    return spentNs;
+  }
+}

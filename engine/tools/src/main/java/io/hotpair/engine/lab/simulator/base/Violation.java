@@ -1,0 +1,26 @@
+package io.hotpair.engine.lab.simulator.base;
+
+/** Thrown when an invariant is violated. It ends the simulation run. */
+public final class Violation extends RuntimeException {
+  /** The invariant that limits the sizes of frames, tables and files (L3). */
+  public static final String UNBOUNDED = "everything-is-bounded";
+
+  private static final long serialVersionUID = 1L;
+
+  private final String invariant;
+
+  public Violation(String invariant, String message) {
+    super(invariant + ": " + message);
+    this.invariant = invariant;
+  }
+
+  public Violation(String invariant, String message, Throwable cause) {
+    super(invariant + ": " + message, cause);
+    this.invariant = invariant;
+  }
+
+  /** Returns the short name of the invariant. */
+  public String invariant() {
+    return invariant;
+  }
+}

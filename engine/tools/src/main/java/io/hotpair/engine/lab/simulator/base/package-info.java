@@ -1,0 +1,2 @@
+/** Seeded randomness, virtual clocks, crash points and the trace. */
+package io.hotpair.engine.lab.simulator.base;

@@ -1,0 +1,134 @@
+package io.hotpair.engine.lab.simulator.bugs;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.lab.simulator.cluster.BugInjector;
+import io.hotpair.engine.lab.simulator.cluster.SimNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Injected bugs that affect when records reach the disk. {@link
+ * io.hotpair.engine.lab.simulator.plan.InjectedBug} names the protocol rule that each bug violates.
+ */
+final class DiskBugs {
+  private DiskBugs() {}
+
+  private static boolean isLeftAlone(SimNode node) {
+    return node.durability() == Durability.FORCED_WHEN_ALONE
+        && node.protocol().view().members().size() == 1;
+  }
+
+  /** The only remaining member fsyncs one step late. */
+  private static class ForcedNextStep implements BugInjector {
+    private final Set<Integer> due = new HashSet<>();
+
+    @Override
+    public void force(SimNode node) {
+      if (isLeftAlone(node) && node.protocol().role() == NodeRole.PRIMARY) {
+        due.add(node.id());
+      } else {
+        node.disk().force();
+      }
+    }
+
+    @Override
+    public void onDeath(SimNode node) {
+      due.remove(node.id());
+    }
+
+    @Override
+    public void beforeStep(SimNode node) {
+      if (due.remove(node.id())) {
+        node.disk().force();
+      }
+    }
+
+    boolean isDue(SimNode node) {
+      return due.contains(node.id());
+    }
+  }
+
+  /** The only remaining member never fsyncs. */
+  static final class NeverForced implements BugInjector {
+    @Override
+    public void force(SimNode node) {
+      if (node.durability() != Durability.FORCED_WHEN_ALONE) {
+        node.disk().force();
+      }
+    }
+  }
+
+  /** The only remaining member sends a record first, and fsyncs and applies it in the next step. */
+  static final class ForcedLate extends ForcedNextStep {
+    @Override
+    public boolean isApplying(SimNode node) {
+      return !isDue(node);
+    }
+  }
+
+  /**
+   * When a node becomes the only member, it fsyncs new records but not the records that it already
+   * has.
+   */
+  static final class HeldNotForced implements BugInjector {
+    @Override
+    public void force(SimNode node) {
+      if (node.durability() != Durability.FORCED_WHEN_ALONE || isLeftAlone(node)) {
+        node.disk().force();
+      }
+    }
+  }
+
+  /**
+   * The only remaining member applies and answers a record at once. It fsyncs and sends the record
+   * only in the next step.
+   */
+  static final class AppliedUnforced extends ForcedNextStep {
+    @Override
+    public boolean isSending(SimNode node) {
+      return !isDue(node);
+    }
+  }
+
+  /** An fsync makes the records durable, but not the truncation that preceded them. */
+  static final class CutNotForced implements BugInjector {
+    @Override
+    public void force(SimNode node) {
+      node.disk().forceRecords();
+    }
+  }
+
+  /**
+   * The primary sends its records first, and writes them to its journal only at the start of the
+   * next step. If the process crashes in between, the journal lacks those records.
+   */
+  static final class SendBeforeJournaling implements BugInjector {
+    /** The last sequence that has reached each primary's journal, by node id. */
+    private final Map<Integer, Long> journaled = new HashMap<>();
+
+    @Override
+    public void beforeStep(SimNode node) {
+      if (node.protocol().isSequencing()) {
+        journaled.put(node.id(), node.disk().last());
+      } else {
+        journaled.remove(node.id());
+      }
+    }
+
+    @Override
+    public boolean isApplying(SimNode node) {
+      return journaled.getOrDefault(node.id(), Long.MAX_VALUE) >= node.disk().last();
+    }
+
+    @Override
+    public void onDeath(SimNode node) {
+      Long last = journaled.remove(node.id());
+      if (last != null && node.protocol().isSequencing()) {
+        node.disk().drop(last);
+      }
+    }
+  }
+}

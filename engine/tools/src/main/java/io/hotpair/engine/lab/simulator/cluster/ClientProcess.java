@@ -1,0 +1,288 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.internal.client.ClientWire;
+import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.ClientTimings;
+import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SessionOptions;
+import io.hotpair.engine.kernel.client.Subscriber;
+import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.network.SimClientStreams;
+import io.hotpair.engine.lab.simulator.network.SimInterface;
+import io.hotpair.engine.lab.simulator.network.StreamType;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.session.SessionName;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerAdapter;
+import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.KeepAliveDecoder;
+import io.hotpair.transport.sbe.OfferDecoder;
+import io.hotpair.transport.sbe.SessionNameDecoder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A process that runs the production {@link ClientSession} for a {@link Workload}, and opens a new
+ * session after each loss. This class adds the client's faults: crashes, back pressure, and frames
+ * that outlive their session.
+ */
+public final class ClientProcess implements SimClientStreams.Network {
+  private static final long MS = 1_000_000;
+  private static final ClientTimings TIMINGS =
+      new ClientTimings(RunParameters.DISCOVERY_NS, 10 * MS, 10 * MS, 40 * MS, 25 * MS);
+  private static final int POLL_LIMIT = 64;
+  private static final int FIRST_FRAMES = 4;
+  private static final long MEAN_LATE_NS = 50 * MS;
+  private static final double DEATH_WHILE_NAMING = 0.2;
+  private static final double BACK_PRESSURE = 0.05;
+  private static final double SEPARATE_SUBSCRIBER = 0.25;
+
+  private final SimRun sim;
+  private final int index;
+  private final int endpoint;
+  private final SimRandom random;
+  private final Workload workload;
+  private final OutputConsumer consumer;
+  private final List<Frame> arrived = new ArrayList<>();
+  private final List<Frame> firstFrames = new ArrayList<>();
+  private final Deque<Frame> lastOffers = new ArrayDeque<>();
+  private SimInterface nic;
+  private ClientWire wire;
+  private ClientSession session;
+
+  /** Polls the subscriber that runs beside the session, or is null if the session subscribes. */
+  private Runnable separateSubscriber;
+
+  private boolean isUp;
+  private boolean isStopped;
+  private String channel;
+  private long lastId;
+  private long nextNs;
+
+  ClientProcess(
+      SimRun sim, int index, int endpoint, boolean isAsking, boolean isNamed, SimRandom random) {
+    this.sim = sim;
+    this.index = index;
+    this.endpoint = endpoint;
+    this.random = random;
+    lastId = index * 1_000_000L;
+    workload = new Workload(sim, index, isAsking, isNamed, random.split());
+    consumer = new OutputConsumer(sim, name(), index % 2 == 0 ? index : -1);
+  }
+
+  void step() {
+    long nowNs = sim.nowNs();
+    nextNs = nowNs + random.about(sim.parameters().stepNs());
+    if (!isUp) {
+      isUp = true;
+      nic = sim.network().join(endpoint);
+      sim.network().restart(endpoint, nowNs);
+      begin(true);
+    } else if (session.isOver()) {
+      sim.line(name(), "has ended its session: " + session.lostBecause());
+      delayLastOffers();
+      begin(false);
+    }
+    arrived.clear();
+    sim.network().poll(endpoint, StreamType.ANSWERS, POLL_LIMIT, nowNs, arrived::add);
+    if (separateSubscriber != null) {
+      separateSubscriber.run();
+    }
+    wire.poll(POLL_LIMIT);
+    session.onTime();
+    if (session.isOpen()) {
+      workload.submit(session, isStopped);
+    }
+  }
+
+  private void begin(boolean isNewProcess) {
+    firstFrames.clear();
+    lastOffers.clear();
+    channel = index + ":" + lastId + "/";
+    SessionName name = workload.begin(isNewProcess);
+    int nodes = sim.parameters().nodes();
+    int observerId =
+        sim.followers() > nodes && random.happens(0.5) ? nodes : SessionOptions.NO_OBSERVER;
+    separateSubscriber = random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
+    wire = connect("session", reply -> session.onReply(reply));
+    session =
+        new ClientSession(
+            new SessionOptions(
+                name, observerId, true, sim.parameters().sessionTimeoutNs(), TIMINGS),
+            wire,
+            sim::nowNs,
+            () -> newSessionId(name != null),
+            workload,
+            id -> separateSubscriber == null ? consumer.subscribe(id, wire) : null);
+  }
+
+  private long newSessionId(boolean isNamed) {
+    lastId++;
+    sim.event(name(), "begins session #", lastId);
+    if (isNamed) {
+      sim.history().continues(lastId, index);
+    }
+    return lastId;
+  }
+
+  private ClientWire connect(String purpose, Consumer<Reply> receiver) {
+    return new ClientWire(
+        RunParameters.CLUSTER_NAME,
+        receiver,
+        (handler, cluster) -> {
+          AnswerAdapter adapter =
+              new AnswerAdapter(consumer.tap(handler), sim.rejections(), cluster);
+          return new SimClientStreams(this, channel + purpose, cluster, adapter);
+        });
+  }
+
+  /** Runs the production {@link Subscriber} on a connection of its own. */
+  private final class SeparateSubscriber implements Runnable {
+    private final ClientWire port = connect("subscriber", this::onReply);
+    private final Subscription subscription = consumer.subscribe(++lastId, port);
+    private final Subscriber subscriber =
+        new Subscriber(
+            subscription, RunParameters.CLUSTER_ID, port, TIMINGS.discoveryNs(), sim.nowNs());
+
+    private void onReply(Reply reply) {
+      subscriber.onReply(reply, sim.nowNs());
+      subscription.deliver(Integer.MAX_VALUE, sim.nowNs());
+    }
+
+    @Override
+    public void run() {
+      port.poll(POLL_LIMIT);
+      subscriber.onTime(sim.nowNs());
+    }
+  }
+
+  @Override
+  public List<Frame> arrived() {
+    return arrived;
+  }
+
+  @Override
+  public SendResult toNodes(Frame frame) {
+    if (frame.is(SessionNameDecoder.TEMPLATE_ID) && isFaulty(DEATH_WHILE_NAMING)) {
+      sendLate(List.of(frame), 1);
+      crash(random.about(TIMINGS.openNs()));
+      return SendResult.SENT;
+    }
+    if (frame.is(OfferDecoder.TEMPLATE_ID)) {
+      if (random.happens(BACK_PRESSURE)) {
+        return SendResult.BACK_PRESSURED;
+      }
+      lastOffers.add(frame);
+      if (lastOffers.size() > RunParameters.SESSION_WINDOW) {
+        lastOffers.remove();
+      }
+    }
+    boolean isOfSession =
+        !frame.is(KeepAliveDecoder.TEMPLATE_ID) && !frame.is(FollowDecoder.TEMPLATE_ID);
+    if (firstFrames.size() < FIRST_FRAMES && isOfSession) {
+      firstFrames.add(frame);
+    }
+    sim.sendIngress(nic, frame, false);
+    return SendResult.SENT;
+  }
+
+  @Override
+  public SendResult toObserver(Frame frame) {
+    sim.sendIngress(nic, frame, true);
+    return SendResult.SENT;
+  }
+
+  private boolean isFaulty(double probability) {
+    return !isStopped && sim.parameters().has(Fault.CLIENT_CRASH) && random.happens(probability);
+  }
+
+  /** Sends frames to each node with a probability. They usually arrive during the next session. */
+  private void sendLate(List<Frame> frames, double probability) {
+    for (int node = 0; node < sim.parameters().nodes(); node++) {
+      if (random.happens(probability)) {
+        long atNs = sim.nowNs() + random.about(MEAN_LATE_NS);
+        sim.network().stray(endpoint, StreamType.INGRESS, node, frames, atNs);
+      }
+    }
+  }
+
+  /** What an old session still has in flight must not be applied after its name is reopened. */
+  private void delayLastOffers() {
+    if (session.namedSession() != null && isFaulty(0.5)) {
+      lastOffers.forEach(frame -> sendLate(List.of(frame), 1));
+    }
+  }
+
+  /** Closes the session. Duplicates of its first frames may reach a node afterwards. */
+  public void close() {
+    if (isUp && session.close()) {
+      sendLate(List.copyOf(firstFrames), 0.3);
+    }
+  }
+
+  public void crash(long downNs) {
+    if (isUp) {
+      isUp = false;
+      delayLastOffers();
+      nic.die(random, sim.nowNs());
+      nextNs = sim.nowNs() + downNs;
+      sim.event(name(), "crashes");
+    }
+  }
+
+  /** Restarts the client if it is down, and exempts it from the run's limit on operations. */
+  public void keepOffering() {
+    workload.removeLimit();
+    nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
+  }
+
+  /** Stops offering new operations, and restarts the client if it is down. */
+  void heal() {
+    isStopped = true;
+    nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
+  }
+
+  /** Returns the time at which the latest answered operation was first offered. */
+  public long lastAnsweredOfferNs() {
+    return workload.lastAnsweredOfferNs();
+  }
+
+  boolean isIdle() {
+    return isUp && session.isOpen() && workload.isIdle();
+  }
+
+  boolean isListening(String responseChannel) {
+    return isUp && responseChannel.startsWith(channel);
+  }
+
+  OutputConsumer subscriber() {
+    return consumer;
+  }
+
+  public String name() {
+    return "client-" + index;
+  }
+
+  public int endpoint() {
+    return endpoint;
+  }
+
+  long nextNs() {
+    return nextNs;
+  }
+
+  @Override
+  public String toString() {
+    return name()
+        + (isUp && session.isOpen() ? " open, " : " not open, ")
+        + workload
+        + ", "
+        + consumer;
+  }
+}

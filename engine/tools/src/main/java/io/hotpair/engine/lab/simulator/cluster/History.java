@@ -1,0 +1,236 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.service.Operation;
+import java.util.function.LongPredicate;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The global history of a simulation run: the records that the nodes have committed, applied and
+ * answered so far. A node that contradicts this history violates an invariant.
+ */
+public final class History {
+  private static final long NONE = 0;
+
+  /**
+   * The largest clock error that may go undetected, plus the difference between two correct clocks.
+   */
+  private static final long MAX_CLOCK_ERROR_NS = HostClocks.AGREEING_NS + 1_000_000_000;
+
+  private final LongArrayList committed = new LongArrayList();
+  private final Known states = new Known();
+  private final Known userStates = new Known();
+  private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
+  private final Long2LongHashMap notCopied = new Long2LongHashMap(NONE);
+  private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
+  private long answered;
+  private long lastAnswered;
+
+  private static final class SessionHistory {
+    private final Known sequences = new Known();
+    private final Known answers = new Known();
+  }
+
+  /** Stores the first value that was reported for each index. */
+  private static final class Known {
+    private final LongArrayList numbers = new LongArrayList();
+
+    long at(long place) {
+      return place < numbers.size() ? numbers.getLong((int) place) : NONE;
+    }
+
+    void forget(LongPredicate atIndex) {
+      for (int i = 0; i < numbers.size(); i++) {
+        if (atIndex.test(i)) {
+          numbers.setLong(i, NONE);
+        }
+      }
+    }
+
+    /** Stores the value unless the index already has one, and returns the stored value. */
+    long keep(long place, long number) {
+      while (numbers.size() <= place) {
+        numbers.addLong(NONE);
+      }
+      if (numbers.getLong((int) place) == NONE) {
+        numbers.setLong((int) place, number);
+      }
+      return numbers.getLong((int) place);
+    }
+  }
+
+  /**
+   * Adds a committed record to the history. Fails the run if a different record was committed at
+   * the same sequence.
+   */
+  void onCommitted(String node, long sequence, long digest) {
+    if (sequence <= committed.size()) {
+      if (committed.getLong((int) sequence - 1) != digest) {
+        throw new Violation(
+            "one-operation-per-sequence",
+            node + " commits another record at sequence " + sequence + " than was committed there");
+      }
+    } else if (sequence == committed.size() + 1) {
+      committed.addLong(digest);
+    } else {
+      throw new IllegalStateException("a hole in the history before " + sequence);
+    }
+  }
+
+  /** Returns the last committed record, up to {@code limit}, that a directory has. */
+  public long sharedWith(SimDisk disk, long limit) {
+    long shared = Math.min(limit, Math.min(disk.last(), committed()));
+    while (shared >= disk.first() && disk.digest(shared) != committed.getLong((int) shared - 1)) {
+      shared--;
+    }
+    return shared;
+  }
+
+  /** Forgets the records after {@code last}, whose loss an operator has confirmed (R1). */
+  void truncate(long last) {
+    while (committed.size() > last) {
+      committed.removeAt(committed.size() - 1);
+    }
+    states.forget(sequence -> sequence > last);
+    userStates.forget(sequence -> sequence > last);
+    outputs.values().forEach(stream -> stream.forget(number -> stream.at(number) > last));
+    for (SessionHistory session : sessions.values()) {
+      session.answers.forget(number -> session.sequences.at(number) > last);
+      session.sequences.forget(number -> session.sequences.at(number) > last);
+    }
+    lastAnswered = Math.min(lastAnswered, last);
+  }
+
+  /** Checks that a node's time is close enough to the true time. */
+  void onTime(String node, long aheadNs) {
+    if (Math.abs(aheadNs) > MAX_CLOCK_ERROR_NS) {
+      throw new Violation("time-stays-true", node + "'s time is " + aheadNs + " ns ahead");
+    }
+  }
+
+  /**
+   * Adds an applied operation to the history. Checks that the operation is applied exactly once and
+   * in its client's order, and that all nodes reach the same state.
+   */
+  void onApplied(String node, Operation operation, long stateHash, long trueNs) {
+    long sequence = operation.sequence();
+    // The timestamp may be old, because an operation can be applied long after it was sequenced.
+    onTime(node, Math.max(0, operation.timestampNs() - trueNs));
+    if (states.keep(sequence, stateHash) != stateHash) {
+      throw new Violation(
+          "one-history", node + " applied another history up to sequence " + sequence);
+    }
+    SessionHistory session = session(operation.sessionId());
+    long clientSequence = operation.clientSequence();
+    if (clientSequence > 1 && session.sequences.at(clientSequence - 1) == NONE) {
+      throw new Violation(
+          "in-the-senders-order",
+          node + " applied operation " + clientSequence + " and never the one before it");
+    }
+    long appliedAt = session.sequences.keep(clientSequence, sequence);
+    if (appliedAt != sequence) {
+      throw new Violation(
+          "exactly-once",
+          node
+              + " applied operation "
+              + clientSequence
+              + " at "
+              + sequence
+              + " and at "
+              + appliedAt);
+    }
+  }
+
+  /**
+   * Adds a node's answer to the history. Checks that the operation was applied, and that all
+   * answers to the operation are equal.
+   */
+  void onAnswer(String node, long sessionId, long clientSequence, long sequence, byte[] bytes) {
+    SessionHistory session = session(sessionId);
+    answer.wrap(bytes);
+    long digest = Mix.of(sequence, answer, 0, bytes.length) | 1;
+    if (session.answers.at(clientSequence) == NONE) {
+      answered++;
+      lastAnswered = Math.max(lastAnswered, sequence);
+    }
+    if (session.answers.keep(clientSequence, digest) != digest) {
+      throw new Violation(
+          "one-answer",
+          node + " answers operation " + clientSequence + " at " + sequence + " in another way");
+    }
+    if (session.sequences.at(clientSequence) != sequence) {
+      throw new Violation(
+          "answered-is-applied", node + " answers what was not applied at " + sequence);
+    }
+  }
+
+  /** Checks that the user's service has the same hash on every node after an operation. */
+  void onUserService(String node, long sequence, long stateHash) {
+    if (userStates.keep(sequence, stateHash) != stateHash) {
+      throw new Violation(
+          "one-state-of-the-service",
+          "the service on " + node + " has another state or answer at sequence " + sequence);
+    }
+  }
+
+  /**
+   * Checks that an output received by a subscriber matches the history. Each output contains the
+   * state hash after the operation that produced the output.
+   */
+  void onOutput(String name, long streamId, long number, long madeBy, long stateHash) {
+    if (states.at(madeBy) != stateHash) {
+      throw new Violation(
+          "outputs-are-history",
+          name + " takes output " + number + ", which record " + madeBy + " never made");
+    }
+    long known = outputs.computeIfAbsent(streamId, id -> new Known()).keep(number, madeBy);
+    if (known != madeBy) {
+      throw new Violation(
+          "outputs-are-history",
+          name + " takes output " + number + " of record " + madeBy + ", it was of " + known);
+    }
+  }
+
+  /** Records that a joining replica cannot copy a stream's outputs up to the given number. */
+  void onOutputNotCopied(long streamId, long number) {
+    notCopied.put(streamId, Math.max(number, notCopied.get(streamId)));
+  }
+
+  /** Checks that corruption explains the range of outputs that a subscriber cannot get. */
+  void onOutputsMissing(String name, long streamId, long from, long to) {
+    if (to > notCopied.get(streamId)) {
+      throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
+    }
+  }
+
+  /** Makes a named client's new session share one history with its earlier sessions. */
+  void continues(long sessionId, int client) {
+    sessions.put(sessionId, names.computeIfAbsent(client, key -> new SessionHistory()));
+  }
+
+  private SessionHistory session(long sessionId) {
+    return sessions.computeIfAbsent(sessionId, id -> new SessionHistory());
+  }
+
+  /** Returns the highest sequence that any node has committed. */
+  public long committed() {
+    return committed.size();
+  }
+
+  /** Returns the highest sequence that was answered. */
+  long lastAnswered() {
+    return lastAnswered;
+  }
+
+  public long answered() {
+    return answered;
+  }
+}

@@ -1,0 +1,93 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.NodeState;
+import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.protocol.View;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Traces the events of one node process, and fails the run if an event violates an invariant. */
+final class NodeTrace implements NodeEvents {
+  private final SimRun sim;
+  private final SimNode node;
+  private final SnapshotTask snapshots;
+  private long installedVersion;
+
+  NodeTrace(SimRun sim, SimNode node, SnapshotTask snapshots) {
+    this.sim = sim;
+    this.node = node;
+    this.snapshots = snapshots;
+  }
+
+  private void event(String what, long... numbers) {
+    sim.event(node.name(), what, numbers);
+  }
+
+  @Override
+  public void onView(View view, NodeRole role) {
+    if (view.version() <= installedVersion) {
+      throw new Violation(
+          "views-go-up", node.name() + " adopted " + view + " after version " + installedVersion);
+    }
+    installedVersion = view.version();
+
+    sim.checks().onViewInstalled(node, view);
+    event("installs version # epoch #", view.version(), view.epoch());
+    sim.line(node.name(), "  " + role + " in " + view);
+  }
+
+  @Override
+  public void onState(NodeState state) {
+    sim.line(node.name(), "  is " + state);
+  }
+
+  @Override
+  public void onSequencing(long epoch, long firstSequence) {
+    event("sequences epoch # from #", epoch, firstSequence);
+  }
+
+  @Override
+  public void onReplayed(long lastSequence) {
+    event("has replayed up to #", lastSequence);
+  }
+
+  @Override
+  public void onJournalTruncated(long lastSequence, long formerLastSequence) {
+    sim.checks().onTruncated(node, lastSequence);
+    node.past().onJournalTruncated(lastSequence, formerLastSequence);
+    event("truncates to # from #", lastSequence, formerLastSequence);
+  }
+
+  @Override
+  public void onSnapshotInstalled(long sequence) {
+    if (sequence > sim.history().committed() && !sim.checks().isAbandoned(node)) {
+      throw new Violation(
+          "snapshots-are-history",
+          node.name() + " got a snapshot of uncommitted records: " + sequence);
+    }
+    snapshots.onInstalled();
+    event("continues from a snapshot at #", sequence);
+  }
+
+  @Override
+  public void onUnreadableOutput(String reason) {
+    SimDisk log = node.disk().outputs();
+    OutputRecord output = new OutputRecord();
+    for (long position = log.first(); position <= log.corruptAt(); position++) {
+      byte[] bytes = log.bytes(position);
+      output.wrap(new UnsafeBuffer(bytes), 0, bytes.length);
+      sim.history().onOutputNotCopied(output.stream(), output.number());
+    }
+    event("cannot read output # for a joining replica", log.corruptAt());
+  }
+
+  @Override
+  public void onDivergence(
+      long agreedSequence, long sequence, long ownDigest, int peerId, long peerDigest) {
+    throw new Violation(
+        "digests-agree", node.name() + " and node-" + peerId + " differ at sequence " + sequence);
+  }
+}

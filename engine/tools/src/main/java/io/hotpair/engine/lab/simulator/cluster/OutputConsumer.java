@@ -1,0 +1,116 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.kernel.client.ClusterPort;
+import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.outputs.OutputRecord;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.InjectedBug;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.transport.message.AnswerHandler;
+import io.hotpair.transport.sbe.AnswerStatus;
+import org.agrona.DirectBuffer;
+
+/**
+ * The application behind a production {@link Subscription}. It checks each output against the
+ * {@link History}. The subscriber stores its position atomically with each output's effect, so it
+ * resumes at the same position after a crash.
+ */
+final class OutputConsumer implements OutputMerge.Taker {
+
+  private final SimRun sim;
+  private final String name;
+  private final long streamId;
+
+  private long number;
+  private long epoch;
+  private long madeBy;
+
+  /**
+   * Creates a subscriber.
+   *
+   * @param streamId the id of the owner whose stream to receive, or a negative value for the
+   *     service's public stream.
+   */
+  OutputConsumer(SimRun sim, String name, long streamId) {
+    this.sim = sim;
+    this.name = name;
+    this.streamId = streamId;
+  }
+
+  /** Creates a subscription that resumes at the stored position. */
+  Subscription subscribe(long id, ClusterPort port) {
+    String stream = streamId < 0 ? SimService.STREAM : "";
+    Subscription.Request request = new Subscription.Request(id, sim.nowNs(), streamId, stream);
+    return new Subscription(request, new OutputMerge(number, epoch, this), port);
+  }
+
+  /** Makes the next subscription begin with the first output. */
+  void rewind() {
+    number = 0;
+    epoch = 0;
+    madeBy = 0;
+  }
+
+  /** Wraps a handler so that duplicate outputs bypass it, if that bug is injected. */
+  AnswerHandler tap(AnswerHandler handler) {
+    return (nodeId, status, id, first, sequence, buffer, offset, length) -> {
+      if (status == AnswerStatus.OUTPUT_PACK
+          && sim.injector().injects(InjectedBug.TAKE_AN_OUTPUT_OF_EACH_NODE)) {
+        takeDuplicate(buffer, offset, length);
+      }
+      handler.onAnswer(nodeId, status, id, first, sequence, buffer, offset, length);
+    };
+  }
+
+  private void takeDuplicate(DirectBuffer buffer, int offset, int length) {
+    OutputRecord output = new OutputRecord();
+    OutputPackReader pack = new OutputPackReader();
+    pack.load(buffer, offset, length);
+    if (pack.next() && output.wrap(pack.record(), 0, pack.recordLength()).number() <= number) {
+      onOutput(output);
+    }
+  }
+
+  @Override
+  public void onOutput(OutputRecord taken) {
+    if (taken.number() != number + 1 || taken.madeBy() <= madeBy) {
+      throw new Violation(
+          "outputs-exactly-once",
+          name + " takes output " + taken.number() + " behind output " + number);
+    }
+    long hash = taken.buffer().getLong(taken.offset());
+    sim.history().onOutput(name, streamId, taken.number(), taken.madeBy(), hash);
+    number = taken.number();
+    epoch = taken.epoch();
+    madeBy = taken.madeBy();
+  }
+
+  @Override
+  public boolean onGone(long from, long to) {
+    sim.history().onOutputsMissing(name, streamId, from, to);
+    sim.count("reported gaps in outputs");
+    number = to;
+    epoch = 0;
+    return true;
+  }
+
+  @Override
+  public void onStopped(String reason) {
+    throw new Violation("outputs-exactly-once", name + " is sent nothing more: " + reason);
+  }
+
+  long streamId() {
+    return streamId;
+  }
+
+  long number() {
+    return number;
+  }
+
+  @Override
+  public String toString() {
+    return "has output " + number + " of stream " + streamId;
+  }
+}

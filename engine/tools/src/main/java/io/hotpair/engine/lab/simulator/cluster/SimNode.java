@@ -1,0 +1,632 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.HeartbeatSender;
+import io.hotpair.engine.internal.adapter.MembershipKeeper;
+import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.Registration;
+import io.hotpair.engine.internal.adapter.TransportPeerOutput;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.storage.RepairNeededException;
+import io.hotpair.engine.kernel.node.DivergentHistoryException;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.RepairTrigger;
+import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.kernel.node.ports.NodeClocks;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.NodeSettings;
+import io.hotpair.engine.kernel.outputs.LaggingFeeds;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.lab.simulator.base.CrashPoints;
+import io.hotpair.engine.lab.simulator.base.SimClock;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.network.SimInterface;
+import io.hotpair.engine.lab.simulator.network.StreamType;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.InjectedBug;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.service.CombinedService;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.engine.lab.simulator.storage.IncarnationHistory;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.lab.simulator.storage.SimJournal;
+import io.hotpair.engine.lab.simulator.storage.SimSnapshot;
+import io.hotpair.engine.lab.simulator.storage.SimStoredRegister;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalException;
+import io.hotpair.transport.frame.ClusterId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A node process that is restarted many times. Its disk persists, and each start creates a new
+ * production pipeline. One step corresponds to one duty cycle of a production node. {@link
+ * SimRun#startAnother} creates a second process with the same node id.
+ */
+public final class SimNode {
+  private static final int CONTROL_LIMIT = 32;
+  private static final int RECORD_LIMIT = 64;
+  private static final int INGRESS_LIMIT = 32;
+  private static final long SEARCH_STEP_NS = 2_000_000;
+  private static final long REPAIR_SILENCE_NS = 30_000_000;
+  private static final long REPAIR_DELAY_NS = 90_000_000;
+
+  /**
+   * The mean number of steps before an observer crashes. {@link FaultPlan} does not target
+   * observers.
+   */
+  private static final int OBSERVERS_LIFE = 5_000;
+
+  private final SimRun sim;
+  private final int id;
+  private final int endpoint;
+  private final String name;
+  private final SimRandom random;
+  private final IncarnationHistory past = new IncarnationHistory();
+  private final List<SimDisk> usedDisks = new ArrayList<>();
+  private final CrashPoints points = new CrashPoints();
+  private final SimRepair repair;
+  private SimDisk disk;
+  private int build = SimService.FIRST_BUILD;
+  private boolean isUp;
+  private long nextNs;
+  private SimClock clock;
+  private HostClocks clocks;
+  private SimInterface nic;
+  private Journal journal;
+  private Journal outputLog;
+  private RepairTrigger repairTrigger;
+  private Node pipeline;
+  private SimStreams streams;
+  private MembershipKeeper keeper;
+  private NodeAdapters adapters;
+  private SnapshotTask snapshots;
+  private LaggingFeeds late;
+  private boolean isApplyingLate;
+  private boolean isServiceFailing;
+  private Hang hang = Hang.NOTHING;
+
+  /**
+   * Identifies which of a node's threads is blocked permanently while the duty cycle keeps running.
+   * The thread stays blocked after a restart.
+   */
+  public enum Hang {
+    NOTHING,
+    BACKGROUND_WRITES,
+    SERVICE
+  }
+
+  SimNode(SimRun sim, int id, int endpoint, SimDisk disk, SimRandom random) {
+    this.sim = sim;
+    this.id = id;
+    this.endpoint = endpoint;
+    this.disk = disk;
+    repair = new SimRepair(sim, this);
+    this.random = random;
+    usedDisks.add(disk);
+    name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
+  }
+
+  /**
+   * Restarts the process with another directory, which may be on another host. The previous
+   * directory is fsynced, as it would be on unmounting.
+   */
+  public void restartOn(SimDisk other) {
+    if (isUp) {
+      crash(false, random.about(sim.parameters().meanDownNs()));
+    }
+    disk.force();
+    disk = other;
+    if (!hasUsed(other)) {
+      usedDisks.add(other);
+    }
+  }
+
+  /** Returns the directories in which this process has run. */
+  List<SimDisk> usedDisks() {
+    return usedDisks;
+  }
+
+  boolean hasUsed(SimDisk directory) {
+    return usedDisks.contains(directory);
+  }
+
+  void step() {
+    if (!isUp) {
+      if (repair.mayStart()) {
+        start();
+      } else {
+        nextNs = sim.nowNs() + random.about(SEARCH_STEP_NS);
+      }
+      return;
+    }
+    points.beginStep();
+    try {
+      work();
+    } catch (SimulatedCrash crash) {
+      sim.checks().afterStep(this);
+      crash(crash.isPowerLoss(), random.about(sim.parameters().meanDownNs()));
+      return;
+    } catch (ReplacedProcessException e) {
+      sim.event(name, "was replaced");
+      crash(false, random.about(sim.parameters().stepNs()));
+      return;
+    } catch (DivergentHistoryException e) {
+      sim.event(name, "discards its diverged history");
+      crash(false, random.about(sim.parameters().stepNs()));
+      disk.setAside();
+      sim.count("journals set aside");
+      return;
+    } catch (RepairNeededException e) {
+      stopForRepair(false);
+      return;
+    } catch (JournalException e) {
+      if (e.isCorruption()) {
+        stopForRepair(true);
+        return;
+      }
+      sim.checks().afterStep(this);
+      sim.event(name, "stops: a disk write failed");
+      crash(false, random.about(sim.parameters().meanDownNs()));
+      return;
+    } catch (Violation e) {
+      throw e;
+    } catch (RuntimeException e) {
+      if (!isTooOld(e)) {
+        throw new Violation("no-node-fails", name + " failed: " + e, e);
+      }
+      sim.checks().afterStep(this);
+      sim.event(name, "stops: its build is too old");
+      upgrade();
+      return;
+    }
+    sim.checks().afterStep(this);
+    nextNs = localNs() + random.about(sim.parameters().stepNs());
+  }
+
+  private void stopForRepair(boolean isFatal) {
+    sim.checks().afterStep(this);
+    sim.event(name, "stops for repair");
+    crash(false, random.about(sim.parameters().stepNs()));
+    repair.request(isFatal);
+  }
+
+  /** Corrupts some of the data that this node has fsynced. */
+  void corrupt(SimRandom ofFault) {
+    repair.corrupt(ofFault);
+  }
+
+  /** See {@link SimRepair#isRefusingToStart}. */
+  boolean isRefusingToStart() {
+    return repair.isRefusingToStart();
+  }
+
+  private RuntimeException corruption() {
+    return journal.corruption() != null ? journal.corruption() : outputLog.corruption();
+  }
+
+  private void start() {
+    past.onStart(disk.last());
+    clock = disk.host().newClock(random);
+    points.disarm();
+    points.beginStep();
+    nic = sim.network().join(endpoint);
+    sim.network().restart(endpoint, sim.nowNs());
+    BugInjector injector = sim.injector();
+    boolean isFoundForced = !injector.injects(InjectedBug.FORGET_TO_FORCE_WHAT_WAS_FOUND);
+    journal = new SimJournal(disk, points, isFoundForced, () -> injector.force(this));
+    TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
+    snapshots =
+        sim.parameters().has(Fault.SNAPSHOT) ? new SnapshotTask(sim, this, random.split()) : null;
+    SimSnapshot found = snapshots == null ? null : snapshots.found(journal);
+    if (found != null && found.rules().service() > build) {
+      build = found.rules().service(); // The older build would refuse to start from this snapshot.
+    }
+    clocks = new HostClocks(id, this::wallNs, this::monotonicNs);
+    pipeline =
+        new Node(
+            new NodeSettings(
+                id, sim.parameters().protocolSettings(), sim.parameters().pipelineSettings()),
+            newService(),
+            new NodePorts(
+                journal,
+                snapshots == null ? SnapshotTask.NO_SNAPSHOTS : snapshots,
+                output,
+                new NodeTrace(sim, this, snapshots),
+                new NodeClocks(clocks, this::monotonicNs)));
+    if (isObserver()) {
+      pipeline.observe();
+    }
+    int nodes =
+        injector.injects(InjectedBug.RAISE_RULES_WHILE_A_NODE_IS_AWAY)
+            ? 0
+            : sim.parameters().nodes();
+    pipeline.protocol().peers().expect(IntStream.range(0, nodes).boxed().toList());
+    late = new LaggingFeeds(() -> {}, why -> sim.event(name, why));
+    SimDisk log = disk.outputs();
+    outputLog = new SimJournal(log, points, true, log::force);
+    repairTrigger =
+        new RepairTrigger(protocol(), this::corruption, REPAIR_SILENCE_NS, REPAIR_DELAY_NS);
+    pipeline.enableOutputs(outputLog, late, LinkHolds.NONE);
+    if (sim.source() != null && !isObserver()) {
+      pipeline.linkTo(SimSource.NAME, sim.source().newStream());
+    }
+    if (found != null) {
+      pipeline.startFrom(found);
+    }
+    connect(output);
+    isUp = true;
+    sim.checks().onStart(this);
+    sim.event(name, "starts, journal from # to #", disk.first(), disk.last());
+    nextNs = localNs() + random.about(sim.parameters().stepNs());
+  }
+
+  private void connect(TransportPeerOutput output) {
+    disk.leaveClusterIfUnused();
+    SimDirectory directory = new SimDirectory(sim, this);
+    ClusterId cluster = new ClusterId((other, source) -> {});
+    keeper = new MembershipKeeper(directory, pipeline, cluster);
+    SimStoredRegister found = disk.kept();
+    pipeline.keep(new StoredRegister(keeper.register(), directory, found.view(), found.newcomer()));
+    AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
+    AdapterSettings own = sim.parameters().adapterSettings();
+    adapters =
+        new NodeAdapters(
+            pipeline,
+            new Registration(own, directory.open(random.anyLong()), pipeline, journal, keeper, log),
+            new HeartbeatSender(own, pipeline, journal, keeper, clocks),
+            output,
+            clocks,
+            (primaryId, sequence) -> {}); // NodeTrace has failed the run by then
+    streams = new SimStreams(sim, this, cluster, adapters.handlers());
+    output.open(streams, pipeline.protocol());
+  }
+
+  ReplicatedService newService() {
+    SimService own =
+        new SimService(
+            build,
+            (operation, hash) -> {
+              if (isServiceFailing) {
+                throw new SimulatedCrash(false);
+              }
+              if (SimService.isLongAnswer(operation.buffer(), operation.offset())
+                  && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
+                throw new IllegalStateException("the answer is too long");
+              }
+              if (!sim.checks().isAbandoned(this)) {
+                sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
+              }
+            },
+            sim.parameters().snapshots().padding());
+    return sim.userService().isPresent()
+        ? new CombinedService(
+            own,
+            sim.userService(),
+            (sequence, hash) -> {
+              if (!sim.checks().isAbandoned(this)) {
+                sim.history().onUserService(name, sequence, hash);
+              }
+            })
+        : own;
+  }
+
+  private void work() {
+    try {
+      dutyCycle();
+    } finally {
+      noteIncarnation();
+    }
+  }
+
+  private void dutyCycle() {
+    sim.injector().beforeStep(this);
+    if (isObserver() && !sim.faults().isHealed() && random.below(OBSERVERS_LIFE) == 0) {
+      throw new SimulatedCrash(random.happens(0.2));
+    }
+    poll(StreamType.CONTROL, CONTROL_LIMIT);
+    poll(StreamType.ACKS, CONTROL_LIMIT);
+    poll(StreamType.CATCH_UP, RECORD_LIMIT);
+    poll(StreamType.RECORDS, RECORD_LIMIT);
+    pipeline.onDuty(monotonicNs());
+    apply();
+    streams.receiveClients(adapters.isReceivingClients(monotonicNs()));
+    pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
+    pipeline.onDuty(monotonicNs());
+    adapters.registration().onDuty(streams.control(), monotonicNs());
+    if (adapters.registration().isRegistered()) {
+      adapters.heartbeats().onDuty(streams.control(), monotonicNs());
+    }
+    if (random.happens(0.2) && hang != Hang.BACKGROUND_WRITES) {
+      keeper.flush();
+    }
+    apply();
+    if (random.happens((double) sim.parameters().stepNs() / sim.parameters().writeBackNs())) {
+      disk.writeBack();
+    }
+    if (random.happens(0.2)) {
+      late.work();
+    }
+    if (snapshots != null) {
+      snapshots.onDuty();
+    }
+    if (corruption() != null) {
+      repair.restoreIfOnlyCopy();
+    }
+    RepairNeededException.throwIfDue(repairTrigger, monotonicNs());
+  }
+
+  /**
+   * Updates the {@link IncarnationHistory} if the watchdog has given this process a new
+   * incarnation.
+   */
+  private void noteIncarnation() {
+    long given = protocol().incarnation();
+    if (given != past.incarnation()) {
+      past.onEnd(disk.last());
+      past.onRegistered(given, disk);
+      sim.event(name, "is registered as incarnation #", given);
+    }
+  }
+
+  private void apply() {
+    boolean isDue = !isApplyingLate || random.happens(0.05);
+    if (isDue && hang != Hang.SERVICE && sim.injector().isApplying(this)) {
+      pipeline.apply();
+      points.pass();
+    }
+  }
+
+  private int poll(StreamType type, int limit) {
+    int most = random.happens(0.1) ? 1 + random.below(limit) : limit;
+    return streams.poll(type, most);
+  }
+
+  /** Crashes the process. If the host loses power too, data that was not fsynced may be lost. */
+  public void crash(boolean isPowerLoss, long downNs) {
+    boolean losesPower = isPowerLoss && sim.checks().mayLosePower(this);
+    die(losesPower, downNs);
+    if (losesPower) {
+      disk.host().boot();
+      sim.onPowerLoss(this);
+    }
+  }
+
+  /** Handles a power failure that was injected for another process on the same host. */
+  void loseHost() {
+    if (isUp) {
+      die(true, random.about(sim.parameters().meanDownNs()));
+    } else {
+      past.onPowerLoss(disk.last(), disk.losePower());
+    }
+  }
+
+  private void die(boolean losesPower, long downNs) {
+    sim.injector().onDeath(this);
+    long before = disk.last();
+    past.onEnd(before);
+    isUp = false;
+    nic.die(random, sim.nowNs());
+    sim.liveness().onCrash(this);
+    pipeline.close();
+    if (losesPower) {
+      past.onPowerLoss(before, disk.losePower());
+    }
+    points.disarm();
+    isApplyingLate = false;
+    isServiceFailing = false;
+    String what =
+        losesPower ? "loses power: kept # of # records, # forced" : "crashes: kept # of # records";
+    sim.event(name, what, disk.last(), before, disk.forced());
+    nextNs = sim.nowNs() + downNs;
+  }
+
+  /** Restarts a process that was stopped with {@link #end}. */
+  public void revive() {
+    if (isEnded()) {
+      nextNs = sim.nowNs();
+    }
+  }
+
+  /** Stops the process without restarting it. */
+  public void end() {
+    if (isUp) {
+      crash(false, 0);
+    }
+    nextNs = Long.MAX_VALUE;
+  }
+
+  public void stall(long forNs) {
+    if (isUp) {
+      nextNs = Math.max(nextNs, sim.nowNs()) + forNs;
+      sim.event(name, "stalls for # us", forNs / 1000);
+    }
+  }
+
+  /** Steps the wall clock by the given amount. */
+  void jumpClock(long byNs) {
+    if (isUp) {
+      clock.jump(byNs);
+    }
+  }
+
+  /** Makes the process crash when it has passed {@code atPoint} more crash points. */
+  void armCrash(int atPoint, boolean losesPower) {
+    points.arm(atPoint, losesPower);
+  }
+
+  /**
+   * Returns whether the exception means that this node's build is legitimately too old for the
+   * cluster's service version. This can happen in two cases. A new cluster may start with a newer
+   * service version than this node supports. Also, an upgrade does not wait for an observer or for
+   * a second process with a node's id.
+   */
+  private boolean isTooOld(RuntimeException e) {
+    boolean isAwaited = !isObserver() && endpoint == id;
+    boolean isOfNewPair = pipeline.replicated().rules().service() < SimService.FIRST_BUILD;
+    return build < SimService.FIRST_BUILD + 1
+        && (isOfNewPair || !isAwaited)
+        && !sim.watchdog().view().names(id, incarnation())
+        && String.valueOf(e.getMessage()).contains("run the newer build");
+  }
+
+  /** Restarts the process with the newer build, unless it already has that build. */
+  void upgrade() {
+    if (build == SimService.FIRST_BUILD) {
+      build++;
+      if (isUp) {
+        crash(false, random.about(sim.parameters().meanDownNs()));
+      }
+    }
+  }
+
+  /** Requests a snapshot. */
+  public void takeSnapshot() {
+    if (isUp) {
+      snapshots.begin();
+    }
+  }
+
+  /** Makes the service throw at the next operation. */
+  void failService() {
+    isServiceFailing = isUp;
+  }
+
+  void applyLate(boolean isLate) {
+    isApplyingLate = isLate;
+  }
+
+  public void hang(Hang thread) {
+    hang = thread;
+  }
+
+  /** Pauses the process, or keeps it down, until {@link #repair} is called. */
+  public void suspend() {
+    nextNs = Math.max(nextNs, RunParameters.FOREVER_NS);
+  }
+
+  /**
+   * Repairs the faults of this process. If the run includes upgrades, also installs the newer
+   * build, so that the rolling upgrade can complete.
+   */
+  void heal() {
+    if (sim.parameters().has(Fault.UPGRADE)) {
+      upgrade();
+    }
+    repair();
+  }
+
+  /** Repairs the faults of this process, and restarts it soon if it is down. */
+  public void repair() {
+    isApplyingLate = false;
+    isServiceFailing = false;
+    hang = Hang.NOTHING;
+    points.disarm();
+    disk.full(false);
+    disk.slow(0);
+    if (!isEnded()) {
+      nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
+    }
+  }
+
+  long localNs() {
+    return sim.nowNs() + points.spentNs();
+  }
+
+  long monotonicNs() {
+    return clock.monotonicNs(localNs());
+  }
+
+  private long wallNs() {
+    return clock.wallNs(localNs());
+  }
+
+  /** Returns this node's estimates of the wall clocks of all hosts. */
+  public HostClocks clocks() {
+    return clocks;
+  }
+
+  public Durability durability() {
+    return sim.parameters().durability();
+  }
+
+  public int id() {
+    return id;
+  }
+
+  /**
+   * Returns the network address of this process. For a node's first process, it equals the node id.
+   */
+  public int endpoint() {
+    return endpoint;
+  }
+
+  public boolean isObserver() {
+    return id >= sim.parameters().nodes();
+  }
+
+  public boolean isEnded() {
+    return nextNs == Long.MAX_VALUE;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public boolean isUp() {
+    return isUp;
+  }
+
+  public long incarnation() {
+    return past.incarnation();
+  }
+
+  long nextNs() {
+    return nextNs;
+  }
+
+  IncarnationHistory past() {
+    return past;
+  }
+
+  public SimDisk disk() {
+    return disk;
+  }
+
+  CrashPoints points() {
+    return points;
+  }
+
+  public SimInterface nic() {
+    return nic;
+  }
+
+  public Journal journal() {
+    return journal;
+  }
+
+  public Node pipeline() {
+    return pipeline;
+  }
+
+  public NodeAdapters adapters() {
+    return adapters;
+  }
+
+  public SimStreams streams() {
+    return streams;
+  }
+
+  public ReplicaProtocol protocol() {
+    return pipeline.protocol();
+  }
+}

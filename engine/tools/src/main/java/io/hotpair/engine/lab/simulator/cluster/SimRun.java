@@ -1,0 +1,493 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.SimClock;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Trace;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.network.SimInterface;
+import io.hotpair.engine.lab.simulator.network.SimNetwork;
+import io.hotpair.engine.lab.simulator.plan.RunKind;
+import io.hotpair.engine.lab.simulator.plan.RunLimits;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.UserService;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.lab.simulator.storage.SimHost;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.transport.frame.FrameRejections;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** One simulation run: the cluster, clients, network and simulated time that a seed produces. */
+public final class SimRun {
+  /** A node id that matches no node. */
+  public static final int NOBODY = -1;
+
+  /** In one of this many runs, an upstream component also feeds the nodes. */
+  private static final int ONE_WITH_A_SOURCE = 4;
+
+  /** In one of this many runs, the clients also send queries. */
+  private static final int ONE_WITH_QUERIES = 4;
+
+  /** In one of this many runs, the cluster has an observer. */
+  private static final int ONE_WITH_AN_OBSERVER = 4;
+
+  /** One simulation run in nine mixes builds with different wire versions. */
+  private static final int ONE_WITH_MIXED_WIRE = 9;
+
+  /** In one of this many runs, the first client has a named session. */
+  public static final int ONE_WITH_A_NAME = 5;
+
+  public static final int SEED_WITH_A_NAME = 2;
+
+  private static final long POLL_NS = 2_000_000;
+  private static final long LIVENESS_NS = 5_000_000_000L;
+
+  /**
+   * The maximum number of extra processes in a run. The first process of each node does not count
+   * as extra.
+   */
+  private static final int MAX_EXTRA_PROCESSES = 6;
+
+  private final long seed;
+
+  private final RunLimits limits;
+  private final RunParameters parameters;
+  private final Trace trace;
+  private final UserService userService;
+  private final BugInjector injector;
+  private final SimNetwork network;
+  private final History history = new History();
+  private final FrameRejections rejections = new FrameRejections();
+  private final Checks checks;
+  private final SimBuilds builds;
+  private final List<SimNode> processes = new ArrayList<>();
+  private final List<SimWatchdog> watchdogs = new ArrayList<>();
+  private final SimSource source;
+  private final ClientProcess[] clients;
+  private final FaultPlan faults;
+  private final SimLiveness liveness;
+  private final SimRandom others;
+  private final boolean hasObserver;
+  private final Map<String, Long> counts = new TreeMap<>();
+  private int hosts;
+  private long faultPhaseNs = Long.MAX_VALUE;
+  private long nowNs;
+  private int offered;
+  private long lastReceivedAnswer;
+  private long lastReceivedCount;
+
+  /** Creates a run. The stress is null except in the search for an injected bug. */
+  public SimRun(
+      long seed,
+      SimulationOptions options,
+      RunLimits limits,
+      RunParameters.Stress stress,
+      BugInjector injector,
+      Trace trace) {
+
+    this.seed = seed;
+
+    this.limits = limits;
+    userService = options.userService();
+    int nodeCount = options.nodes();
+    SimRandom random = new SimRandom(Mix.of(nodeCount, seed));
+    this.injector = injector;
+    this.trace = trace;
+    parameters =
+        new RunParameters(
+            options,
+            seed % ONE_WITH_MIXED_WIRE == 0 || stress != null,
+            stress,
+            injector::injects,
+            random.split());
+    network = new SimNetwork(maxEndpoints() + options.watchdogs() - 1, parameters, random.split());
+    checks = new Checks(this);
+    builds = new SimBuilds(this, maxEndpoints() + options.watchdogs() - 1);
+    for (int id = 0; id < nodeCount; id++) {
+      SimRandom ofNode = random.split();
+      SimDisk disk = new SimDisk(newHost(), ofNode.split());
+      processes.add(new SimNode(this, id, id, disk, ofNode));
+    }
+    watchdogs.add(new SimWatchdog(this, 0, nodeCount, random.split()));
+    // Links, queries and names expect one history, which a recovery run does not have.
+    boolean isLossless = options.kind() != RunKind.RECOVERY;
+    source = isLossless && seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
+    clients = new ClientProcess[parameters.clients()];
+    boolean isAsking = isLossless && seed % ONE_WITH_QUERIES == 1;
+    for (int i = 0; i < clients.length; i++) {
+      boolean isNamed = isLossless && i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
+      clients[i] =
+          new ClientProcess(this, i + 1, nodeCount + 1 + i, isAsking, isNamed, random.split());
+    }
+    faults = new FaultPlan(this, random.split());
+    liveness = new SimLiveness(this, random.split());
+    others = random.split();
+    for (int i = 1; i < options.watchdogs(); i++) {
+      SimRandom ofWatchdog = new SimRandom(Mix.of(seed, i));
+      watchdogs.add(new SimWatchdog(this, i, maxEndpoints() + i - 1, ofWatchdog));
+    }
+    hasObserver = seed % ONE_WITH_AN_OBSERVER == 1;
+    if (hasObserver) {
+      startAnother(nodeCount, newDisk(newHost()));
+    }
+  }
+
+  public SimHost newHost() {
+    return new SimHost(++hosts, Mix.of(seed, -hosts));
+  }
+
+  /** Creates an empty directory for a new process, or for a process whose volume is not mounted. */
+  SimDisk newDisk(SimHost host) {
+    return new SimDisk(host, others.split());
+  }
+
+  /**
+   * Starts an additional process, which restarts after every crash until {@link SimNode#end} is
+   * called. Frames sent to a node id reach all processes with that id.
+   *
+   * @param nodeId the id of an existing node, or of the observer.
+   * @param disk a directory from {@link #newDisk} or {@link SimDisk#copy}.
+   */
+  SimNode startAnother(int nodeId, SimDisk disk) {
+    int endpoint = endpoints() + processes.size() - parameters.nodes();
+    if (endpoint >= maxEndpoints()) {
+      throw new IllegalStateException("more than " + MAX_EXTRA_PROCESSES + " other processes");
+    }
+    SimNode process = new SimNode(this, nodeId, endpoint, disk, others.split());
+    processes.add(process);
+    return process;
+  }
+
+  boolean hasRoomForAnother() {
+    return endpoints() + processes.size() - parameters.nodes() < maxEndpoints();
+  }
+
+  /** Applies a power failure to all other processes on the same host. */
+  void onPowerLoss(SimNode first) {
+    for (SimNode process : processes) {
+      if (process != first && process.disk().host() == first.disk().host()) {
+        process.loseHost();
+      }
+    }
+  }
+
+  /** Sends a frame to every running node process and observer, except those with the given id. */
+  void sendToNodes(SimInterface from, int exceptId, Frame frame, long atNs) {
+    for (int i = 0; i < processes.size(); i++) {
+      SimNode process = processes.get(i);
+      if (process.id() != exceptId
+          && !process.isEnded()
+          && builds.canReach(from, process.endpoint())) {
+        network.send(from, process.endpoint(), frame, atNs);
+      }
+    }
+  }
+
+  /** Sends a client's frame either to every node process or to the observer. */
+  void sendIngress(SimInterface from, Frame frame, boolean isToObserver) {
+    for (SimNode process : processes) {
+      if (process.isObserver() == isToObserver
+          && !process.isEnded()
+          && builds.canReach(from, process.endpoint())) {
+        network.send(from, process.endpoint(), frame, nowNs);
+      }
+    }
+  }
+
+  void sendToWatchdogs(SimInterface from, Frame frame, long atNs) {
+    for (int i = 0; i < watchdogs.size(); i++) {
+      if (builds.canReach(from, watchdogs.get(i).endpoint())) {
+        network.send(from, watchdogs.get(i).endpoint(), frame, atNs);
+      }
+    }
+  }
+
+  /** Returns the counters of the frames that any receiver has rejected. */
+  FrameRejections rejections() {
+    return rejections;
+  }
+
+  public SimRandom newRandom() {
+    return others.split();
+  }
+
+  public void endFaultPhase() {
+    faultPhaseNs = nowNs;
+  }
+
+  /** Removes all faults, waits for the recovery, and makes the final checks. */
+  public void heal() {
+    faults.heal();
+    require(() -> checks.hasRecovered() && builds.hasRecovered());
+    checkTime();
+    checks.atEnd();
+  }
+
+  /** Runs until a condition is true, and fails the run if that takes too long. */
+  public void require(BooleanSupplier condition) {
+    if (!await(condition, LIVENESS_NS)) {
+      checks.atEnd();
+      throw new Violation("all-is-well-again", checks.describeState() + builds);
+    }
+  }
+
+  /** Runs until a condition is true. Returns false if the timeout passes first. */
+  public boolean await(BooleanSupplier condition, long timeoutNs) {
+    long deadlineNs = nowNs + timeoutNs;
+    while (!condition.getAsBoolean()) {
+      if (nowNs > deadlineNs) {
+        return false;
+      }
+      runFor(POLL_NS);
+    }
+    return true;
+  }
+
+  public void runFor(long durationNs) {
+    long endNs = nowNs + durationNs;
+    for (long next = nextNs(); next < endNs; next = nextNs()) {
+      nowNs = Math.max(nowNs, next);
+      step();
+    }
+    nowNs = endNs;
+  }
+
+  private long nextNs() {
+    long next = faults.nextNs();
+    for (int i = 0; i < watchdogs.size(); i++) {
+      next = Math.min(next, watchdogs.get(i).nextNs());
+    }
+    for (int i = 0; i < processes.size(); i++) {
+      next = Math.min(next, processes.get(i).nextNs());
+    }
+    for (ClientProcess client : clients) {
+      next = Math.min(next, client.nextNs());
+    }
+    return next;
+  }
+
+  /** Counts one occurrence of the named event, for the run's summary. */
+  public void count(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  public Map<String, Long> counts() {
+    return Map.copyOf(counts);
+  }
+
+  /**
+   * Checks that every node has the correct time. Call this after the network is repaired, when the
+   * correct clocks have outvoted any wrong clock.
+   */
+  private void checkTime() {
+    for (SimNode node : processes) {
+      if (node.isUp()) {
+        history.onTime(node.name(), node.clocks().nanoTime() - SimClock.trueNs(node.localNs()));
+      }
+    }
+  }
+
+  private void step() {
+    if (faults.nextNs() <= nowNs) {
+      faults.step();
+    }
+    for (SimWatchdog watchdog : watchdogs) {
+      if (watchdog.nextNs() <= nowNs) {
+        watchdog.step();
+      }
+    }
+    for (SimNode node : processes) {
+      if (node.nextNs() <= nowNs) {
+        node.step();
+      }
+    }
+    for (ClientProcess client : clients) {
+      if (client.nextNs() <= nowNs) {
+        client.step();
+      }
+    }
+  }
+
+  boolean isOfferingMore() {
+    return offered < limits.operations();
+  }
+
+  /** Counts one more offered operation. Returns false if the run's limit has been reached. */
+  boolean offerOne() {
+    boolean isOffered = isOfferingMore();
+    offered += isOffered ? 1 : 0;
+    return isOffered;
+  }
+
+  public RunLimits limits() {
+    return limits;
+  }
+
+  /** Returns the time and the number of operations that the run has actually used. */
+  public RunLimits took() {
+    return new RunLimits(Math.min(nowNs, faultPhaseNs), offered, limits.leftOut());
+  }
+
+  /** Takes back the history after a sequence. The clients and subscribers start again. */
+  public void loseHistoryAfter(long sequence) {
+    history.truncate(sequence);
+
+    lastReceivedAnswer = 0;
+    for (ClientProcess client : clients) {
+      client.crash(0);
+      client.subscriber().rewind();
+    }
+  }
+
+  void onAnswerReceived(long sequence) {
+    lastReceivedAnswer = Math.max(lastReceivedAnswer, sequence);
+  }
+
+  /** Returns the highest sequence for which any client has received an answer. */
+  long lastReceivedAnswer() {
+    return lastReceivedAnswer;
+  }
+
+  void onCountReceived(long count) {
+    lastReceivedCount = Math.max(lastReceivedCount, count);
+  }
+
+  /** Returns the highest count of applied operations that any client has received. */
+  long lastReceivedCount() {
+    return lastReceivedCount;
+  }
+
+  /** Returns the client that owns a response channel. */
+  ClientProcess client(String channel) {
+    return clients[Integer.parseInt(channel.substring(0, channel.indexOf(':'))) - 1];
+  }
+
+  public long nowNs() {
+    return nowNs;
+  }
+
+  public RunParameters parameters() {
+    return parameters;
+  }
+
+  /** Traces an event at the current time. Each # in the text stands for the next number. */
+  public void event(String who, String what, long... numbers) {
+    trace.event(nowNs, who, what, numbers);
+  }
+
+  /** Adds a line of text to the trace. The line does not affect the trace's digest. */
+  public void line(String who, String text) {
+    trace.line(nowNs, who, text);
+  }
+
+  UserService userService() {
+    return userService;
+  }
+
+  BugInjector injector() {
+    return injector;
+  }
+
+  public SimNetwork network() {
+    return network;
+  }
+
+  public History history() {
+    return history;
+  }
+
+  public SimBuilds builds() {
+    return builds;
+  }
+
+  public Checks checks() {
+    return checks;
+  }
+
+  /** Returns the first process that was started with the given node id. */
+  public SimNode node(int id) {
+    return processes.get(id);
+  }
+
+  /** Returns the number of replica ids: the nodes, plus the observer if there is one. */
+  int followers() {
+    return parameters.nodes() + (hasObserver ? 1 : 0);
+  }
+
+  /**
+   * Returns every process that was ever started. Each node's first process is at the index of its
+   * id.
+   */
+  public List<SimNode> processes() {
+    return processes;
+  }
+
+  /** Returns every directory in which a process has run. */
+  List<SimDisk> disks() {
+    return processes.stream().flatMap(process -> process.usedDisks().stream()).toList();
+  }
+
+  /** Returns the process that is or was the given member, or null if there is none. */
+  public SimNode processOf(Member member) {
+    for (SimNode process : processes) {
+      if (process.id() == member.nodeId() && process.past().hasBeen(member.incarnation())) {
+        return process;
+      }
+    }
+    return null;
+  }
+
+  SimLiveness liveness() {
+    return liveness;
+  }
+
+  /** Returns the active watchdog, or the watchdog that was active last. */
+  public SimWatchdog watchdog() {
+    SimWatchdog deciding = watchdogs.get(0);
+    for (SimWatchdog watchdog : watchdogs) {
+      deciding = watchdog.isAfter(deciding) ? watchdog : deciding;
+    }
+    return deciding;
+  }
+
+  public List<SimWatchdog> watchdogs() {
+    return watchdogs;
+  }
+
+  /** Returns a random watchdog. Draws no random number if there is only one watchdog. */
+  public SimWatchdog someWatchdog(SimRandom random) {
+    return watchdogs.get(watchdogs.size() == 1 ? 0 : random.below(watchdogs.size()));
+  }
+
+  /** Returns the upstream component, or null if this run has none. */
+  SimSource source() {
+    return source;
+  }
+
+  public ClientProcess[] clients() {
+    return clients;
+  }
+
+  public FaultPlan faults() {
+    return faults;
+  }
+
+  boolean isClient(int endpoint) {
+    return endpoint > parameters.nodes() && endpoint < endpoints();
+  }
+
+  int endpoints() {
+    return parameters.nodes() + 1 + parameters.clients();
+  }
+
+  /** Returns the number of endpoints, including those reserved for additional processes. */
+  int maxEndpoints() {
+    return endpoints() + MAX_EXTRA_PROCESSES;
+  }
+}

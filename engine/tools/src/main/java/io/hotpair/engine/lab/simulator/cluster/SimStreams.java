@@ -1,0 +1,199 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.network.SimSink;
+import io.hotpair.engine.lab.simulator.network.StreamType;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerSender;
+import io.hotpair.transport.message.AnswerWriter;
+import io.hotpair.transport.message.CatchUpAdapter;
+import io.hotpair.transport.message.CatchUpPublisher;
+import io.hotpair.transport.message.ControlAdapter;
+import io.hotpair.transport.message.ControlPublisher;
+import io.hotpair.transport.message.FrameReceiver;
+import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.message.RecordAdapter;
+import io.hotpair.transport.message.RecordPublisher;
+import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.streams.NodeHandlers;
+import io.hotpair.transport.streams.NodeStreams;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
+
+/**
+ * The simulated streams of one node process, which replace the production {@code NodeTransport}. As
+ * in production, every other node receives every frame, and discards the frames that are not
+ * addressed to it. The process may crash at each send.
+ */
+public final class SimStreams implements NodeStreams {
+  private static final long CONNECT_NS = 2_000_000;
+
+  private final SimRun sim;
+  private final SimNode node;
+  private final ClusterId cluster;
+  private final ControlPublisher control;
+  private final ControlPublisher acks;
+  private final RecordPublisher records;
+  private final CatchUpPublisher catchUps;
+  private final Map<StreamType, FrameReceiver> receivers = new EnumMap<>(StreamType.class);
+  private final Predicate<Frame> receiver = this::receive;
+  private boolean isReceivingClients = true;
+
+  SimStreams(SimRun sim, SimNode node, ClusterId cluster, NodeHandlers handlers) {
+    this.sim = sim;
+    this.node = node;
+    this.cluster = cluster;
+    control = new ControlPublisher(new SimSink(StreamType.CONTROL, cluster, this::sendControl));
+    acks = new ControlPublisher(new SimSink(StreamType.ACKS, cluster, this::sendData));
+    records = new RecordPublisher(new SimSink(StreamType.RECORDS, cluster, this::sendData));
+    catchUps = new CatchUpPublisher(new SimSink(StreamType.CATCH_UP, cluster, this::sendData));
+    FrameRejections rejections = sim.rejections();
+    FrameReceiver ofControl =
+        FrameReceiver.of(new ControlAdapter(handlers.control(), rejections, cluster));
+    receivers.put(StreamType.CONTROL, ofControl);
+    receivers.put(StreamType.ACKS, ofControl);
+    receivers.put(
+        StreamType.RECORDS,
+        new FrameReceiver(new RecordAdapter(handlers.records(), rejections, cluster)));
+    receivers.put(
+        StreamType.CATCH_UP,
+        new FrameReceiver(new CatchUpAdapter(handlers.catchUp(), rejections, cluster)));
+    receivers.put(
+        StreamType.INGRESS,
+        new FrameReceiver(new IngressAdapter(handlers.ingress(), rejections, cluster)));
+  }
+
+  /** Delivers at most {@code limit} frames that have arrived, and returns how many. */
+  int poll(StreamType stream, int limit) {
+    return sim.network().poll(node.endpoint(), stream, limit, node.localNs(), receiver);
+  }
+
+  /**
+   * Sets whether the node receives frames from clients. While this is off, client frames are lost.
+   */
+  void receiveClients(boolean isReceiving) {
+    isReceivingClients = isReceiving;
+  }
+
+  private boolean receive(Frame sent) {
+    if (sent.stream() == StreamType.INGRESS && !isReceivingClients) {
+      return true;
+    }
+    Frame frame = sim.injector().arriving(node, sent);
+    return receivers.get(frame.stream()).receive(frame.clusterId(), frame.buffer());
+  }
+
+  private SendResult sendControl(Frame original) {
+    node.points().pass();
+    Frame frame = sim.injector().leaving(node, original);
+    if (frame != null) {
+      sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
+      sim.sendToWatchdogs(node.nic(), frame, node.localNs());
+    }
+    return SendResult.SENT;
+  }
+
+  private SendResult sendData(Frame frame) {
+    if (frame.stream() != StreamType.ACKS && !sim.injector().isSending(node)) {
+      return SendResult.BACK_PRESSURED;
+    }
+    node.points().pass();
+    if (sim.faults().isBackPressured(node.id())) {
+      return SendResult.BACK_PRESSURED;
+    }
+    sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
+    return SendResult.SENT;
+  }
+
+  @Override
+  public ControlPublisher control() {
+    return control;
+  }
+
+  @Override
+  public ControlPublisher acks() {
+    return acks;
+  }
+
+  @Override
+  public RecordPublisher records() {
+    return records;
+  }
+
+  @Override
+  public CatchUpPublisher catchUps() {
+    return catchUps;
+  }
+
+  @Override
+  public AnswerSender openAnswers(String responseChannel, int responseStreamId) {
+    return new Answers(responseChannel);
+  }
+
+  @Override
+  public int pollRecords(int limitEach) {
+    node.points().pass();
+    return poll(StreamType.RECORDS, limitEach);
+  }
+
+  /** The stream to one client, which takes a moment to connect. */
+  private final class Answers implements AnswerSender {
+    private final String channel;
+    private final ClientProcess client;
+    private final long connectedNs = sim.nowNs() + CONNECT_NS;
+    private final AnswerWriter writer =
+        new AnswerWriter(node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send));
+
+    Answers(String channel) {
+      this.channel = channel;
+      client = sim.client(channel);
+    }
+
+    @Override
+    public SendResult publish(
+        AnswerStatus status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer payload,
+        int offset,
+        int length) {
+      node.points().pass();
+      if (sim.checks().isAbandoned(node)) {
+        return SendResult.NOT_CONNECTED;
+      }
+      boolean isAnswer = status == AnswerStatus.OK || status == AnswerStatus.REPEAT;
+      if (isAnswer || (status == AnswerStatus.NO_ANSWER && sequence > 0)) {
+        byte[] bytes = new byte[length];
+        payload.getBytes(offset, bytes);
+        sim.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);
+      }
+      if (!client.isListening(channel)
+          || node.localNs() < connectedNs
+          || sim.network().isLosing(node.endpoint(), client.endpoint())) {
+        return SendResult.NOT_CONNECTED;
+      }
+      if (sim.faults().isBackPressured(node.id())) {
+        return SendResult.BACK_PRESSURED;
+      }
+      return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
+    }
+
+    private SendResult send(Frame original) {
+      Frame frame = sim.injector().leaving(node, original);
+      if (frame != null) {
+        sim.network().send(node.nic(), client.endpoint(), frame, node.localNs());
+      }
+      return SendResult.SENT;
+    }
+
+    @Override
+    public void close() {
+      writer.close();
+    }
+  }
+}

@@ -1,0 +1,221 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.SessionListener;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.SessionName;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The callers of one client. They submit operations and queries, and check what the {@link
+ * ClientSession} reports. Each query asks for the number of applied operations.
+ *
+ * <p>The callers of a named client survive its crashes, and repeat every request that the reopened
+ * session reports as not applied. The n-th request therefore always has client sequence n, and
+ * {@link History} checks all sessions of the name as one session.
+ */
+final class Workload implements SessionListener {
+  /** An operation, and the highest sequence that any client had received before it was offered. */
+  private record Request(DirectBuffer bytes, long after, long offeredNs) {}
+
+  /** A query, and the lowest count that its answer may contain. */
+  private record Query(boolean isLinearizable, long leastCount) {}
+
+  private final SimRun sim;
+  private final int index;
+  private final String name;
+  private final boolean isAsking;
+  private final boolean isNamed;
+  private final SimRandom random;
+
+  /**
+   * The unanswered requests. The current session has accepted the first {@link #offered} of them.
+   */
+  private final List<Request> requests = new ArrayList<>();
+
+  private int offered;
+  private long answered;
+  private long created;
+  private long nextOfferNs;
+  private long lastAnsweredOfferNs = -1;
+  private Query query;
+  private long seenCount;
+  private long nextQueryNs;
+  private boolean isUnlimited;
+
+  /** The running process's latest named session, or null. */
+  private NamedSession previous;
+
+  Workload(SimRun sim, int index, boolean isAsking, boolean isNamed, SimRandom random) {
+    this.sim = sim;
+    this.index = index;
+    this.isAsking = isAsking;
+    this.isNamed = isNamed;
+    this.random = random;
+    name = "client-" + index;
+  }
+
+  /** Prepares for a new session, and returns its name, or null if the client is anonymous. */
+  SessionName begin(boolean isNewProcess) {
+    query = null;
+    seenCount = 0;
+    offered = 0;
+    if (!isNamed) {
+      requests.clear(); // their outcome stays unknown
+      answered = 0;
+      return null;
+    }
+    previous = isNewProcess ? null : previous;
+    return (previous == null ? SessionName.of(name) : previous.resume()).withAnswersAfter(answered);
+  }
+
+  /** Submits what is due. With {@code isStopped}, only repeats earlier requests. */
+  void submit(ClientSession session, boolean isStopped) {
+    long nowNs = sim.nowNs();
+    if (nowNs >= nextOfferNs) {
+      offer(session, isStopped);
+    }
+    if (isAsking && nowNs >= nextQueryNs && session.requests().queriesInFlight() == 0) {
+      nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
+      if (query == null && !isStopped) {
+        boolean isLinearizable = random.happens(0.5);
+        query = new Query(isLinearizable, isLinearizable ? sim.lastReceivedCount() : seenCount);
+      }
+      if (query != null) { // a query is refused, and repeated here, until all nodes support it
+        session.query(new UnsafeBuffer(new byte[0]), 0, 0, query.isLinearizable());
+      }
+    }
+  }
+
+  private void offer(ClientSession session, boolean isStopped) {
+    if (offered == requests.size()) {
+      if (isStopped || !(isUnlimited || sim.offerOne())) {
+        return;
+      }
+      requests.add(new Request(newOperation(), sim.lastReceivedAnswer(), sim.nowNs()));
+    }
+    if (session.offer(requests.get(offered).bytes(), 0, SimService.OPERATION_LENGTH) > 0) {
+      offered++;
+      nextOfferNs = sim.nowNs() + random.about(sim.parameters().thinkNs());
+    }
+  }
+
+  private DirectBuffer newOperation() {
+    long key = random.below(SimService.KEYS);
+    if (sim.parameters().has(Fault.TIMER_MOVE) && random.happens(0.5)) {
+      key += SimService.KEYS * (1 + random.below(SimService.TIMER_REQUESTS));
+    }
+    if (sim.parameters().has(Fault.LONG_ANSWER) && random.happens(0.004)) {
+      key = SimService.LONG_ANSWER;
+    }
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[SimService.OPERATION_LENGTH]);
+    buffer.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
+    buffer.putLong(8, ++created, ByteOrder.LITTLE_ENDIAN);
+    buffer.putLong(16, key, ByteOrder.LITTLE_ENDIAN);
+    buffer.putLong(24, random.anyLong(), ByteOrder.LITTLE_ENDIAN);
+    return buffer;
+  }
+
+  @Override
+  public void onAnswer(
+      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    complete(clientSequence, sequence);
+    if (isAsking) {
+      onCount(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
+    }
+  }
+
+  @Override
+  public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
+    if (!SimService.isLongAnswer(complete(clientSequence, sequence).bytes(), 0)) {
+      throw violation("answers", "is refused a short answer");
+    }
+  }
+
+  private Request complete(long clientSequence, long sequence) {
+    if (offered == 0 || clientSequence != answered + 1) {
+      throw violation("answers", "receives answer " + clientSequence + " after " + answered);
+    }
+    offered--;
+    answered++;
+    Request request = requests.remove(0);
+    if (sequence <= request.after()) {
+      throw violation(
+          "linearizable", "was answered at " + sequence + ", but offered after " + request.after());
+    }
+    lastAnsweredOfferNs = request.offeredNs();
+    sim.onAnswerReceived(sequence);
+    sim.event(name, "receives answer # with sequence #", clientSequence, sequence);
+    return request;
+  }
+
+  @Override
+  public void onQueryAnswer(
+      long number, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    long count = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
+    if (count < query.leastCount()) {
+      throw violation(
+          query.isLinearizable() ? "linearizable" : "reads-its-writes",
+          "reads " + count + " operations, but " + query.leastCount() + " were answered before");
+    }
+    query = null;
+    onCount(count);
+  }
+
+  private void onCount(long count) {
+    seenCount = Math.max(seenCount, count);
+    sim.onCountReceived(count);
+  }
+
+  @Override
+  public void onNameOpened(NamedSession session) {
+    if (session.firstRedelivered() != answered + 1 || session.lastApplied() > created) {
+      throw violation(
+          "names-settle-outcomes", "has " + answered + " of " + created + " answers: " + session);
+    }
+    previous = session;
+    offered = (int) (session.lastApplied() - answered);
+    sim.event(name, "opens its name after #", session.lastApplied());
+  }
+
+  /** A client runs one process at a time, so the cluster must never fence that process (C2). */
+  @Override
+  public void onFenced(long lastApplied, String reason) {
+    onNameRefused(reason);
+  }
+
+  @Override
+  public void onNameRefused(String reason) {
+    throw violation("live-clients-keep-their-name", "loses its name: " + reason);
+  }
+
+  private Violation violation(String invariant, String what) {
+    return new Violation(invariant, name + " " + what);
+  }
+
+  /** Exempts this client from the run's limit on operations. */
+  void removeLimit() {
+    isUnlimited = true;
+  }
+
+  long lastAnsweredOfferNs() {
+    return lastAnsweredOfferNs;
+  }
+
+  boolean isIdle() {
+    return requests.isEmpty() && query == null;
+  }
+
+  @Override
+  public String toString() {
+    return "unanswered " + requests.size() + (query == null ? "" : " and a query");
+  }
+}

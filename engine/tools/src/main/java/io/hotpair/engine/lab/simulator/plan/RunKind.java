@@ -1,0 +1,33 @@
+package io.hotpair.engine.lab.simulator.plan;
+
+import java.util.Locale;
+
+/** What a simulation run does to the cluster. Every kind ends with all faults repaired. */
+public enum RunKind {
+  /** Random faults come and go for up to a second. */
+  TRANSIENT,
+
+  /**
+   * After a phase of random faults, only one watchdog, one member and one client are repaired.
+   * These processes must keep committing (L1).
+   */
+  PERMANENT,
+
+  /**
+   * The cluster goes through hundreds of restarts, failovers, takeovers and sessions. The run
+   * checks that no table or file outgrows its limit (L3).
+   */
+  LONG_LIFE,
+
+  /**
+   * Hosts are lost, and an operator runs {@code promote} or {@code accept}. The abandoned processes
+   * then return. The run may lose only what the operator's plan has announced (R1).
+   */
+  RECOVERY;
+
+  /** The name that {@code hotpair simulate} accepts and prints. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,298 @@
+package io.hotpair.engine.lab.simulator.plan;
+
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.RegistrationTimings;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.ports.PipelineSettings;
+import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The randomly chosen parameters of one run: its faults and their rates, its network and its load.
+ */
+public final class RunParameters {
+  public static final int SESSION_WINDOW = 16;
+  public static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
+  public static final String CLUSTER_NAME = "simulated";
+  public static final long CLUSTER_ID = 0x51;
+
+  /** A duration that is longer than any run. */
+  public static final long FOREVER_NS = 3_600_000_000_000L;
+
+  /**
+   * How long a process that has no cluster id yet listens for a second cluster with the same name.
+   */
+  public static final long DISCOVERY_NS = 4_000_000;
+
+  private static final long MS = 1_000_000;
+  private static final long HEARTBEAT_NS = 2 * MS;
+
+  /**
+   * The faults that occur at random in a long-life or recovery run. Restarts are not among them,
+   * because {@link io.hotpair.engine.lab.simulator.scripts.LongLife} causes the restarts itself.
+   */
+  private static final Set<Fault> SCRIPTED_RUN_FAULTS =
+      Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
+
+  private final int nodes;
+  private final int clients;
+  private final Durability durability;
+  private final Map<Fault, Long> meanIntervalNs = new EnumMap<>(Fault.class);
+  private final long safetyNs;
+  private final long stepNs;
+  private final Links links;
+  private final long thinkNs;
+  private final long meanDownNs;
+  private final long meanFaultNs;
+  private final long sessionTimeoutNs;
+  private final long writeBackNs;
+  private final long progressTimeoutNs;
+  private final long ackHoldNs;
+  private final long secondAnswerNs;
+  private final Snapshots snapshots;
+
+  /**
+   * The latency of messages, and how often a message is lost, duplicated or delayed by
+   * retransmission.
+   */
+  public record Links(
+      long leastLatencyNs,
+      long moreLatencyNs,
+      double lossRate,
+      double repeatRate,
+      double repairRate,
+      long repairNs) {}
+
+  /**
+   * The snapshot settings of the nodes.
+   *
+   * @param kept the number of snapshots to keep. The journal is pruned up to the oldest of them.
+   * @param heldRecords the maximum number of records to retain for a joining replica. A replica
+   *     that lags by this many records receives a snapshot instead.
+   * @param padding extra bytes that make a snapshot span several pieces.
+   */
+  public record Snapshots(int kept, int heldRecords, int padding) {}
+
+  /** Asks for a high load and frequent faults. If the durability is null, the seed chooses it. */
+  public record Stress(Durability durability) {}
+
+  public RunParameters(
+      SimulationOptions options,
+      boolean isWireMixed,
+      Stress stress,
+      Predicate<InjectedBug> isInjected,
+      SimRandom random) {
+    nodes = options.nodes();
+    boolean isLong = options.kind() == RunKind.LONG_LIFE;
+    // These kinds wait for joining replicas under load.
+    boolean isScripted = isLong || options.kind() == RunKind.RECOVERY;
+    Set<Fault> allowed = new HashSet<>(options.faults());
+    if (isScripted) {
+      allowed.retainAll(SCRIPTED_RUN_FAULTS);
+    }
+    clients = 1 + random.below(3);
+    boolean isFocused = stress != null && !isScripted;
+    Durability drawn = random.oneOf(Durability.values());
+    durability = stress == null || stress.durability() == null ? drawn : stress.durability();
+    double share = isFocused ? 1 : random.between(0.1, 0.7);
+    long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
+    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
+      draw(fault, allowed, isLong && fault == Fault.SNAPSHOT ? 1 : share, frequencyNs, random);
+    }
+    safetyNs = random.between(300 * MS, 1_000 * MS);
+    stepNs = random.scaled(isScripted ? MS / 2 : MS / 5, MS);
+    links =
+        new Links(
+            random.scaled(MS / 20, MS / 2),
+            random.scaled(MS / 20, MS),
+            has(Fault.LOSS) ? random.between(0.0005, 0.05) : 0,
+            has(Fault.REPEAT) ? random.between(0.0005, 0.02) : 0,
+            random.between(0, 0.02),
+            random.scaled(MS, 20 * MS));
+    // A higher focused load would outrun a joining replica, which has a ring of only 64 slots.
+    thinkNs =
+        isFocused
+            ? random.scaled(2 * MS, 4 * MS)
+            : random.scaled(isScripted ? 5 * MS : MS / 2, 20 * MS);
+    meanDownNs = random.scaled(2 * MS, isScripted || isFocused ? 20 * MS : 150 * MS);
+    meanFaultNs = random.scaled(5 * MS, 150 * MS);
+    boolean isExpiring =
+        (isLong || random.happens(0.2)) && !isInjected.test(InjectedBug.NEVER_EXPIRE_SESSIONS);
+    long timeoutNs = random.scaled(200 * MS, isLong ? 400 * MS : 2_000 * MS);
+    sessionTimeoutNs = isExpiring ? timeoutNs : FOREVER_NS;
+    writeBackNs = random.scaled(5 * MS, 1_000 * MS);
+    // Without a progress timeout, a hung member blocks commits for as long as it hangs.
+    boolean isProgressWatched =
+        (options.kind() == RunKind.PERMANENT || random.happens(0.7))
+            && !isInjected.test(InjectedBug.TRUST_HEARTBEATS_WITHOUT_PROGRESS);
+    long stuckNs = random.scaled(60 * MS, 300 * MS);
+    progressTimeoutNs = isProgressWatched ? stuckNs : 0;
+    ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
+    snapshots =
+        new Snapshots(
+            1 + random.below(2),
+            (int) random.scaled(1, 200),
+            random.happens(0.5) ? (int) random.scaled(8, 40_000) : 0);
+    secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
+
+    if (isWireMixed) {
+      draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, random);
+    }
+  }
+
+  private void draw(
+      Fault fault, Set<Fault> allowed, double share, long frequencyNs, SimRandom random) {
+    boolean isChosen = random.happens(share);
+    long meanNs = random.scaled(frequencyNs / 3, frequencyNs * 3);
+    if (isChosen && allowed.contains(fault)) {
+      meanIntervalNs.put(fault, meanNs);
+    }
+  }
+
+  public boolean has(Fault fault) {
+    return meanIntervalNs.containsKey(fault);
+  }
+
+  public Set<Fault> faults() {
+    return meanIntervalNs.keySet();
+  }
+
+  public long meanIntervalNs(Fault fault) {
+    return meanIntervalNs.get(fault);
+  }
+
+  public PipelineSettings pipelineSettings() {
+    return new PipelineSettings(
+        64,
+        1 << 16,
+        configuration(),
+        1024,
+        sessionTimeoutNs,
+        durability,
+        new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
+  }
+
+  /** Returns the cluster configuration, which must be the same on all nodes. */
+  public ClusterConfiguration configuration() {
+    return new ClusterConfiguration(512, SESSION_WINDOW, 8);
+  }
+
+  public ProtocolSettings protocolSettings() {
+    return new ProtocolSettings(4 * MS, 5 * MS, 60 * MS, 16, 20 * MS, 200 * MS);
+  }
+
+  public AdapterSettings adapterSettings() {
+    return new AdapterSettings(
+        CLUSTER_NAME,
+        IntStream.range(0, nodes).boxed().toList(),
+        HEARTBEAT_NS,
+        new RegistrationTimings(5 * MS, 10 * MS, 15 * MS, DISCOVERY_NS));
+  }
+
+  public WatchdogTimings watchdogTimings() {
+    return new WatchdogTimings()
+        .heartbeatIntervalNs(HEARTBEAT_NS)
+        .ownStallNs(5 * MS)
+        .patienceFloorNs(10 * MS)
+        .patienceCeilingNs(40 * MS)
+        .patienceWindowNs(500 * MS)
+        .learningNs(40 * MS)
+        .settlingNs(0)
+        .startPatienceNs(100 * MS)
+        .penaltyDecayNs(200 * MS)
+        .progressTimeoutNs(progressTimeoutNs)
+        .tellIntervalNs(3 * MS)
+        .keepAliveIntervalNs(15 * MS)
+        .noteIntervalNs(10 * MS)
+        .takeoverPatienceNs(TAKEOVER_TIMEOUT_NS);
+  }
+
+  public int nodes() {
+    return nodes;
+  }
+
+  public int clients() {
+    return clients;
+  }
+
+  public Durability durability() {
+    return durability;
+  }
+
+  /**
+   * Returns how long a node delays its copy of an answer when another node is expected to answer
+   * first.
+   */
+  long secondAnswerNs() {
+    return secondAnswerNs;
+  }
+
+  public Snapshots snapshots() {
+    return snapshots;
+  }
+
+  public long safetyNs() {
+    return safetyNs;
+  }
+
+  public long stepNs() {
+    return stepNs;
+  }
+
+  public Links links() {
+    return links;
+  }
+
+  public long thinkNs() {
+    return thinkNs;
+  }
+
+  public long meanDownNs() {
+    return meanDownNs;
+  }
+
+  public long meanFaultNs() {
+    return meanFaultNs;
+  }
+
+  public long sessionTimeoutNs() {
+    return sessionTimeoutNs;
+  }
+
+  public long writeBackNs() {
+    return writeBackNs;
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%d nodes, %d clients, %s, faults %s, safety phase %d ms, steps of %d us, latency %d + %d"
+            + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s",
+        nodes,
+        clients,
+        durability,
+        meanIntervalNs.keySet(),
+        safetyNs / MS,
+        stepNs / 1000,
+        links.leastLatencyNs() / 1000,
+        links.moreLatencyNs() / 1000,
+        links.lossRate(),
+        meanFaultNs / MS,
+        meanDownNs / MS,
+        thinkNs / 1e6,
+        sessionTimeoutNs < 10_000 * MS
+            ? ", sessions time out after " + sessionTimeoutNs / MS + " ms"
+            : "");
+  }
+}

@@ -1,0 +1,230 @@
+package io.hotpair.engine.lab.simulator.service;
+
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A small deterministic service with key-value registers and timers. Its digest covers every event,
+ * so any divergence between two histories shows immediately.
+ */
+public final class SimService implements ReplicatedService {
+  /**
+   * The length of an operation in bytes. An operation consists of four longs: client, number, key
+   * and value.
+   */
+  public static final int OPERATION_LENGTH = 4 * Long.BYTES;
+
+  /**
+   * The number of values that the service stores. Each value also has a timer that can be
+   * rescheduled and reused.
+   */
+  public static final int KEYS = 8;
+
+  /**
+   * The number of kinds of timer request. An operation encodes the kind in its key, as {@code index
+   * + kind * KEYS}.
+   */
+  public static final int TIMER_REQUESTS = 4;
+
+  /** The key that requests an answer longer than the maximum length. */
+  public static final int LONG_ANSWER = KEYS * (1 + TIMER_REQUESTS);
+
+  /**
+   * The service version of the oldest build that any node runs. In this version and later ones,
+   * timers must not fire early. Each service version produces different digests, so replaying a
+   * record under the wrong version is detected.
+   */
+  public static final int FIRST_BUILD = 2;
+
+  /**
+   * The name of the output stream that receives the state hash after each operation. The hash is
+   * also published to the stream of the client that sent the operation.
+   */
+  public static final String STREAM = "states";
+
+  private static final int HASH_AT = 2 * KEYS * Long.BYTES;
+  private static final long TIMER_NS = 3_000_000;
+
+  private final int build;
+  private final Observer observer;
+  private final int padding;
+  private final long[] registers = new long[KEYS];
+  private final long[] deadlines = new long[KEYS];
+  private ServiceContext context;
+  private Outputs outputs;
+  private long hash;
+  private long count;
+  private long timestampNs;
+  private int rulesInForce = 1;
+
+  /** Is notified of every applied operation. */
+  @FunctionalInterface
+  public interface Observer {
+    void onApplied(Operation operation, long stateHash);
+  }
+
+  /**
+   * Creates a service whose version is {@code build}, with {@code padding} extra bytes in its
+   * snapshots.
+   */
+  public SimService(int build, Observer observer, int padding) {
+    this.build = build;
+    this.observer = observer;
+    this.padding = padding;
+  }
+
+  @Override
+  public int rulesVersion() {
+    return build;
+  }
+
+  @Override
+  public void onRulesVersion(int version) {
+    rulesInForce = version;
+  }
+
+  @Override
+  public void onStart(ServiceContext serviceContext) {
+    context = serviceContext;
+    outputs = context.outputs(STREAM);
+  }
+
+  @Override
+  public int onOperation(Operation operation, MutableDirectBuffer answer) {
+    time(operation.timestampNs());
+    long key = operation.buffer().getLong(operation.offset() + 16, ByteOrder.LITTLE_ENDIAN);
+    long value = operation.buffer().getLong(operation.offset() + 24, ByteOrder.LITTLE_ENDIAN);
+    int index = (int) Long.remainderUnsigned(key, KEYS);
+    long former = registers[index];
+    registers[index] = value;
+    count++;
+    hash = Mix.of(hash + rulesInForce, operation.sequence());
+    hash = Mix.of(hash, operation.timestampNs());
+    hash = Mix.of(hash, operation.sessionId() + operation.clientSequence());
+    hash = Mix.of(hash, operation.buffer(), operation.offset(), operation.length());
+    if (value % 5 == 0) {
+      context.scheduleTimer(operation.sequence(), operation.timestampNs() + TIMER_NS);
+    } else if (value % 17 == 0) {
+      hash = Mix.of(hash, context.cancelTimer(operation.sequence() - 1) ? 1 : 0);
+    }
+    onTimerRequest(index, key / KEYS, value >>> 8, operation.timestampNs());
+    observer.onApplied(operation, hash);
+    outputs.buffer().putLong(0, hash);
+    outputs.toStream(1, Long.BYTES);
+    outputs.toOwner(
+        operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN), Long.BYTES);
+    answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
+    answer.putLong(8, hash, ByteOrder.LITTLE_ENDIAN);
+    answer.putLong(16, former, ByteOrder.LITTLE_ENDIAN);
+    if (isLongAnswer(operation.buffer(), operation.offset())) {
+      answer.putByte(MAX_ANSWER_LENGTH, (byte) 1);
+      return MAX_ANSWER_LENGTH + 1;
+    }
+    return 3 * Long.BYTES;
+  }
+
+  /** Answers with the number of applied operations. */
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
+    return Long.BYTES;
+  }
+
+  /** Returns whether an operation requests an answer longer than the maximum length. */
+  public static boolean isLongAnswer(DirectBuffer operation, int offset) {
+    return operation.getLong(offset + 16, ByteOrder.LITTLE_ENDIAN) >= LONG_ANSWER;
+  }
+
+  /** Schedules, reschedules or cancels the timer of a register. */
+  private void onTimerRequest(int index, long request, long value, long nowNs) {
+    if (request == 1) {
+      if (context.cancelTimer(-index) != (deadlines[index] != 0)) {
+        throw new Violation("timers-keep-their-time", "a timer is cancelled in another state");
+      }
+      deadlines[index] = 0;
+    } else if (request > 1 && request <= TIMER_REQUESTS) {
+      deadlines[index] = nowNs + Long.remainderUnsigned(value, 4 * TIMER_NS);
+      context.scheduleTimer(-index, deadlines[index]);
+    }
+  }
+
+  private void time(long nowNs) {
+    if (nowNs < timestampNs) {
+      throw new Violation("time-goes-on", "replicated time fell by " + (timestampNs - nowNs));
+    }
+    timestampNs = nowNs;
+  }
+
+  @Override
+  public void onTimer(long correlationId, long nowNs) {
+    time(nowNs);
+    if (correlationId <= 0) {
+      int index = (int) -correlationId;
+      boolean isEarly = nowNs < deadlines[index] && rulesInForce >= FIRST_BUILD;
+      if (deadlines[index] == 0 || isEarly) {
+        throw new Violation(
+            "timers-keep-their-time",
+            deadlines[index] == 0
+                ? "a timer fires that is not pending"
+                : "a timer fires " + (deadlines[index] - nowNs) + " ns early");
+      }
+      deadlines[index] = 0;
+    }
+    hash = Mix.of(Mix.of(hash, correlationId), nowNs);
+  }
+
+  @Override
+  public void onSessionOpen(long sessionId, long nowNs) {
+    time(nowNs);
+    hash = Mix.of(Mix.of(hash, sessionId), nowNs);
+  }
+
+  @Override
+  public void onSessionClose(long sessionId, long nowNs) {
+    time(nowNs);
+    hash = Mix.of(Mix.of(hash, -sessionId), nowNs);
+  }
+
+  @Override
+  public long digest() {
+    return hash;
+  }
+
+  @Override
+  public void writeSnapshot(SnapshotOutput output) {
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[(2 * KEYS + 3) * Long.BYTES + padding]);
+    for (int i = 0; i < KEYS; i++) {
+      frame.putLong(i * Long.BYTES, registers[i]);
+      frame.putLong((KEYS + i) * Long.BYTES, deadlines[i]);
+    }
+    frame.putLong(HASH_AT, hash);
+    frame.putLong(HASH_AT + 8, count);
+    frame.putLong(HASH_AT + 16, timestampNs);
+    output.frame(frame, 0, frame.capacity());
+  }
+
+  @Override
+  public void readSnapshot(SnapshotInput input) {
+    input.poll(this::onFrame);
+  }
+
+  private void onFrame(DirectBuffer frame, int offset, int length) {
+    for (int i = 0; i < KEYS; i++) {
+      registers[i] = frame.getLong(offset + i * Long.BYTES);
+      deadlines[i] = frame.getLong(offset + (KEYS + i) * Long.BYTES);
+    }
+    hash = frame.getLong(offset + HASH_AT);
+    count = frame.getLong(offset + HASH_AT + 8);
+    timestampNs = frame.getLong(offset + HASH_AT + 16);
+  }
+}

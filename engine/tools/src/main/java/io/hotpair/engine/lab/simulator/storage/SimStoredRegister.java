@@ -1,0 +1,51 @@
+package io.hotpair.engine.lab.simulator.storage;
+
+import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.protocol.Member;
+
+/**
+ * A node's stored copy of the register. The copy always survives a process crash. It survives a
+ * power failure only if it was fsynced.
+ */
+public final class SimStoredRegister {
+  private static final Entry NOTHING = new Entry(StoredView.NONE, null);
+
+  private Entry entry = NOTHING;
+  private Entry forced = NOTHING;
+
+  private record Entry(StoredView view, Member newcomer) {}
+
+  public void write(StoredView view, Member asked) {
+    entry = new Entry(view, asked);
+  }
+
+  public void force() {
+    forced = entry;
+  }
+
+  public boolean isForced() {
+    return forced == entry;
+  }
+
+  public StoredView view() {
+    return entry.view();
+  }
+
+  public Member newcomer() {
+    return entry.newcomer();
+  }
+
+  /** Returns whether any view has been fsynced. */
+  public boolean isAnyForced() {
+    return forced.view().view().version() > 0;
+  }
+
+  void losePower() {
+    entry = forced;
+  }
+
+  void restoreFrom(SimStoredRegister other) {
+    entry = other.entry;
+    forced = other.entry;
+  }
+}

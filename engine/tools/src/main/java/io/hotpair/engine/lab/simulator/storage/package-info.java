@@ -1,0 +1,2 @@
+/** Hosts and disks that can lose what was not fsynced. */
+package io.hotpair.engine.lab.simulator.storage;

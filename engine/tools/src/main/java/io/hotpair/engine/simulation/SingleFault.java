@@ -1,9 +1,0 @@
-package io.hotpair.engine.simulation;
-
-/**
- * One occurrence of a fault in a simulation run.
- *
- * @param kind the kind of fault.
- * @param number the zero-based index among the faults of this kind, including omitted faults.
- */
-public record SingleFault(Fault kind, int number) {}

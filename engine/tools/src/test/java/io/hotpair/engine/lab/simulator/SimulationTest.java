@@ -1,0 +1,185 @@
+package io.hotpair.engine.lab.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.bugs.Focus;
+import io.hotpair.engine.lab.simulator.cluster.BugInjector;
+import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.RunKind;
+import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.scripts.Scenarios;
+import io.hotpair.engine.lab.simulator.service.UserService;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Simulation runs from fixed ranges of seeds, which {@code -Dhotpair.test.seed=N} moves. To repeat
+ * one run, use {@code hotpair simulate --from SEED --seeds 1 --kinds KIND --nodes N --watchdogs N}.
+ */
+class SimulationTest {
+  private static final long FIRST_SEED = Long.getLong("hotpair.test.seed", 1);
+  private static final int QUICK_SEEDS = 40;
+  private static final int QUICK_REPEATED_SEEDS = 20;
+  private static final int REPEATED_SEEDS = 400;
+  private static final int FURTHER_SEEDS = 1_000;
+  private static final int EVENTS = 80;
+  private static final int THREADS = Runtime.getRuntime().availableProcessors();
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldPassAndReproduceTheFirstRuns(int nodes) {
+    run(0, QUICK_REPEATED_SEEDS, nodes, true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldPassAndReproduceFurtherRuns(int nodes) {
+    run(QUICK_REPEATED_SEEDS, REPEATED_SEEDS - QUICK_REPEATED_SEEDS, nodes, true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldPassFurtherRuns(int nodes) {
+    run(REPEATED_SEEDS, FURTHER_SEEDS, nodes, false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldPassWithSeveralWatchdogs(int count) {
+    run(RunKind.TRANSIENT, REPEATED_SEEDS, count);
+  }
+
+  @Test
+  void shouldKeepCommittingUnderPermanentFaults() {
+    SimulationReport report = run(RunKind.PERMANENT, QUICK_SEEDS, 2);
+    assertTrue(report.count("cores that kept committing") >= QUICK_SEEDS / 3, report::summary);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldStayBoundedOverALongLife() {
+    SimulationReport report = run(RunKind.LONG_LIFE, 1, 2);
+    assertTrue(report.count("sessions") >= 200, report::summary);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldLoseOnlyWhatAnOperatorHasConfirmed() {
+    SimulationReport report = run(RunKind.RECOVERY, 20, 2);
+    assertTrue(report.count("forced promotions") >= 10, report::summary);
+    assertTrue(report.count("journals set aside") >= 10, report::summary);
+  }
+
+  @Test
+  void shouldReportTheOutputsThatACorruptLogHasLost() {
+    Focus focus =
+        Focus.detectedBy("outputs-are-kept", Fault.SNAPSHOT)
+            .scenario(Scenarios::corruptTheOnlyOutputLog);
+    long gaps = 0;
+    for (long seed = 1; seed <= QUICK_SEEDS && gaps == 0; seed++) {
+      SimRunResult result = Simulator.run(seed, focus, BugInjector.NONE);
+      assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
+      gaps += result.totals().counts().getOrDefault("reported gaps in outputs", 0L);
+    }
+    assertTrue(gaps > 0, "no subscriber needed a lost output");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldPassFurtherRunsWithPermanentFaultsAndLongLives(int watchdogs) {
+    run(RunKind.PERMANENT, 100, watchdogs);
+    run(RunKind.LONG_LIFE, 2, watchdogs);
+    run(RunKind.RECOVERY, 50, watchdogs);
+  }
+
+  private static SimulationReport run(RunKind kind, int seeds, int watchdogs) {
+    return run(
+        new SeedRange(FIRST_SEED, seeds, THREADS, false),
+        options(2).with(kind).withSize(Math.max(2, watchdogs), watchdogs));
+  }
+
+  private static void run(int offset, int seeds, int nodes, boolean isTwice) {
+    run(new SeedRange(FIRST_SEED + offset, seeds, THREADS, isTwice), options(nodes));
+  }
+
+  private static SimulationReport run(SeedRange seeds, SimulationOptions options) {
+    SimulationReport report = Simulator.run(seeds, options, result -> {});
+    System.out.println(options.label() + ": " + report.summary());
+    List<SimRunResult> failures = report.failures();
+    assertTrue(failures.isEmpty(), () -> describe(failures, options));
+    return report;
+  }
+
+  private static SimulationOptions options(int nodes) {
+    return SimulationOptions.of(nodes, UserService.NONE);
+  }
+
+  private static String describe(List<SimRunResult> failures, SimulationOptions options) {
+    SimRunResult first = failures.get(0);
+    SimRunResult traced = Simulator.trace(first.seed(), options, EVENTS);
+    return String.format(
+        Locale.ROOT,
+        "%d runs failed; seed %d with %d nodes: %s%n%s%n%s",
+        failures.size(),
+        first.seed(),
+        options.nodes(),
+        first.violation().getMessage(),
+        first.inputs().mix(),
+        String.join(System.lineSeparator(), traced.trace()));
+  }
+
+  @Test
+  void shouldFailTheRunIfTheWatchdogThrows() {
+    BugInjector thrower =
+        new BugInjector() {
+          @Override
+          public boolean afterStep(SimWatchdog watchdog) {
+            throw new IllegalStateException("a fault of the watchdog");
+          }
+        };
+    SimRunResult result = Simulator.run(7, 3, Fault.all(), thrower, 0);
+    assertEquals("nobody-fails", result.violation().invariant());
+    assertTrue(result.violation().getMessage().contains("a fault of the watchdog at "));
+  }
+
+  @Test
+  void shouldGiveTheSameDigestWithAndWithoutATextTrace() {
+    SimRunResult kept = Simulator.run(7, 3, Fault.all(), BugInjector.NONE, EVENTS);
+    SimulationReport report = Simulator.run(new SeedRange(7, 1, 1, true), options(3), result -> {});
+    assertEquals(EVENTS, kept.trace().size());
+    assertEquals(Mix.of(7, kept.traceDigest()), report.digest());
+  }
+
+  @Test
+  void shouldGiveDifferentTracesForDifferentSeeds() {
+    assertNotEquals(
+        Simulator.run(1, 2, Fault.all(), BugInjector.NONE, 0).traceDigest(),
+        Simulator.run(2, 2, Fault.all(), BugInjector.NONE, 0).traceDigest());
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldDoTheSameWhateverTheNumberOfThreads() {
+    assertEquals(
+        Simulator.run(new SeedRange(1, 40, 1, false), options(2), result -> {}).digest(),
+        Simulator.run(new SeedRange(1, 40, 2, false), options(2), result -> {}).digest());
+  }
+}

@@ -1,0 +1,129 @@
+package io.hotpair.engine.lab.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.UserService;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.engine.simulation.Simulation;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Tests a user's service in the simulator. */
+@Tag("slow")
+@Tag("optimized")
+@Execution(ExecutionMode.CONCURRENT)
+class UserServiceTest {
+  private static final int SEEDS = 40;
+  private static final List<byte[]> OPERATIONS =
+      List.of(new byte[] {1}, new byte[] {2}, new byte[] {4});
+
+  /** Adds up its operations and answers with the sum. Now and then a timer adds to the sum. */
+  private static final class Adder implements ReplicatedService {
+    private final boolean isForgetful;
+    private ServiceContext context;
+    private long sum;
+
+    Adder(boolean isForgetful) {
+      this.isForgetful = isForgetful;
+    }
+
+    @Override
+    public void onStart(ServiceContext serviceContext) {
+      context = serviceContext;
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      sum += operation.buffer().getByte(operation.offset());
+      if (sum % 10 == 0) {
+        context.scheduleTimer(sum, operation.timestampNs() + 1_000_000);
+      }
+      answer.putLong(0, sum);
+      return Long.BYTES;
+    }
+
+    @Override
+    public void onTimer(long correlationId, long timestampNs) {
+      sum += correlationId;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {
+      UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
+      frame.putLong(0, isForgetful ? 0 : sum);
+      output.frame(frame, 0, Long.BYTES);
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      input.poll((buffer, offset, length) -> sum = buffer.getLong(offset));
+    }
+  }
+
+  private static Set<String> brokenBy(Supplier<ReplicatedService> services) {
+    UserService userService = new UserService(services, OPERATIONS);
+    return Simulator.run(
+            new SeedRange(1, SEEDS, 1, false), SimulationOptions.of(2, userService), result -> {})
+        .failures()
+        .stream()
+        .map(result -> result.violation().invariant())
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void shouldPassWithACorrectService() {
+    assertEquals(Set.of(), brokenBy(() -> new Adder(false)));
+  }
+
+  @Test
+  void shouldFindStateThatASnapshotForgets() {
+    Set<String> broken = brokenBy(() -> new Adder(true));
+    assertTrue(broken.contains("one-state-of-the-service"), broken::toString);
+  }
+
+  @Test
+  void shouldReportTheSeedAndTheMinimizedRun() {
+    Simulation.of(() -> new Adder(false)).operations(OPERATIONS).seeds(1, SEEDS).run();
+    Simulation forgetful = Simulation.of(() -> new Adder(true)).operations(OPERATIONS);
+    AssertionError failure =
+        assertThrows(AssertionError.class, () -> forgetful.seeds(1, SEEDS).run());
+    String[] lines = failure.getMessage().split("\n", 3);
+    assertTrue(lines[0].matches("seed \\d+ with 2 nodes: one-state-of-the-service.+"), lines[0]);
+    assertTrue(
+        lines[1].matches("minimized to:  .*SNAPSHOT x \\d.*; \\d+ operations; .+"), lines[1]);
+  }
+
+  /** Minimization must keep the snapshot fault, because the bug shows only with snapshots. */
+  @Test
+  void shouldLeaveOutWhatAFailureDoesNotNeed() {
+    UserService userService = new UserService(() -> new Adder(true), OPERATIONS);
+    SimulationOptions options = SimulationOptions.of(2, userService);
+    SimRunResult whole =
+        Simulator.run(new SeedRange(1, SEEDS, 1, false), options, result -> {}).failures().get(0);
+    MinimizedRun least = MinimizedRun.of(whole, options, 0);
+    SimRunResult left = least.result();
+    assertEquals(whole.violation().invariant(), left.violation().invariant());
+    assertTrue(least.kinds().contains(Fault.SNAPSHOT), least::toString);
+    assertTrue(left.inputs().happened().size() <= 4, least::toString);
+    assertTrue(left.inputs().happened().size() < whole.inputs().happened().size(), least::toString);
+    assertTrue(
+        left.inputs().limits().operations() <= whole.inputs().limits().operations(),
+        least::toString);
+  }
+}
