@@ -31,7 +31,7 @@ class JournalLocaleTest {
   }
 
   @Test
-  void shouldNameSegmentsAlikeUnderEveryLocale() throws IOException {
+  void shouldNameSegmentsAlikeUnderEveryLocale() {
     Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
     assertEquals("\u0661", String.format(Locale.getDefault(), "%d", 1));
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
@@ -62,7 +62,7 @@ class JournalLocaleTest {
     }
   }
 
-  private List<String> names() throws IOException {
+  private List<String> names() {
     return TestFiles.list(directory.resolve(SegmentStore.DIRECTORY_NAME))
         .map(entry -> entry.getFileName().toString())
         .sorted()

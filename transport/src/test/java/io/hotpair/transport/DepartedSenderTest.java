@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.Subscription;
 import io.aeron.driver.ThreadingMode;
 import io.hotpair.testing.Await;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.transport.driver.MediaDriverContext;
 import io.hotpair.transport.driver.MediaDriverLauncher;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -80,13 +78,10 @@ class DepartedSenderTest {
   }
 
   private List<String> mappings() {
-    try {
-      return Files.readAllLines(Path.of("/proc/self/maps")).stream()
-          .filter(line -> line.contains(hearing.directory() + "/images/"))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestFiles.text(Path.of("/proc/self/maps"))
+        .lines()
+        .filter(line -> line.contains(hearing.directory() + "/images/"))
+        .toList();
   }
 
   private boolean isDeleted(String mapping) {

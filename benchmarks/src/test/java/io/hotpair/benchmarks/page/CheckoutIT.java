@@ -68,7 +68,7 @@ class CheckoutIT {
   }
 
   @Test
-  void shouldRefuseToMixMachines() throws IOException {
+  void shouldRefuseToMixMachines() {
     shell("sed -i 's/\"host\" : \"/&other/' docs/results/cold.json");
     assertRefused("another machine");
   }
@@ -102,11 +102,11 @@ class CheckoutIT {
     return Files.readString(home.resolve("docs/results.md"));
   }
 
-  private void commit() throws IOException {
+  private void commit() {
     shell("git add -A && git -c user.name=t -c user.email=t@invalid commit -qnm change");
   }
 
-  private void shell(String command) throws IOException {
+  private void shell(String command) {
     Program.of("bash", "-c", command).in(home).expect(0);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.page;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -119,9 +120,5 @@ class ResultsPageTest {
 
   private static String page(Map<Section, SectionResult> results) {
     return ResultsPage.render(results).get(ResultsPage.FILE).replaceAll(" +", " ");
-  }
-
-  private static void assertContains(String text, String part) {
-    assertTrue(text.contains(part), text);
   }
 }

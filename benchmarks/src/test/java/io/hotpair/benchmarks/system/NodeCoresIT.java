@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -101,19 +102,11 @@ class NodeCoresIT {
   }
 
   private static String allowed(Path thread) {
-    return read(thread.resolve("status"))
+    return TestFiles.text(thread.resolve("status"))
         .lines()
         .filter(line -> line.startsWith("Cpus_allowed_list:"))
         .map(line -> line.substring(line.indexOf(':') + 1).strip())
         .findFirst()
         .orElseThrow();
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -41,13 +41,13 @@ class JvmOptionsTest {
 
   @TempDir private Path directory;
 
-  private String run(Object... command) throws IOException, InterruptedException {
+  private String run(Object... command) {
     return Program.of(command).in(directory).expect(0);
   }
 
   /** Follows the instructions in the error message literally. */
   @Test
-  void shouldExplainHowToAddMissingJvmOptions() throws IOException, InterruptedException {
+  void shouldExplainHowToAddMissingJvmOptions() {
     String refusal = run(JAVA, "-cp", CLASS_PATH, Application.class.getName());
     Matcher way =
         Pattern.compile("java (-cp .* >java-options)\\. .*: java (@\\S+)").matcher(refusal);
@@ -59,7 +59,7 @@ class JvmOptionsTest {
   }
 
   @Test
-  void shouldListTheOptionsInAFatJar() throws IOException, InterruptedException {
+  void shouldListTheOptionsInAFatJar() throws IOException {
     URI nested = URI.create("jar:" + directory.resolve("fat.jar").toUri() + "!/");
     try (FileSystem jar = FileSystems.newFileSystem(nested, Map.of("create", "true"))) {
       assertEquals(jar.getPath("/"), Path.of(nested), "as under Spring Boot");
@@ -81,7 +81,7 @@ class JvmOptionsTest {
   }
 
   @Test
-  void shouldAllowUnsafeMemoryAccessWithoutAWarning() throws IOException, InterruptedException {
+  void shouldAllowUnsafeMemoryAccessWithoutAWarning() throws IOException {
     Files.write(directory.resolve("options"), JvmOptions.list());
     assertEquals("", run(JAVA, "@options", "-cp", CLASS_PATH, UnsafeProgram.class.getName()));
   }

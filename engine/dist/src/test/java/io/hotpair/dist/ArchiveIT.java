@@ -43,7 +43,7 @@ class ArchiveIT {
   private static Path archive;
 
   @BeforeAll
-  static void unpack() throws IOException, InterruptedException {
+  static void unpack() throws IOException {
     archive = unpackInto("un packed");
     Path tools = Files.createDirectory(directory.resolve("bin"));
     for (String tool : TOOLS) {
@@ -53,7 +53,7 @@ class ArchiveIT {
     }
   }
 
-  private static Path unpackInto(String name) throws IOException, InterruptedException {
+  private static Path unpackInto(String name) throws IOException {
     Path unpacked = Files.createDirectory(directory.resolve(name));
     Path target = HOME.resolve("engine/dist/target");
     run(Program.of("tar", "-xzf", only(target, "*.tar.gz"), "-C", unpacked));
@@ -104,18 +104,17 @@ class ArchiveIT {
   }
 
   /** Runs a command that must succeed, and returns its standard output and error. */
-  private static String run(Program program) throws IOException, InterruptedException {
+  private static String run(Program program) {
     return program.env("JAVA_HOME", System.getProperty("java.home")).in(directory).expect(0);
   }
 
-  private static String runBare(Object program, String... arguments)
-      throws IOException, InterruptedException {
+  private static String runBare(Object program, String... arguments) {
     Program bare = Program.of(program, arguments).env("PATH", directory.resolve("bin"));
     return run(bare.env("HOTPAIR_JAVA_OPTIONS", RUNTIME_ONLY));
   }
 
   @Test
-  void shouldRunWithNothingButARuntime() throws IOException, InterruptedException {
+  void shouldRunWithNothingButARuntime() {
     Path hotpair = archive.resolve("hotpair");
     assertTrue(runBare(hotpair, "--version").matches("hotpair \\S+\\R"));
     assertTrue(runBare(hotpair, "settings").contains("hotpair.cluster = hotpair"));
@@ -127,8 +126,7 @@ class ArchiveIT {
   }
 
   @Test
-  void shouldLoadClassesFromTheClassDataArchiveUntilAJarChanges()
-      throws IOException, InterruptedException {
+  void shouldLoadClassesFromTheClassDataArchiveUntilAJarChanges() throws IOException {
     // JDK 17 does not archive the classes of a jar whose path has a space.
     Path own = unpackInto("plain");
     String fromArchive = "io.hotpair.engine.cli.Hotpair source: shared objects file";
@@ -146,19 +144,18 @@ class ArchiveIT {
   }
 
   @Test
-  void shouldQuoteNonAsciiInputIfALocaleIsNotInstalled() throws IOException, InterruptedException {
+  void shouldQuoteNonAsciiInputIfALocaleIsNotInstalled() {
     String script = "! LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX \"$0\" $'b\\xc3\\xb6rse'";
     String error = runBare("bash", "-c", script, archive.resolve("hotpair").toString());
     assertTrue(error.contains("'b\u00f6rse'"), error);
   }
 
-  private static String runWith(Path own, String command, String jvmOptions)
-      throws IOException, InterruptedException {
+  private static String runWith(Path own, String command, String jvmOptions) {
     return run(Program.of(own.resolve("hotpair"), command).env("HOTPAIR_JAVA_OPTIONS", jvmOptions));
   }
 
   @Test
-  void shouldHaveJarsThatStartByThemselves() throws IOException, InterruptedException {
+  void shouldHaveJarsThatStartByThemselves() throws IOException {
     Path lib = archive.resolve("lib");
     String engine = only(lib, "hotpair-engine-*.jar").toString();
     String simulated =

@@ -112,7 +112,7 @@ class HotpairScriptTest {
     return end(start(arguments));
   }
 
-  private void runMaven() throws IOException, InterruptedException {
+  private void runMaven() {
     Program.of(home.resolve("bin/mvn")).in(home).expect(0);
   }
 

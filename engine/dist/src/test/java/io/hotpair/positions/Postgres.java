@@ -28,7 +28,7 @@ final class Postgres implements AutoCloseable {
   private ChildProcess server;
 
   /** The programs of a server that Debian's packages have installed. */
-  static Optional<Path> find() throws IOException {
+  static Optional<Path> find() {
     if (!Files.isDirectory(INSTALLATIONS)) {
       return Optional.empty();
     }
@@ -39,7 +39,7 @@ final class Postgres implements AutoCloseable {
   }
 
   /** Creates the database, but does not start the server. */
-  Postgres(Path bin, Path directory, int port) throws IOException, InterruptedException {
+  Postgres(Path bin, Path directory, int port) throws IOException {
     this.bin = bin;
     this.port = port;
     data = Files.createDirectory(directory.resolve("postgres"));
@@ -93,7 +93,7 @@ final class Postgres implements AutoCloseable {
   }
 
   /** Returns one line for each row, with spaces between the columns. */
-  List<String> query(String sql) throws IOException, InterruptedException {
+  List<String> query(String sql) {
     return Program.of(psql(sql)).expect(0).lines().toList();
   }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Program;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ class FixAccessIT {
 
   @TempDir private Path directory;
 
-  private void makePassword(Path file, String compId) throws IOException, InterruptedException {
+  private void makePassword(Path file, String compId) throws IOException {
     Program maker = Program.bareJava(FixPassword.class.getName(), compId, "alice");
     Program.Result made = maker.input(PASSWORD + "\n").run();
     assertEquals(0, made.exitCode(), made.err());
@@ -34,7 +33,7 @@ class FixAccessIT {
    * Searches only the node's journal segments, because other files appear and disappear while it
    * runs.
    */
-  private boolean isInTheJournal(String text) {
+  private boolean isInTheJournal(String text) throws IOException {
     Path segments = directory.resolve("node-0/segments");
     try (DirectoryStream<Path> all = Files.newDirectoryStream(segments, "[0-9]*")) {
       for (Path segment : all) {
@@ -47,8 +46,6 @@ class FixAccessIT {
           }
         }
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return false;
   }

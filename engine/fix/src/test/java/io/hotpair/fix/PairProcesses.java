@@ -120,7 +120,7 @@ final class PairProcesses implements AutoCloseable {
         () -> role(primary()).endsWith("PRIMARY") && role(1 - primary()).endsWith("HOT"));
   }
 
-  void killPrimary() throws IOException, InterruptedException {
+  void killPrimary() throws IOException {
     awaitFullyRedundant();
     int id = primary();
     processes.assertAlive();
@@ -128,7 +128,7 @@ final class PairProcesses implements AutoCloseable {
     startNode(id);
   }
 
-  void killGateway() throws IOException, InterruptedException {
+  void killGateway() throws IOException {
     processes.assertAlive();
     processes.kill(gatewayName);
     startGateway();

@@ -11,7 +11,7 @@ final class TestKeystore {
   private TestKeystore() {}
 
   /** Writes the keystore and its password file into a directory. */
-  static GatewayAccess create(Path directory) throws IOException, InterruptedException {
+  static GatewayAccess create(Path directory) throws IOException {
     Path file = directory.resolve("gateway.p12");
     Program.of(
             Program.JAVA.resolveSibling("keytool"),

@@ -16,6 +16,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.KeyFile;
 import io.hotpair.engine.session.SessionName;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.transport.keys.WireKey;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -218,11 +219,7 @@ class KeyedPairTest implements AnswerListener {
   }
 
   private List<String> lines(String process) {
-    try {
-      return Files.readAllLines(directory.resolve(process).resolve("events.jsonl"));
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
+    return TestFiles.text(directory.resolve(process).resolve("events.jsonl")).lines().toList();
   }
 
   /**

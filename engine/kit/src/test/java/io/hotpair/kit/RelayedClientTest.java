@@ -8,15 +8,11 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.KeyFile;
-import io.hotpair.engine.service.Operation;
-import io.hotpair.engine.service.Outputs;
-import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.testing.Await;
-import io.hotpair.testing.LongStateService;
 import io.hotpair.testing.StrictListener;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -24,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,36 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RelayedClientTest implements StrictListener {
   private static final Await WAIT = Await.THREADS.within(Duration.ofMinutes(1));
-  private static final int OWNER = 7;
+  private static final long OWNER = LedgerService.OWNER;
   private static final int OPERATIONS = 2_000;
 
   @TempDir private Path directory;
   private long answered;
   private long queried;
   private long outputs;
-
-  /** Counts operations, and publishes each count to {@link #OWNER}. */
-  private static final class Counter extends LongStateService {
-    private Outputs published;
-
-    @Override
-    public void onStart(ServiceContext context) {
-      published = context.outputs();
-    }
-
-    @Override
-    public int onOperation(Operation operation, MutableDirectBuffer answer) {
-      published.buffer().putLong(0, ++state);
-      published.toOwner(OWNER, Long.BYTES);
-      return onQuery(operation.buffer(), 0, 0, answer);
-    }
-
-    @Override
-    public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-      answer.putLong(0, state);
-      return Long.BYTES;
-    }
-  }
 
   @Test
   void shouldServeAClientThatReachesOnlyTheHotStandby() throws IOException {
@@ -78,7 +50,7 @@ class RelayedClientTest implements StrictListener {
     Files.copy(ownKey, clientKeys, StandardCopyOption.COPY_ATTRIBUTES);
     Files.writeString(clientKeys, KeyFile.digits(ownKey).get(0) + " " + OWNER);
     try (TestPair pair =
-        SteadyPair.of(Counter::new)
+        SteadyPair.of(LedgerService::new)
             .set(Setting.CHANNEL, "unicast")
             .set(Setting.DIR, directory)
             .set(Setting.KEY_FILE, clusterKey)
@@ -125,11 +97,7 @@ class RelayedClientTest implements StrictListener {
   }
 
   private String events(int nodeId) {
-    try {
-      return Files.readString(directory.resolve("node-" + nodeId).resolve("events.jsonl"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestFiles.text(directory.resolve("node-" + nodeId).resolve("events.jsonl"));
   }
 
   @Override

@@ -79,7 +79,7 @@ class QueueHeaderDamageTest {
   }
 
   /** Returns the file with the given suffix of each segment. */
-  private List<Path> writeTwoSegments(String suffix) throws IOException {
+  private List<Path> writeTwoSegments(String suffix) {
     try (Journal journal =
         ChronicleJournal.open(JournalFixture.context(directory).segmentMaxRecords(2))) {
       new JournalFixture().append(journal, 1, 8, 3);

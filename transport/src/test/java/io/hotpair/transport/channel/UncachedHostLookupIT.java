@@ -17,8 +17,7 @@ class UncachedHostLookupIT {
   private static final String HOST = "node-b.test";
 
   @Test
-  void shouldSeeEachChangeAtOnceAndLeaveTheJvmsCacheAlone(@TempDir Path directory)
-      throws IOException {
+  void shouldSeeEachChangeAtOnceAndLeaveTheJvmsCacheAlone(@TempDir Path directory) {
     List<String> options = List.of("-Djdk.net.hosts.file=" + directory.resolve("hosts"));
     Program.Result child = Program.java(options, Child.class).run();
     assertEquals(

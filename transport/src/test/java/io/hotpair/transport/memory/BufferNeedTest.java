@@ -71,7 +71,7 @@ class BufferNeedTest {
   private final UnsafeBuffer payload = new UnsafeBuffer(new byte[1 << 20]);
   private boolean isMounted;
 
-  private void mount(int mebibytes) throws IOException, InterruptedException {
+  private void mount(int mebibytes) {
     isMounted =
         Program.succeeds("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "test", path());
     assumeTrue(isMounted, "skipped: memory can be mounted by root only");
@@ -82,7 +82,7 @@ class BufferNeedTest {
   }
 
   @AfterEach
-  void unmount() throws IOException, InterruptedException {
+  void unmount() {
     assertTrue(!isMounted || Program.succeeds("umount", path()));
   }
 

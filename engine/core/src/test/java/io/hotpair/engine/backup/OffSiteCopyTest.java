@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +48,7 @@ class OffSiteCopyTest extends BackupFixture {
     assertEquals(contents(backup), contents(vault));
   }
 
-  private int shell(String command) throws IOException, InterruptedException {
+  private int shell(String command) {
     return Program.of("sh", "-c", command).in(temp).run().exitCode();
   }
 }

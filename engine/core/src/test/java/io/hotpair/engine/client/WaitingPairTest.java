@@ -11,8 +11,8 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.replica.PairHarness;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.AnswerCounter;
 import java.nio.file.Path;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,25 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class WaitingPairTest {
-  private static final AnswerListener NOBODY =
-      new AnswerListener() {
-        @Override
-        public void onAnswer(
-            long clientSequence,
-            long sequence,
-            int nodeId,
-            DirectBuffer buffer,
-            int offset,
-            int length) {}
-
-        @Override
-        public void onSessionLost(String reason) {}
-      };
 
   @TempDir private Path directory;
 
   private static HotpairClient connect(Settings settings) {
-    return HotpairClient.connect(new ClientContext().settings(settings).listener(NOBODY));
+    return HotpairClient.connect(
+        new ClientContext().settings(settings).listener(new AnswerCounter()));
   }
 
   @Test
@@ -71,11 +58,7 @@ class WaitingPairTest {
           new FollowerContext().settings(pair.settings(0)).streamName("any").listener(out -> {});
       try (StreamFollower follower = StreamFollower.follow(context)) {
         await(
-            "the client receives the reason",
-            () -> {
-              follower.poll();
-              return follower.standstill() != null;
-            });
+            "the client receives the reason", follower::poll, () -> follower.standstill() != null);
         String why = follower.standstill();
         assertTrue(why.startsWith("FIRST_START_INCOMPLETE: ") && why.contains("node 1"), why);
         assertFalse(follower.isConnected());

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.samples.TallyService;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.hotpair.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -23,11 +21,7 @@ class CorrectedSettingsTest {
   @TempDir private Path directory;
 
   private static boolean says(Path node, String text) {
-    try {
-      return Files.readString(node.resolve("events.jsonl")).contains(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestFiles.text(node.resolve("events.jsonl")).contains(text);
   }
 
   private PairHarness redundantPair() {

@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
-import io.hotpair.testing.StrictListener;
+import io.hotpair.testing.AnswerCounter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -53,8 +51,8 @@ class DivergenceTest {
       await("both in their places", () -> isWhole(replicas));
       int primary = primary(replicas);
       int hot = 1 - primary;
-      long[] answered = new long[1];
-      try (HotpairClient client = pair.connect(counting(answered))) {
+      AnswerCounter answers = new AnswerCounter();
+      try (HotpairClient client = pair.connect(answers)) {
         client.awaitOpen(10_000);
         UnsafeBuffer operation = new UnsafeBuffer(new byte[Long.BYTES]);
         long[] offered = new long[1];
@@ -63,7 +61,7 @@ class DivergenceTest {
             client::poll,
             () -> {
               if (offered[0] < OFFERED
-                  && offered[0] - answered[0] < WINDOW
+                  && offered[0] - answers.count() < WINDOW
                   && client.offer(operation, 0, 8) > 0) {
                 offered[0]++;
               }
@@ -78,7 +76,7 @@ class DivergenceTest {
               if (offered[0] < before + WINDOW && client.offer(operation, 0, 8) > 0) {
                 offered[0]++;
               }
-              return answered[0] == before + WINDOW;
+              return answers.count() == before + WINDOW;
             });
       }
       assertInstanceOf(DivergenceException.class, failures.get(hot));
@@ -176,20 +174,5 @@ class DivergenceTest {
     }
     int primary = primary(replicas);
     return primary >= 0 && replicas[1 - primary].role() == ReplicaRole.HOT;
-  }
-
-  private static AnswerListener counting(long[] answered) {
-    return new StrictListener() {
-      @Override
-      public void onAnswer(
-          long clientSequence,
-          long sequence,
-          int nodeId,
-          DirectBuffer buffer,
-          int offset,
-          int length) {
-        answered[0]++;
-      }
-    };
   }
 }

@@ -15,7 +15,7 @@ import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.watchdog.SystemWatchdog;
 import io.hotpair.engine.watchdog.Watchdog;
-import io.hotpair.testing.StrictListener;
+import io.hotpair.testing.AnswerCounter;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,16 +68,6 @@ class LinkedComponentsTest {
     }
   }
 
-  private static final class LastAnswer implements StrictListener {
-    private long last;
-
-    @Override
-    public void onAnswer(
-        long clientSequence, long sequence, int nodeId, DirectBuffer answer, int at, int length) {
-      last = length == 0 ? 0 : answer.getLong(at);
-    }
-  }
-
   private void load(int portBase) throws IOException {
     String text =
         """
@@ -111,14 +100,12 @@ class LinkedComponentsTest {
     UnsafeBuffer operation = new UnsafeBuffer(new byte[2 * Long.BYTES]);
     for (int i = 0; i < OPERATIONS; i++) {
       operation.putLong(Long.BYTES, ++value);
-      while (client.offer(operation, 0, operation.capacity()) < 0) {
-        client.poll();
-      }
+      await("room", client::poll, () -> client.offer(operation, 0, operation.capacity()) > 0);
     }
     await("all is answered", client::poll, () -> client.unanswered() == 0);
   }
 
-  private static void awaitCount(HotpairClient client, LastAnswer answer, long expected) {
+  private static void awaitCount(HotpairClient client, AnswerCounter answer, long expected) {
     UnsafeBuffer question = new UnsafeBuffer(new byte[1]);
     await(
         "the count is " + expected,
@@ -127,19 +114,19 @@ class LinkedComponentsTest {
             client.offer(question, 0, 1);
           }
           client.poll();
-          return answer.last == expected || answer.last < 0;
+          return answer.last() == expected || answer.last() < 0;
         });
-    assertEquals(expected, answer.last);
+    assertEquals(expected, answer.last());
   }
 
   @Test
   void shouldFeedOneComponentExactlyOnceThroughTheDeathOfAHost() throws IOException {
     load(PortSearch.findBase(2).orElseThrow());
-    LastAnswer counted = new LastAnswer();
+    AnswerCounter counted = new AnswerCounter();
     try (SystemWatchdog watchdog = SystemWatchdog.launch(system);
         Host first = new Host("a");
         Host second = new Host("b");
-        HotpairClient crier = connect("crier", new LastAnswer());
+        HotpairClient crier = connect("crier", new AnswerCounter());
         HotpairClient counter = connect("counter", counted)) {
       cry(crier);
       awaitCount(counter, counted, OPERATIONS);
@@ -171,7 +158,7 @@ class LinkedComponentsTest {
   @SuppressWarnings("try") // the processes only have to run
   void shouldStopIfTheSourceIsRecreated() throws IOException {
     load(PortSearch.findBase(2).orElseThrow());
-    LastAnswer counted = new LastAnswer();
+    AnswerCounter counted = new AnswerCounter();
     try (Watchdog watchdog = Watchdog.launch(single("counter", "target-watchdog"))) {
       try (Replica target = launchTarget();
           HotpairClient counter = connect("counter", counted)) {
@@ -205,7 +192,7 @@ class LinkedComponentsTest {
         new ReplicaContext().settings(single("crier", name)).service(new PublishingService());
     try (Watchdog watchdog = Watchdog.launch(single("crier", name + "-watchdog"));
         Replica source = Replica.launch(context);
-        HotpairClient crier = connect("crier", new LastAnswer())) {
+        HotpairClient crier = connect("crier", new AnswerCounter())) {
       cry(crier);
       check.run();
     }

@@ -3,10 +3,10 @@ package io.hotpair.engine.replica;
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.testing.StrictListener;
 import io.hotpair.transport.channel.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class LongAnswerTest implements AnswerListener {
+class LongAnswerTest implements StrictListener {
   @TempDir private Path directory;
   private final List<String> heard = new ArrayList<>();
 
@@ -58,10 +58,5 @@ class LongAnswerTest implements AnswerListener {
   @Override
   public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
     heard.add(clientSequence + ": " + reason);
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new IllegalStateException(reason);
   }
 }

@@ -3,13 +3,11 @@ package io.hotpair.engine.replica;
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.AnswerCounter;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,13 +36,12 @@ class LongOperationTest {
                 settings.with(Setting.OPERATION_MAX_LENGTH, LENGTH).with(Setting.RING_SIZE, 64))) {
       pair.startAll();
       await("pair", pair::isWhole);
-      AtomicLong tally = new AtomicLong();
+      AnswerCounter tally = new AnswerCounter();
       try (HotpairClient client =
-          pair.connect(
-              new LastAnswer(tally), context -> context.settings(pair.clientSettings(512)))) {
+          pair.connect(tally, context -> context.settings(pair.clientSettings(512)))) {
         client.awaitOpen(10_000);
         offer(client);
-        assertEquals(OPERATIONS, tally.get());
+        assertEquals(OPERATIONS, tally.last());
         // A node that was starved of CPU under this load may have been dropped, and may still be
         // rejoining.
         await("both are members", pair::isWhole);
@@ -54,7 +51,7 @@ class LongOperationTest {
         pair.start(hot);
         await("pair again", pair::isWhole);
         offer(client);
-        assertEquals(3 * OPERATIONS, tally.get());
+        assertEquals(3 * OPERATIONS, tally.last());
       }
     }
   }
@@ -67,24 +64,6 @@ class LongOperationTest {
         offered++;
       }
       client.poll();
-    }
-  }
-
-  private record LastAnswer(AtomicLong tally) implements AnswerListener {
-    @Override
-    public void onAnswer(
-        long clientSequence,
-        long sequence,
-        int nodeId,
-        DirectBuffer buffer,
-        int offset,
-        int length) {
-      tally.set(buffer.getLong(offset));
-    }
-
-    @Override
-    public void onSessionLost(String reason) {
-      throw new IllegalStateException(reason);
     }
   }
 }

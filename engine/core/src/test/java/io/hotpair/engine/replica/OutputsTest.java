@@ -64,20 +64,14 @@ class OutputsTest implements StrictListener {
     for (int i = 0; i < count; i++) {
       operation.putLong(0, OWNER);
       operation.putLong(Long.BYTES, ++value);
-      while (client.offer(operation, 0, operation.capacity()) < 0) {
-        client.poll();
-      }
+      await("room", client::poll, () -> client.offer(operation, 0, operation.capacity()) > 0);
     }
     await("all is answered", client::poll, () -> client.unanswered() == 0);
   }
 
   private static void awaitTaken(StreamFollower follower, Taker taker, long number) {
     await(
-        "output " + number,
-        () -> {
-          follower.poll();
-          return taker.number == number || taker.stopped != null;
-        });
+        "output " + number, follower::poll, () -> taker.number == number || taker.stopped != null);
     assertEquals(number, taker.number, taker.stopped);
   }
 
@@ -205,12 +199,7 @@ class OutputsTest implements StrictListener {
                   .streamName("prices")
                   .settings(pair.settings(0))
                   .listener(nobody))) {
-        await(
-            "there is no such stream",
-            () -> {
-              follower.poll();
-              return nobody.stopped != null;
-            });
+        await("there is no such stream", follower::poll, () -> nobody.stopped != null);
       }
       assertTrue(nobody.stopped.contains("[silence, cries]"), nobody.stopped);
       OwnerClaim claim = OwnerClaim.now();

@@ -4,10 +4,10 @@ import static io.hotpair.testing.Await.await;
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.StrictListener;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A primary whose intake is paused reports the reason to its clients. */
 @Tag("slow")
-class StandstillTest implements AnswerListener {
+class StandstillTest implements StrictListener {
   private static final long FAILURE_TIMEOUT_NS = 50_000_000;
 
   @TempDir private Path directory;
@@ -25,11 +25,6 @@ class StandstillTest implements AnswerListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     throw new IllegalStateException("nothing was offered");
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new IllegalStateException(reason);
   }
 
   @Test

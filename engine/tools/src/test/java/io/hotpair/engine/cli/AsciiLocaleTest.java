@@ -47,7 +47,7 @@ class AsciiLocaleTest {
     }
   }
 
-  private String run(String locale, String... arguments) throws IOException, InterruptedException {
+  private String run(String locale, String... arguments) throws IOException {
     List<String> options = List.of("-XX:TieredStopAtLevel=1", "-cp", asciiClassPath());
     Program hotpair = Program.of(Program.JAVA, options, Hotpair.class.getName(), arguments);
     Program.Result result = hotpair.env("LC_ALL", locale).run();

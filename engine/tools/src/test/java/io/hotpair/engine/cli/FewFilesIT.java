@@ -8,11 +8,9 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.process.FreePorts;
+import io.hotpair.engine.lab.drill.ProcessPair;
+import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.testing.Await;
-import io.hotpair.testing.Processes;
-import io.hotpair.testing.Program;
-import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connects clients to real nodes until the nodes approach their limit of open files. */
-class FewFilesIT {
+class FewFilesIT implements Testbed {
   /** The limit of open files. It exceeds what a node needs for itself and for refusing clients. */
   private static final int FILES = 520;
 
@@ -35,9 +33,8 @@ class FewFilesIT {
   private static final long OPEN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(60);
 
   @TempDir private Path directory;
-  private Processes processes;
+  private ProcessPair pair;
   private final List<HotpairClient> clients = new ArrayList<>();
-  private final int portBase = FreePorts.findBase();
   private long answers;
 
   private final class Counted implements AnswerListener {
@@ -55,35 +52,26 @@ class FewFilesIT {
 
   @BeforeEach
   void startPair() throws IOException {
-    processes = new Processes(directory);
-    start("watchdog", "watchdog", "--create");
-    start("node-0", "node", "--set=hotpair.node.id=0");
-    start("node-1", "node", "--set=hotpair.node.id=1");
+    pair = new ProcessPair(directory, Settings.defaults().with(Setting.SERVICE, "kv"), this);
+    pair.startAll();
   }
 
-  private void start(String name, String... arguments) throws IOException {
-    processes.start(
-        name,
-        Program.of(
-            List.of("sh", "-c", "ulimit -n " + FILES + " && exec \"$@\"", name),
-            CommandRun.launcher(),
-            arguments,
-            "--set=hotpair.service=kv",
-            "--set=hotpair.patience.floor.us=" + TestTimeouts.FAILURE_DETECTION_US,
-            "--set=hotpair.port.base=" + portBase,
-            "--set=hotpair.dir=" + directory.resolve(name)));
+  @Override
+  public List<String> prefix(String process) {
+    return List.of("sh", "-c", "ulimit -n " + FILES + " && exec \"$@\"", process);
   }
 
   @AfterEach
   void endAll() throws InterruptedException {
     CloseHelper.closeAll(clients);
-    processes.close();
+    pair.close();
   }
 
   private HotpairClient connect() {
-    Settings settings = Settings.defaults().with(Setting.PORT_BASE, portBase);
+
     HotpairClient client =
-        HotpairClient.connect(new ClientContext().settings(settings).listener(new Counted()));
+        HotpairClient.connect(
+            new ClientContext().settings(pair.settings()).listener(new Counted()));
     clients.add(client);
     client.awaitOpen(OPEN_TIMEOUT_MS);
     clients.forEach(HotpairClient::poll); // Keep the other sessions alive.
@@ -106,7 +94,7 @@ class FewFilesIT {
 
     assertTrue(first.offer(new UnsafeBuffer(new byte[] {1, 2, 3}), 0, 3) > 0);
     Await.PROCESSES.until(() -> "the first client's answer", first::poll, () -> answers > 0);
-    processes.assertAlive();
+    pair.fleet().requireAlive();
 
     CloseHelper.closeAll(clients.subList(1, clients.size()));
     clients.subList(1, clients.size()).clear();

@@ -12,7 +12,6 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.testing.Program;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +71,7 @@ class JvmLimitsIT {
     }
   }
 
-  private String errorOf(int exitCode, String service, String... jvmOptions)
-      throws IOException, InterruptedException {
+  private String errorOf(int exitCode, String service, String... jvmOptions) {
     List<String> command =
         JavaCommand.of(
             Path.of(System.getProperty("java.home")),

@@ -33,8 +33,7 @@ final class NextBuild {
   private NextBuild() {}
 
   /** Compiles the build, and returns a class path on which it precedes the current build. */
-  static String classPath(Path directory, int versionsAhead)
-      throws IOException, InterruptedException {
+  static String classPath(Path directory, int versionsAhead) throws IOException {
     Path codecs = Files.createDirectories(directory.resolve("codecs"));
     generate(directory, codecs, versionsAhead);
     List<Path> sources = new ArrayList<>();
@@ -53,8 +52,7 @@ final class NextBuild {
     return classes + File.pathSeparator + present;
   }
 
-  private static void generate(Path directory, Path codecs, int versionsAhead)
-      throws IOException, InterruptedException {
+  private static void generate(Path directory, Path codecs, int versionsAhead) throws IOException {
     String schema = Files.readString(HOME.resolve("transport/src/main/sbe/wire.xml"));
     MatchResult present = VERSION.matcher(schema).results().findFirst().orElseThrow();
     int next = Integer.parseInt(present.group()) + versionsAhead;

@@ -27,7 +27,7 @@ class SystemOperatorIT {
   private String file;
 
   @BeforeEach
-  void startSystem() throws IOException, InterruptedException {
+  void startSystem() throws IOException {
     processes = new Processes(directory);
     portBase = FreePorts.findBase();
     place("a, b");
@@ -104,7 +104,7 @@ class SystemOperatorIT {
     assertTrue(!run("status").out().contains("2 (c)"), run("status")::toString);
   }
 
-  private void awaitHot(int nodes) throws IOException, InterruptedException {
+  private void awaitHot(int nodes) {
     await(
         it ->
             it.out().contains("primary in view")
@@ -125,8 +125,7 @@ class SystemOperatorIT {
     return CommandRun.of(List.of(arguments), "--system", file);
   }
 
-  private void await(Predicate<CommandRun> condition, String... arguments)
-      throws IOException, InterruptedException {
+  private void await(Predicate<CommandRun> condition, String... arguments) {
     Await.COMMANDS.state(() -> run(arguments), condition);
   }
 

@@ -39,7 +39,7 @@ class UpgradeIT {
   @AutoClose private Processes processes;
 
   @BeforeAll
-  static void buildNext() throws IOException, InterruptedException {
+  static void buildNext() throws IOException {
     next = NextBuild.classPath(Files.createDirectory(builds.resolve("next")), 1);
   }
 
@@ -79,7 +79,7 @@ class UpgradeIT {
     return CommandRun.of(List.of("status", "--config", settings(asked).toString()), options);
   }
 
-  private void awaitFullyRedundant(String asked) throws IOException, InterruptedException {
+  private void awaitFullyRedundant(String asked) {
     Await.COMMANDS.state(() -> status(asked, "--check"), run -> run.exitCode() == 0);
   }
 
@@ -104,7 +104,7 @@ class UpgradeIT {
   }
 
   /** Waits until the output of {@code status} for a process contains all the given parts. */
-  private void awaitStatus(String asked, String... parts) throws IOException, InterruptedException {
+  private void awaitStatus(String asked, String... parts) {
     Await.COMMANDS.state(
         () -> status(asked), run -> Stream.of(parts).allMatch((run.out() + run.err())::contains));
   }

@@ -23,8 +23,7 @@ class CompilerPriorityIT {
   @ParameterizedTest
   @CsvSource({"2, true, true", "16, false, true", "16, true, false"})
   void shouldLowerTheOptimizingCompilerUnlessLaterThreadsCouldInheritThat(
-      int processors, boolean isDynamic, boolean isLowered)
-      throws IOException, InterruptedException {
+      int processors, boolean isDynamic, boolean isLowered) throws IOException {
     List<String> options =
         new ArrayList<>(
             List.of("-XX:TieredStopAtLevel=4", "-XX:ActiveProcessorCount=" + processors));

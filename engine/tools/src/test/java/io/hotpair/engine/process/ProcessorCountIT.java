@@ -12,7 +12,6 @@ import io.hotpair.engine.internal.host.ThreadSettings;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.Program;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProcessorCountIT {
   @ParameterizedTest
   @CsvSource({"7, WAIT, 1000000", "8, YIELD, 200000"})
-  void shouldLetOnlyNodesPollOnALargeMachine(int processors, String nodeIdle, String heartbeatNs)
-      throws IOException, InterruptedException {
+  void shouldLetOnlyNodesPollOnALargeMachine(int processors, String nodeIdle, String heartbeatNs) {
     List<String> command =
         JavaCommand.of(
             List.of("-XX:ActiveProcessorCount=" + processors),

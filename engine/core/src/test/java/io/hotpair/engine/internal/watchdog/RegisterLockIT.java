@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
 import io.hotpair.testing.Program;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +38,7 @@ class RegisterLockIT {
     assertEquals("opened", openElsewhere(file));
   }
 
-  private static String openElsewhere(Path file) throws IOException, InterruptedException {
+  private static String openElsewhere(Path file) {
     Program.Result result = Program.java(List.of(), RegisterLockIT.class, file).run();
     assertEquals(0, result.exitCode(), result.err());
     return result.out();

@@ -37,7 +37,7 @@ class WatchdogWarmUpTest {
     assertEquals(filesBefore, files());
   }
 
-  private Set<Path> files() throws IOException {
+  private Set<Path> files() {
     return TestFiles.list(directory).collect(Collectors.toSet());
   }
 

@@ -15,7 +15,6 @@ import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -150,7 +149,7 @@ class BackupManualIT {
     observer = new PairObserver(pair.site().pair());
   }
 
-  private void awaitRedundancy() throws IOException {
+  private void awaitRedundancy() {
     pair.await(
         "the new cluster is fully redundant",
         observer::isFullyRedundant,

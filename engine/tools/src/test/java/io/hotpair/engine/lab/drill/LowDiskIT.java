@@ -1,11 +1,9 @@
 package io.hotpair.engine.lab.drill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
@@ -16,6 +14,7 @@ import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.operator.inspect.Comparison;
+import io.hotpair.testing.AnswerCounter;
 import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Fills the disks of a cluster of real processes. Each node has its own small disk. The test is
  * skipped unless it runs as root.
  */
-class LowDiskIT implements AnswerListener {
+class LowDiskIT {
   private static final long TIMEOUT_MS = Await.PROCESSES.timeout().toMillis();
   private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long MIB = 1 << 20;
@@ -60,14 +58,13 @@ class LowDiskIT implements AnswerListener {
   private final UnsafeBuffer key = new UnsafeBuffer(new byte[8]);
   private final UnsafeBuffer value = new UnsafeBuffer(new byte[1000]);
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[2048]);
+  private final AnswerCounter answers = new AnswerCounter();
   private ProcessPair pair;
   private Site site;
   private ProcessFleet fleet;
   private PairObserver observer;
   private HotpairClient client;
   private long offered;
-  private long answered;
-  private String lost;
 
   @BeforeEach
   void startPair() throws IOException {
@@ -86,7 +83,7 @@ class LowDiskIT implements AnswerListener {
       disks.add(disk.get());
     }
     pair.startAll();
-    client = HotpairClient.connect(new ClientContext().settings(pair.settings()).listener(this));
+    client = HotpairClient.connect(new ClientContext().settings(pair.settings()).listener(answers));
     client.awaitOpen(TIMEOUT_MS);
   }
 
@@ -110,14 +107,14 @@ class LowDiskIT implements AnswerListener {
     while (System.nanoTime() - startNs < QUIET_NS) {
       client.poll();
     }
-    assertEquals(500, answered, "nothing is taken");
+    assertEquals(500, answers.count(), "nothing is taken");
     await("the client receives the reason", () -> client.standstill() != null);
     assertTrue(client.standstill().contains("free on the disk"), client.standstill());
     assertTrue(observer.isFullyRedundant(), "nobody leaves the view for that");
 
     disk.makeRoom();
     await("the primary says that there is room", () -> count("diskEnough") == 1);
-    await("what waited is answered", () -> answered == offered);
+    await("what waited is answered", () -> answers.count() == offered);
     putAndAwait(100);
     assertJournalsAreEqual();
   }
@@ -150,7 +147,7 @@ class LowDiskIT implements AnswerListener {
     assertTrue(said.contains("bytes are free on the disk") && said.contains("restart"), said);
     observer.poll();
     observer.onGone(full, System.nanoTime());
-    await("all is answered without it", () -> answered == offered);
+    await("all is answered without it", () -> answers.count() == offered);
     putAndAwait(500);
 
     disks.get(full).makeRoom();
@@ -160,8 +157,7 @@ class LowDiskIT implements AnswerListener {
     assertJournalsAreEqual();
   }
 
-  private void assertJournalsAreEqual() throws IOException, InterruptedException {
-    assertNull(lost);
+  private void assertJournalsAreEqual() throws InterruptedException {
     client.close();
     fleet.end(Site.WATCHDOG);
     for (int nodeId : site.pair().nodeIds()) {
@@ -172,16 +168,16 @@ class LowDiskIT implements AnswerListener {
     assertTrue(journals.get(0).last() >= offered, "every operation is there");
   }
 
-  private void putAndAwait(int count) throws IOException {
+  private void putAndAwait(int count) {
     for (int left = count; left > 0; ) {
       left -= putWhereThereIsRoom();
     }
-    await("all is answered", () -> answered == offered);
+    await("all is answered", () -> answers.count() == offered);
   }
 
   private int putWhereThereIsRoom() {
     client.poll();
-    return offered - answered < WINDOW && put() ? 1 : 0;
+    return offered - answers.count() < WINDOW && put() ? 1 : 0;
   }
 
   private boolean put() {
@@ -192,28 +188,11 @@ class LowDiskIT implements AnswerListener {
     return isTaken;
   }
 
-  @Override
-  public void onAnswer(
-      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-    answered++;
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    lost = reason;
-  }
-
   private long count(String name) {
     return observer.events().stream().filter(event -> event.is(name)).count();
   }
 
-  private void await(String what, Callable<Boolean> check) throws IOException {
-    pair.await(
-        what,
-        check,
-        () -> {
-          client.poll();
-          assertNull(lost);
-        });
+  private void await(String what, Callable<Boolean> check) {
+    pair.await(what, check, client::poll);
   }
 }

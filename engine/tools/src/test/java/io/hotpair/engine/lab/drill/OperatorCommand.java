@@ -8,7 +8,6 @@ import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.testing.Await;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.Program.Result;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +21,7 @@ final class OperatorCommand {
   private OperatorCommand() {}
 
   /** Runs the command, checks its exit code, and returns its output. */
-  static String run(ProcessPair pair, int exitCode, String... arguments)
-      throws IOException, InterruptedException {
+  static String run(ProcessPair pair, int exitCode, String... arguments) {
     Result result = execute(pair, arguments);
     assertEquals(exitCode, result.exitCode(), result.out());
     return result.out();
@@ -34,8 +32,7 @@ final class OperatorCommand {
    * running only while the node answers its polls, so a pause hides the node. The command is
    * repeated only if it changed nothing and the takeover is still blocked.
    */
-  static String repeatUntil(ProcessPair pair, int exitCode, String expected, String... arguments)
-      throws IOException, InterruptedException {
+  static String repeatUntil(ProcessPair pair, int exitCode, String expected, String... arguments) {
     Result last =
         Await.PROCESSES.state(
             () -> execute(pair, arguments),
@@ -49,8 +46,7 @@ final class OperatorCommand {
     return result.exitCode() == 1 && result.out().contains("PROMISES_MISSING");
   }
 
-  private static Result execute(ProcessPair pair, String... arguments)
-      throws IOException, InterruptedException {
+  private static Result execute(ProcessPair pair, String... arguments) {
     Path directory = pair.directoryOf(Site.WATCHDOG);
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--wait", "60", "--set", Setting.DIR.key() + "=" + directory));

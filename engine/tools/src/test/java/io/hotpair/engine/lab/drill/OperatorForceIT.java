@@ -130,7 +130,7 @@ class OperatorForceIT {
     pair.await("a snapshot of node 1", () -> !snapshots.list().isEmpty());
   }
 
-  private void killAll() throws IOException, InterruptedException {
+  private void killAll() throws InterruptedException {
     for (ChildProcess process : fleet.all()) {
       process.kill();
       assertTrue(process.awaitEnd(10_000), process.name() + " is dead");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** A test fixture that runs a watchdog and two nodes as real processes. Not thread-safe. */
-final class ProcessPair implements AutoCloseable {
+public final class ProcessPair implements AutoCloseable {
 
   private static final long END_TIMEOUT_MS = 60_000;
 
@@ -28,11 +28,11 @@ final class ProcessPair implements AutoCloseable {
   private final PairObserver observer;
 
   /** Prepares the cluster without starting it. */
-  ProcessPair(Path directory, Settings changed) throws IOException {
+  public ProcessPair(Path directory, Settings changed) throws IOException {
     this(directory, changed, Testbed.LOOPBACK);
   }
 
-  ProcessPair(Path directory, Settings changed, Testbed testbed) throws IOException {
+  public ProcessPair(Path directory, Settings changed, Testbed testbed) throws IOException {
     settings =
         changed
             .with(Setting.IDLE, "wait")
@@ -43,26 +43,26 @@ final class ProcessPair implements AutoCloseable {
     observer = new PairObserver(site.pair());
   }
 
-  void startAll() throws IOException {
+  public void startAll() {
     site.processes().forEach(fleet::start);
     await("the pair is fully redundant", observer::isFullyRedundant);
   }
 
   /** Returns the settings, including the chosen ports. */
-  Settings settings() {
+  public Settings settings() {
     return settings;
   }
 
-  Site site() {
+  public Site site() {
     return site;
   }
 
   /** Returns the {@code hotpair.dir} of the watchdog or a node. */
-  Path directoryOf(String name) {
+  public Path directoryOf(String name) {
     return site.pair().directoryOf(name);
   }
 
-  ProcessFleet fleet() {
+  public ProcessFleet fleet() {
     return fleet;
   }
 
@@ -70,12 +70,12 @@ final class ProcessPair implements AutoCloseable {
     return observer;
   }
 
-  void await(String what, Callable<Boolean> check) {
+  public void await(String what, Callable<Boolean> check) {
     await(what, check, () -> {});
   }
 
   /** Polls the event logs and runs {@code meanwhile} until the check passes. */
-  void await(String what, Callable<Boolean> check, Runnable meanwhile) {
+  public void await(String what, Callable<Boolean> check, Runnable meanwhile) {
     Await.PROCESSES.until(
         () -> what + state(),
         () -> {

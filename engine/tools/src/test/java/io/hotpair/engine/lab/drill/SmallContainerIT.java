@@ -2,10 +2,8 @@ package io.hotpair.engine.lab.drill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
@@ -14,6 +12,7 @@ import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.Testbed;
+import io.hotpair.testing.AnswerCounter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * memory. The test measures peak memory use, because not every system lets a test limit a process.
  * Without root, the media drivers' directories are not limited either.
  */
-class SmallContainerIT implements AnswerListener, Testbed {
+class SmallContainerIT implements Testbed {
   private static final int OPERATIONS = 1_000_000;
   private static final int CONTAINER_KIB = 256 << 10;
   private static final long SHARED_MEMORY_BYTES = 64 << 20;
@@ -47,11 +45,10 @@ class SmallContainerIT implements AnswerListener, Testbed {
   private final UnsafeBuffer operation =
       new UnsafeBuffer(new byte[OperationSource.MAX_OPERATION_LENGTH]);
   private final Map<String, Long> peaksKib = new HashMap<>();
+  private final AnswerCounter answers = new AnswerCounter();
   private ProcessPair pair;
   private HotpairClient client;
   private long offered;
-  private long answered;
-  private String lost;
 
   @Override
   public Settings adapt(String process, Settings settings) {
@@ -85,7 +82,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
       TmpfsDisk.mount(sharedMemoryOf(process), SHARED_MEMORY_BYTES).ifPresent(sharedMemories::add);
     }
     pair.startAll();
-    client = HotpairClient.connect(new ClientContext().settings(pair.settings()).listener(this));
+    client = HotpairClient.connect(new ClientContext().settings(pair.settings()).listener(answers));
     client.awaitOpen(TIMEOUT_MS);
     try (OperationSource orders = FlowSources.generatedOrders(1, OPERATIONS)) {
       offer(orders);
@@ -106,7 +103,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
           return pair.observer().isFullyRedundant();
         },
         client::poll);
-    assertEquals(OPERATIONS + 1_000, answered);
+    assertEquals(OPERATIONS + 1_000, answers.count());
     for (String process : pair.site().processes()) {
       long peakKib = peaksKib.get(process);
       assertTrue(
@@ -114,7 +111,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
     }
   }
 
-  private void offer(OperationSource orders) throws IOException {
+  private void offer(OperationSource orders) {
     // Spinning would take a core from the nodes that the client waits for.
     IdleStrategy idle = new SleepingMillisIdleStrategy(1);
     int length = orders.next(operation, 0);
@@ -127,11 +124,10 @@ class SmallContainerIT implements AnswerListener, Testbed {
         length = orders.next(operation, 0);
       } else {
         idle.idle(client.poll());
-        assertNull(lost);
         assertFalse(Thread.interrupted(), "timed out: the load");
       }
     }
-    pair.await("all is answered", () -> answered == offered, client::poll);
+    pair.await("all is answered", () -> answers.count() == offered, client::poll);
   }
 
   /**
@@ -154,16 +150,5 @@ class SmallContainerIT implements AnswerListener, Testbed {
     } catch (IOException e) {
       return 0; // The process was killed.
     }
-  }
-
-  @Override
-  public void onAnswer(
-      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-    answered++;
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    lost = reason;
   }
 }

@@ -10,8 +10,8 @@ import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -199,11 +199,7 @@ class StorageIdentityIT {
   }
 
   private String said(ChildProcess process) {
-    try {
-      return Files.readString(directory.resolve("other-" + others.indexOf(process) + ".out"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TestFiles.text(directory.resolve("other-" + others.indexOf(process) + ".out"));
   }
 
   private String pid(String name) {
@@ -214,7 +210,7 @@ class StorageIdentityIT {
     return "process " + process.pid() + " ";
   }
 
-  private void kill(String name) throws IOException, InterruptedException {
+  private void kill(String name) throws InterruptedException {
     stop(pair.fleet().process(name));
     observer.poll();
     observer.onGone(PairObserver.nodeOf(name), System.nanoTime());
@@ -225,7 +221,7 @@ class StorageIdentityIT {
     assertTrue(process.awaitEnd(10_000), process.name() + " is dead");
   }
 
-  private void awaitRefusal(String... parts) throws IOException {
+  private void awaitRefusal(String... parts) {
     await(
         "a refusal that says " + List.of(parts),
         () ->
@@ -241,7 +237,7 @@ class StorageIdentityIT {
             .anyMatch(e -> e.atNs() >= fromNs && e.is(name) && e.toString().contains(part));
   }
 
-  private void await(String what, Callable<Boolean> check) throws IOException {
+  private void await(String what, Callable<Boolean> check) {
     pair.await(
         what,
         () -> {
@@ -254,7 +250,7 @@ class StorageIdentityIT {
    * Copies a running node's directory as an operator would. Files that are deleted during the copy
    * are skipped.
    */
-  private static void copyInUse(Path from, Path to) throws IOException, InterruptedException {
+  private static void copyInUse(Path from, Path to) {
     Program.of("cp", "-r", from, to).run();
   }
 }

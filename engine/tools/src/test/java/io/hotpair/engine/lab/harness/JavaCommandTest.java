@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class JavaCommandTest {
   /** Aeron's media driver runs several such loops in each of a node's duty cycles. */
   @Test
-  void shouldHaveNodesAllocateNothingInLoopsOverLists() throws IOException, InterruptedException {
+  void shouldHaveNodesAllocateNothingInLoopsOverLists() {
     List<String> loop =
         List.of("-cp", System.getProperty("java.class.path"), ListLoop.class.getName());
     String said = Program.of(Program.JAVA, JavaCommand.OF_NODES, loop).expect(0);

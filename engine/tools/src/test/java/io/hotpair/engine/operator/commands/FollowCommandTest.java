@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.commands;
 
+import static io.hotpair.engine.cli.CommandRun.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,12 +82,6 @@ class FollowCommandTest implements StrictListener {
     return CommandRun.of(arguments.toArray(String[]::new));
   }
 
-  private static void assertRefused(CommandRun run, String part) {
-    assertEquals(1, run.exitCode(), run.out() + run.err());
-    assertEquals(1, run.err().lines().count(), run.err());
-    assertTrue(run.err().contains(part), run.err());
-  }
-
   @Test
   @Tag("slow")
   void shouldPrintTheOutputsOfStreamsAndOwners() {
@@ -128,9 +123,9 @@ class FollowCommandTest implements StrictListener {
       assertEquals(1, other.err().lines().count(), other.err());
       assertTrue(other.err().contains("not an output of the service 'risk'"), other.err());
 
-      assertRefused(follow(settings, "prices"), "The streams are [trades, book, executions]");
+      assertRefused(1, follow(settings, "prices"), "The streams are [trades, book, executions]");
       assertRefused(
-          follow(settings, "book", "--position-file", position), "holds a position for trades");
+          1, follow(settings, "book", "--position-file", position), "holds a position for trades");
     }
   }
 

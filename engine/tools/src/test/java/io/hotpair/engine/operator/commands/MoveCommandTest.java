@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.cli.Hotpair;
+import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,16 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MoveCommandTest {
   @TempDir private Path directory;
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
+  private CommandRun last;
 
   private int run(String... options) {
-    String[] arguments = new String[options.length + 3];
-    arguments[0] = "move";
-    arguments[1] = "--set";
-    arguments[2] = "hotpair.dir=" + directory;
-    System.arraycopy(options, 0, arguments, 3, options.length);
-    return Hotpair.execute(new PrintWriter(out), new PrintWriter(err, true), arguments);
+    last = CommandRun.of(List.of("move", "--set", "hotpair.dir=" + directory), options);
+    return last.exitCode();
   }
 
   /**
@@ -63,23 +56,23 @@ class MoveCommandTest {
 
   @Test
   void shouldReportTheNewPrimary() throws Exception {
-    assertEquals(0, runBesideAWatchdog("--from", "0"), err::toString);
-    assertEquals("moved: node 1 is primary, in view 7", out.toString().strip());
+    assertEquals(0, runBesideAWatchdog("--from", "0"), () -> last.err());
+    assertEquals("moved: node 1 is primary, in view 7", last.out().strip());
   }
 
   @Test
   void shouldReportWhyASwitchoverIsRefused() throws Exception {
     assertEquals(1, runBesideAWatchdog("--to", "2"));
-    assertTrue(err.toString().contains("not moved: node 2 is not hot"), err.toString());
+    assertTrue(last.err().contains("not moved: node 2 is not hot"), last.err());
   }
 
   @Test
   void shouldWithdrawTheRequestOnTimeout() throws IOException {
     assertEquals(1, run("--to", "1"));
-    assertTrue(err.toString().contains("has no register"), err.toString());
+    assertTrue(last.err().contains("has no register"), last.err());
     Files.createFile(directory.resolve("register"));
     assertEquals(1, run("--to", "1", "--wait", "0"));
-    assertTrue(err.toString().contains("no response within"), err.toString());
+    assertTrue(last.err().contains("no response within"), last.err());
     assertFalse(Files.exists(directory.resolve("MOVE")));
   }
 }

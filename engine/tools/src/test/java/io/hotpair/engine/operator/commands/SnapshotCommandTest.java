@@ -4,34 +4,28 @@ import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.cli.Hotpair;
+import io.hotpair.engine.cli.CommandRun;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotCommandTest {
   @TempDir Path directory;
 
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
+  private CommandRun last;
 
   private int run(String... options) {
-    String[] arguments = new String[options.length + 3];
-    arguments[0] = "snapshot";
-    arguments[1] = "--set";
-    arguments[2] = "hotpair.dir=" + directory;
-    System.arraycopy(options, 0, arguments, 3, options.length);
-    return Hotpair.execute(new PrintWriter(out), new PrintWriter(err, true), arguments);
+    last = CommandRun.of(List.of("snapshot", "--set", "hotpair.dir=" + directory), options);
+    return last.exitCode();
   }
 
   @Test
   void shouldReportWhatIsMissingWhenThereIsNoNode() {
     assertEquals(1, run());
-    assertTrue(err.toString().contains("snapshots does not exist"), err.toString());
+    assertTrue(last.err().contains("snapshots does not exist"), last.err());
   }
 
   @Test
@@ -39,7 +33,7 @@ class SnapshotCommandTest {
     Files.createDirectory(directory.resolve("snapshots"));
     assertEquals(1, run("--wait", "0"));
     assertTrue(Files.exists(directory.resolve("snapshots/REQUEST")));
-    assertTrue(err.toString().matches("(?s).*stays pending.*delete .*REQUEST\\s*"), err.toString());
+    assertTrue(last.err().matches("(?s).*stays pending.*delete .*REQUEST\\s*"), last.err());
   }
 
   @Test
@@ -47,9 +41,9 @@ class SnapshotCommandTest {
     Path snapshots = Files.createDirectory(directory.resolve("snapshots"));
     Thread node = new Thread(() -> take(snapshots));
     node.start();
-    assertEquals(0, run(), err::toString);
+    assertEquals(0, run(), () -> last.err());
     node.join();
-    assertEquals(snapshots.resolve("s7-e1").toString(), out.toString().strip());
+    assertEquals(snapshots.resolve("s7-e1").toString(), last.out().strip());
   }
 
   private static void take(Path snapshots) {

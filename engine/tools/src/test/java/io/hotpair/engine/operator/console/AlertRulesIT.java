@@ -146,7 +146,7 @@ class AlertRulesIT {
   }
 
   /** Returns "cluster alert" for each firing alert. Each cluster is healthy at the first scrape. */
-  private Set<String> firingAfter(int minutes) throws IOException, InterruptedException {
+  private Set<String> firingAfter(int minutes) throws IOException {
     StringBuilder test = new StringBuilder("rule_files: ['" + RULES + "']\n");
     test.append("evaluation_interval: 1m\ntests:\n- interval: 1m\n  input_series:\n");
     for (ScrapedCluster cluster : clusters) {

@@ -28,13 +28,13 @@ class ConsolePageIT {
   }
 
   @AfterEach
-  void end() throws InterruptedException {
+  void end() {
     if (system != null) {
       system.close();
     }
   }
 
-  private String page(String host) throws IOException {
+  private String page(String host) {
     return system.see(
         "chromium",
         "--headless=new",
@@ -46,13 +46,12 @@ class ConsolePageIT {
         "http://" + system.address(host) + "/");
   }
 
-  private String headline(String host) throws IOException {
+  private String headline(String host) {
     Matcher matcher = HEADLINE.matcher(page(host));
     return matcher.find() ? matcher.group(1) : "no headline";
   }
 
-  private void awaitHeadline(String expected, String host)
-      throws IOException, InterruptedException {
+  private void awaitHeadline(String expected, String host) {
     Await.COMMANDS.state(() -> headline(host), expected::equals);
   }
 

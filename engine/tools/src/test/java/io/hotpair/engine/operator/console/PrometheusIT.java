@@ -50,19 +50,18 @@ class PrometheusIT {
   }
 
   @AfterEach
-  void end() throws InterruptedException {
+  void end() {
 
     if (system != null) {
       system.close();
     }
   }
 
-  private String ask(String query) throws IOException {
+  private String ask(String query) {
     return system.see("curl", "-sG", "127.0.0.1:9090/api/v1/query", "--data-urlencode", query);
   }
 
-  private void awaitAnswer(String query, String part, boolean isThere)
-      throws IOException, InterruptedException {
+  private void awaitAnswer(String query, String part, boolean isThere) {
     Await.COMMANDS.state(() -> ask(query), answer -> answer.contains(part) == isThere);
   }
 

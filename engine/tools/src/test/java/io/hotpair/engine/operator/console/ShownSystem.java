@@ -93,7 +93,7 @@ final class ShownSystem implements AutoCloseable {
     processes.start(name, Program.of(lab.prefix(host), CommandRun.launcher(), arguments));
   }
 
-  void kill(String name) throws InterruptedException {
+  void kill(String name) {
     processes.kill(name);
   }
 
@@ -107,12 +107,12 @@ final class ShownSystem implements AutoCloseable {
   }
 
   /** Runs a program on the viewer host, and returns its output. */
-  String see(String... command) throws IOException {
+  String see(String... command) {
     return Program.of(lab.prefix(VIEWER), command).run().out();
   }
 
   @Override
-  public void close() throws InterruptedException {
+  public void close() {
     CloseHelper.closeAll(processes, lab);
   }
 }

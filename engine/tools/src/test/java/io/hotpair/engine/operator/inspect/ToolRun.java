@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -77,15 +78,6 @@ record ToolRun(int exitCode, String out, String err) {
   }
 
   private static int indexOf(byte[] bytes, byte[] mark) {
-    for (int i = 0; i + mark.length <= bytes.length; i++) {
-      int same = 0;
-      while (same < mark.length && bytes[i + same] == mark[same]) {
-        same++;
-      }
-      if (same == mark.length) {
-        return i;
-      }
-    }
-    return -1;
+    return new String(bytes, ISO_8859_1).indexOf(new String(mark, ISO_8859_1));
   }
 }
