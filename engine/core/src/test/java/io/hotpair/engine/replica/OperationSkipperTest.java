@@ -1,10 +1,9 @@
 package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
@@ -234,8 +233,7 @@ class OperationSkipperTest implements StrictListener {
   }
 
   private void assertRefused(String expected, int node, long sequence) {
-    String message = assertThrows(SnapshotException.class, () -> skip(node, sequence)).getMessage();
-    assertTrue(message.contains(expected), message);
+    assertFails(SnapshotException.class, () -> skip(node, sequence), expected);
   }
 
   private void offer(long value) {

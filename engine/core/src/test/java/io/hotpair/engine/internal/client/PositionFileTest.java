@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.client;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -42,8 +42,7 @@ class PositionFileTest {
     Path file = Files.writeString(directory.resolve("position"), text, StandardCharsets.ISO_8859_1);
 
     String message =
-        assertThrows(IllegalArgumentException.class, () -> new PositionFile(file, "trades"))
-            .getMessage();
+        assertFails(IllegalArgumentException.class, () -> new PositionFile(file, "trades"));
 
     assertTrue(message.startsWith(file + " is not a subscriber's position file"), message);
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -122,8 +123,7 @@ class SnapshotFileTest {
       crc.update(bytes.array(), FrameKind.BODY_OFFSET, length);
       bytes.putInt(FrameKind.CHECKSUM_OFFSET, (int) crc.getValue());
       Files.write(path, bytes.array());
-      String message = assertThrows(SnapshotException.class, node::newest).getMessage();
-      assertTrue(message.contains(path + " has format " + newer), message);
+      assertFails(SnapshotException.class, node::newest, path + " has format " + newer);
     }
   }
 
@@ -156,8 +156,7 @@ class SnapshotFileTest {
       assertNull(node.newest());
       node.append(2500);
       node.journal().prune(2000);
-      String message = assertThrows(SnapshotException.class, node::newest).getMessage();
-      assertTrue(message.contains("begins at record 2001"), message);
+      assertFails(SnapshotException.class, node::newest, "begins at record 2001");
     }
   }
 
