@@ -5,16 +5,13 @@ import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.RegistrationRequestFrame;
 import io.hotpair.engine.internal.wire.RegistrationResponseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
-import io.hotpair.engine.internal.wire.TimelineField;
-import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.RegistrationResponse;
-import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
-import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
+import io.hotpair.engine.kernel.node.membership.RegistrationRule;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.journal.Journal;
 import io.hotpair.transport.frame.ClusterId;
@@ -48,7 +45,7 @@ public final class Registration {
   private final RegistrationTimings timings;
   private final StoredRegister kept;
   private final Map<Long, RegistrationResponse> open = new TreeMap<>();
-  private final TimelineField timelines = new TimelineField();
+  private final RegistrationRule rule;
   private final TimelineNotices timelineNotices;
   private long openSinceNs;
   private long nextNs;
@@ -78,6 +75,7 @@ public final class Registration {
     kept = node.keptRegister();
     this.log = log;
     timelineNotices = new TimelineNotices(node.timeline(), log.notices(), own.startedNs());
+    rule = new RegistrationRule(node.protocol(), register, node.timeline());
     timings = settings.registration();
     request = new RegistrationRequestFrame(settings.clusterName(), own);
     if (membership.clusterId() == ClusterId.UNKNOWN) {
@@ -130,7 +128,8 @@ public final class Registration {
     isAsked = true;
     nextNs = nowNs + (isRegistered() ? timings.reminderNs() : timings.retryNs());
     new RegistrationRequestFrame(
-            request.clusterName(), now(mustRegisterAgain() ? 0 : node.protocol().incarnation()))
+            request.clusterName(),
+            now(rule.mustRegisterAgain() ? 0 : node.protocol().incarnation()))
         .encode(publisher.beginJoin(), publisher.maxBodyLength());
     return publisher.send() ? 1 : 0;
   }
@@ -170,48 +169,32 @@ public final class Registration {
   }
 
   /**
-   * Returns whether this process must register again. That is the case if the process is outside
-   * the view and another watchdog has taken over since the last registration.
-   */
-  private boolean mustRegisterAgain() {
-    long incarnation = node.protocol().incarnation();
-    return incarnation != 0
-        && !own().isObserver()
-        && incarnation < Ballot.base(register.id())
-        && !node.protocol().view().names(own().nodeId(), incarnation);
-  }
-
-  /**
    * Handles a watchdog's response to a registration request. A response that is addressed to
    * another process is ignored.
    */
   void onWelcome(WelcomeDecoder frame) {
-    boolean isOwn = frame.targetId() == own().nodeId() && frame.processId() == own().processId();
-    Timeline timeline = timelines.decode(frame, WelcomeDecoder::timeline);
-    boolean isFollowed = frame.registerId() >= register.id() && node.timeline().mayFollow(timeline);
-    boolean isExplanation =
-        !isRegistered() && frame.incarnation() == 0 && !node.timeline().stored().is(timeline);
-    if (!isOwn || !(isFollowed || isExplanation)) {
-      return;
-    }
-    if (isRegistered() && !mustRegisterAgain()) {
-      if (frame.incarnation() == 0) {
-        throw new ReplacedProcessException(RegistrationResponseFrame.decode(frame).reason());
-      }
-      knownTo = frame.registerId();
-      outageReason = RegistrationResponseFrame.decode(frame).reason();
+    if (frame.targetId() != own().nodeId() || frame.processId() != own().processId()) {
       return;
     }
     RegistrationResponse answer = RegistrationResponseFrame.decode(frame);
-    if (isRegistered()) {
-      if (answer.incarnation() > node.protocol().incarnation()) {
+    switch (rule.judge(answer)) {
+      case IGNORED -> {}
+      case REFUSED -> onRefused(answer);
+      case ACCEPTED -> open.put(answer.clusterId(), answer);
+      case CONFIRMED -> {
+        knownTo = answer.registerId();
+        outageReason = answer.reason();
+      }
+      case RENEWED -> {
         knownTo = answer.registerId();
         log.event("letIn", "incarnation", answer.incarnation(), "again", true);
         node.onRegistered(answer.incarnation());
       }
-    } else if (answer.isAccepted()) {
-      open.put(answer.clusterId(), answer);
-    } else if (open.isEmpty()) {
+    }
+  }
+
+  private void onRefused(RegistrationResponse answer) {
+    if (open.isEmpty()) {
       isRefused = true;
       outageReason =
           "the watchdog refuses to register node " + own().nodeId() + ": " + answer.reason();
