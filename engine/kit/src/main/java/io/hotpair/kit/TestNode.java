@@ -28,7 +28,7 @@ final class TestNode implements AutoCloseable {
   }
 
   void start(ReplicatedService service) {
-    awaitEnd();
+    ending.join();
     failure = null;
     running =
         new TestReplica(
@@ -84,10 +84,6 @@ final class TestNode implements AutoCloseable {
     return CompletableFuture.runAsync(task, work -> new Thread(work, "hotpair-test-kit").start());
   }
 
-  private void awaitEnd() {
-    ending.join();
-  }
-
   /** Returns the node's state and its active notices. */
   @Override
   public String toString() {
@@ -108,6 +104,6 @@ final class TestNode implements AutoCloseable {
   @Override
   public void close() {
     end();
-    awaitEnd();
+    ending.join();
   }
 }

@@ -4,6 +4,7 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -129,6 +130,6 @@ final class ItchMessage {
   private static String printable(int value) {
     return value > ' ' && value < 0x7F
         ? "'" + (char) value + "'"
-        : "0x" + Integer.toHexString(0x100 | value).substring(1);
+        : "0x" + HexFormat.of().toHexDigits((byte) value);
   }
 }

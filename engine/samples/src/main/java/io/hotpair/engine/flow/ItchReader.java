@@ -61,8 +61,9 @@ final class ItchReader extends FileSource {
       case 'A', 'F' -> onAdd();
       case 'E' -> onExecution(orders.price(message.orderRef(ORDER_REF)));
       case 'C' -> onExecution(message.unsignedInt(PRICE_OF_EXECUTION));
-      case 'X' -> onReduce();
-      case 'D' -> onDelete();
+      case 'X' ->
+          orders.onReduce(message.orderRef(ORDER_REF), message.unsignedInt(SHARES_OF_CHANGE));
+      case 'D' -> orders.onCancel(message.orderRef(ORDER_REF));
       case 'U' -> onReplace();
       case 'R' -> onDirectory();
       default -> skipped++;
@@ -82,14 +83,6 @@ final class ItchReader extends FileSource {
         message.orderRef(ORDER_REF), price, message.unsignedInt(SHARES_OF_CHANGE))) {
       skipped++;
     }
-  }
-
-  private void onReduce() {
-    orders.onReduce(message.orderRef(ORDER_REF), message.unsignedInt(SHARES_OF_CHANGE));
-  }
-
-  private void onDelete() {
-    orders.onCancel(message.orderRef(ORDER_REF));
   }
 
   private void onReplace() {

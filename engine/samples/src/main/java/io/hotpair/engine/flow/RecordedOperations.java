@@ -83,10 +83,7 @@ final class RecordedOperations implements OperationSource {
     if (first < 0) {
       return END;
     }
-    return first << 24
-        | input.readUnsignedByte() << 16
-        | input.readUnsignedByte() << 8
-        | input.readUnsignedByte();
+    return first << 24 | input.readUnsignedByte() << 16 | input.readUnsignedShort();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.hotpair.engine.kv.sbe.DeleteDecoder;
 import io.hotpair.engine.kv.sbe.GetDecoder;
 import io.hotpair.engine.kv.sbe.PutDecoder;
 import io.hotpair.engine.kv.sbe.Status;
+import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
 /**
@@ -23,7 +24,6 @@ import org.agrona.DirectBuffer;
  * Not thread-safe.
  */
 public final class KeyValueCodec implements ServiceCodec {
-  private static final char[] HEX = "0123456789abcdef".toCharArray();
 
   private final FrameReader reader = new FrameReader();
   private final AnswerDecoder answerDecoder = new AnswerDecoder();
@@ -87,7 +87,7 @@ public final class KeyValueCodec implements ServiceCodec {
     } else if (value >= ' ' && value < 0x7F) {
       json.append((char) value);
     } else {
-      json.append("\\u00").append(HEX[value >>> 4]).append(HEX[value & 0xF]);
+      json.append("\\u00").append(HexFormat.of().toHexDigits((byte) value));
     }
   }
 }

@@ -93,22 +93,22 @@ final class BookSnapshotReader implements SnapshotOutput {
     expectedOrders = begin.orderCount();
     arrivals = begin.arrivals();
     digest = begin.digest();
-    check(
+    frames.check(
         expectedHalted >= 0 && expectedHalted <= settings.maxSymbols(),
         "declares " + expectedHalted + " halted symbols");
-    check(
+    frames.check(
         expectedOrders >= 0 && expectedOrders <= settings.maxOrders() && expectedOrders <= arrivals,
         "declares " + expectedOrders + " orders");
-    check(begin.fillCount() >= 0, "has a negative number of fills");
+    frames.check(begin.fillCount() >= 0, "has a negative number of fills");
     book = new Book(settings.withRoomFor(expectedOrders));
     book.counters(arrivals, begin.fillCount(), begin.filledQuantity());
   }
 
   private void read(SnapshotHaltedDecoder halted) {
-    check(book.orders().size() == 0, "is out of place: halted symbols come before orders");
+    frames.check(book.orders().size() == 0, "is out of place: halted symbols come before orders");
     for (SnapshotHaltedDecoder.SymbolsDecoder entry : halted.symbols()) {
       SymbolBook symbol = symbol(entry.symbolId());
-      check(!symbol.halted(), "names symbol " + symbol.symbolId() + " again");
+      frames.check(!symbol.halted(), "names symbol " + symbol.symbolId() + " again");
       book.halted(symbol, true);
     }
   }
@@ -148,14 +148,14 @@ final class BookSnapshotReader implements SnapshotOutput {
   }
 
   private SymbolBook symbol(int symbolId) {
-    check(
+    frames.check(
         symbolId >= 0 && symbolId < settings.maxSymbols(),
         "names symbol " + symbolId + ", but maxSymbols is " + settings.maxSymbols());
     return book.symbol(symbolId);
   }
 
   private void checkSetting(String name, int inSnapshot, int here) {
-    check(
+    frames.check(
         inSnapshot == here,
         ("was made with " + name + " " + inSnapshot)
             + (", but this service has " + here + "; give it the same settings"));
@@ -163,11 +163,7 @@ final class BookSnapshotReader implements SnapshotOutput {
 
   private void checkOrder(boolean condition, long orderId, String what) {
     if (!condition) {
-      check(false, "has order " + orderId + ", which " + what);
+      frames.check(false, "has order " + orderId + ", which " + what);
     }
-  }
-
-  private void check(boolean condition, String what) {
-    frames.check(condition, what);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.orderbook;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
+import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
 /**
@@ -49,8 +50,7 @@ public final class OrderBookCodec implements ServiceCodec {
   private static void malformed(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     json.append(MALFORMED);
     for (int i = 0; i < Math.min(length, MAX_HEX_BYTES); i++) {
-      int value = buffer.getByte(offset + i) & 0xff;
-      json.append(Character.forDigit(value >> 4, 16)).append(Character.forDigit(value & 15, 16));
+      HexFormat.of().toHexDigits(json, buffer.getByte(offset + i));
     }
     json.append("\",\"length\":").append(length).append('}');
   }
