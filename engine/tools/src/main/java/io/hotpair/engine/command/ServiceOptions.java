@@ -40,7 +40,7 @@ public final class ServiceOptions {
     if (classPath != null) {
       all = all.with(Setting.SERVICE_JAR, absolute(classPath));
     }
-    String name = all.isGiven(Setting.SERVICE) ? all.get(Setting.SERVICE) : null;
+    String name = ServiceKind.nameIn(all);
     ServiceKind kind =
         classPath == null
             ? ServiceKind.of(all)

@@ -33,4 +33,10 @@ public abstract class Subcommand implements Callable<Integer> {
     out().println(line);
     out().flush();
   }
+
+  /** Prints a line to standard error, and flushes. */
+  public final void printError(String line) {
+    err().println(line);
+    err().flush();
+  }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.process;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,9 +57,7 @@ public final class Lifetime {
 
   private void readToEnd() {
     try {
-      while (System.in.read() >= 0) {
-        // Discard the input.
-      }
+      System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
       // Treat a read error as the end of the input.
     }

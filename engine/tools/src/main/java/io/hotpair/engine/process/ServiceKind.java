@@ -86,8 +86,12 @@ public final class ServiceKind {
 
   /** Returns the service specified by {@code hotpair.service} and {@code hotpair.service.jar}. */
   public static ServiceKind of(Settings settings) {
-    String name = settings.isGiven(Setting.SERVICE) ? settings.get(Setting.SERVICE) : null;
-    return of(name, settings.get(Setting.SERVICE_JAR));
+    return of(nameIn(settings), settings.get(Setting.SERVICE_JAR));
+  }
+
+  /** Returns {@code hotpair.service}, or null if that setting was not given. */
+  public static String nameIn(Settings settings) {
+    return settings.isGiven(Setting.SERVICE) ? settings.get(Setting.SERVICE) : null;
   }
 
   /**

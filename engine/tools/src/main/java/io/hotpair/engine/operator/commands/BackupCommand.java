@@ -12,16 +12,14 @@ import io.hotpair.engine.command.OptionChecks;
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.operator.inspect.Sizes;
 import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.report.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -151,7 +149,7 @@ public final class BackupCommand extends Subcommand implements BackupListener {
   public void onCompleted(BackupResult result) {
     lastWarning = "";
     if (isJson) {
-      printLine(JsonText.of(json(result)));
+      printLine(json(result));
     } else if (!isFollowing || result.addedBytes() > 0) {
       printf(
           "%s: backed up to sequence %d in %s; added %,d records (%s), total %s; restorable"
@@ -166,38 +164,33 @@ public final class BackupCommand extends Subcommand implements BackupListener {
     }
   }
 
-  private static Map<String, Object> json(BackupResult result) {
-    Map<String, Object> object = new LinkedHashMap<>();
-    object.put("cluster", result.cluster());
-    object.put("directory", result.directory().toString());
-    object.put("lastSequence", result.lastSequence());
-    object.put("addedRecords", result.addedRecords());
-    object.put("addedBytes", result.addedBytes());
-    object.put("totalBytes", result.totalBytes());
-    object.put("restorable", json(result.restorable()));
-    object.put("missedRecords", json(result.missedRecords()));
-    object.put("missedOutputs", json(result.missedOutputs()));
-    return object;
+  private static Json json(BackupResult result) {
+    return new Json()
+        .put("cluster", result.cluster())
+        .put("directory", result.directory().toString())
+        .put("lastSequence", result.lastSequence())
+        .put("addedRecords", result.addedRecords())
+        .put("addedBytes", result.addedBytes())
+        .put("totalBytes", result.totalBytes())
+        .put("restorable", json(result.restorable()))
+        .put("missedRecords", json(result.missedRecords()))
+        .put("missedOutputs", json(result.missedOutputs()));
   }
 
   private static List<List<Long>> json(List<SequenceRange> ranges) {
     return ranges.stream().map(range -> List.of(range.first(), range.last())).toList();
   }
 
-  @Override
-  public void onWarning(BackupException problem) {
-    warn(problem.getMessage());
-  }
-
   /**
    * Prints a warning unless it is the same as the previous warning. This avoids repeating one
    * message for every backup attempt while a node is down.
    */
-  private void warn(String message) {
+  @Override
+  public void onWarning(BackupException problem) {
+    String message = problem.getMessage();
     if (!message.equals(lastWarning)) {
       lastWarning = message;
-      err().println("hotpair: WARNING: " + message);
-      err().flush();
+      printError("hotpair: WARNING: " + message);
     }
   }
 }

@@ -141,8 +141,7 @@ public final class FollowCommand extends Subcommand implements OutputListener {
       String why = follower.standstill();
       if (why != null && !why.equals(told)) {
         told = why;
-        err().println("hotpair: no outputs yet: " + why);
-        err().flush();
+        printError("hotpair: no outputs yet: " + why);
       }
       if (!follower.isConnected() && System.nanoTime() - deadlineNs > 0) {
         throw new CommandException(
@@ -196,15 +195,13 @@ public final class FollowCommand extends Subcommand implements OutputListener {
     new HexCodec().describeOutput(output.buffer(), output.offset(), output.length(), text);
     if (!hasWarned) {
       hasWarned = true;
-      err()
-          .println(
-              "hotpair: output "
-                  + output.number()
-                  + " is not an output of the service '"
-                  + service.name()
-                  + "', so such outputs are shown in hex. Set hotpair.service to the service that"
-                  + " the nodes run, or pass --hex");
-      err().flush();
+      printError(
+          "hotpair: output "
+              + output.number()
+              + " is not an output of the service '"
+              + service.name()
+              + "', so such outputs are shown in hex. Set hotpair.service to the service that"
+              + " the nodes run, or pass --hex");
     }
   }
 

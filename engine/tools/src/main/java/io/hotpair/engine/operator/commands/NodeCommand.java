@@ -42,18 +42,19 @@ public final class NodeCommand extends Subcommand {
       components.forEach(each -> Host.of(system.replica(each, host)));
       Lifetime lifetime = Lifetime.ofNode(isTied);
       try (ReplicaHost process = ReplicaHost.launch(system.common(), components.size())) {
-        List<ServingNode> nodes = new ArrayList<>();
+        List<Server> nodes = new ArrayList<>();
         for (String each : components) {
           Settings replica = system.replica(each, host);
-          nodes.add(new ServingNode(replica, process, lifetime.part(), out()).linked(system, each));
+          ServingNode node = new ServingNode(replica, process, lifetime.part(), out());
+          nodes.add(node.linked(system, each).asServer());
         }
-        new Servers(err()).serve(nodes);
+        Server.serveAll(nodes, err());
       }
       return 0;
     }
     Settings settings = serviceOptions.over(options.settings());
     Host.of(settings);
-    Servers.serveAlone(new ServingNode(settings, null, Lifetime.ofNode(isTied), out()));
+    new ServingNode(settings, null, Lifetime.ofNode(isTied), out()).asServer().serveAlone();
     return 0;
   }
 }

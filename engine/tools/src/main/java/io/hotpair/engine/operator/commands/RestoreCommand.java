@@ -151,8 +151,7 @@ public final class RestoreCommand extends Subcommand {
   }
 
   private void report(RestoreResult result) {
-    result.warnings().forEach(warning -> err().println("hotpair: WARNING: " + warning));
-    err().flush();
+    result.warnings().forEach(warning -> printError("hotpair: WARNING: " + warning));
     result.clusters().forEach(this::report);
     if (options.isOfSystem() && !result.clusters().isEmpty()) {
       printLine(

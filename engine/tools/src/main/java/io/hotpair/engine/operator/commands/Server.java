@@ -1,13 +1,73 @@
 package io.hotpair.engine.operator.commands;
 
-/** A node or a watchdog that runs inside a process until it is stopped. */
-interface Server {
-  /** Returns the name to use in messages. */
-  String title();
+import io.hotpair.engine.command.OneLineErrors;
+import io.hotpair.engine.process.CommandException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * A node or a watchdog that runs inside a process until it is stopped.
+ *
+ * @param title the name to use in messages
+ * @param task runs the server until it ends. Returns the cause of its failure, or null after a
+ *     requested shutdown.
+ */
+record Server(String title, Callable<Throwable> task) {
+  /** Runs a process's only server, and throws if the server fails. */
+  void serveAlone() throws Exception {
+    Throwable failure = task.call();
+    if (failure != null) {
+      throw new CommandException(describe(failure), failure);
+    }
+  }
 
   /**
-   * Runs the server until it ends. Returns the cause of its failure, or null after a requested
-   * shutdown.
+   * Runs the servers until all have ended. If a server fails, the failure is reported and the other
+   * servers keep running. Finally throws an exception that lists the failed servers, if any.
    */
-  Throwable serve() throws Exception;
+  static void serveAll(List<Server> servers, PrintWriter err) throws InterruptedException {
+    ExecutorService threads = Executors.newFixedThreadPool(servers.size());
+    try {
+      List<Future<Optional<String>>> ends =
+          servers.stream().map(each -> threads.submit(() -> each.serveAndReport(err))).toList();
+      List<String> failed = new ArrayList<>();
+      for (Future<Optional<String>> end : ends) {
+        end.get().ifPresent(failed::add);
+      }
+      if (!failed.isEmpty()) {
+        throw new CommandException(String.join("; ", failed));
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private Optional<String> serveAndReport(PrintWriter err) {
+    Throwable failure;
+    try {
+      failure = task.call();
+    } catch (Exception e) {
+      failure = e;
+    }
+    if (failure == null) {
+      return Optional.empty();
+    }
+    String text = describe(failure);
+    err.println("hotpair: " + text + "; the other components keep running");
+    err.flush();
+    return Optional.of(text);
+  }
+
+  private String describe(Throwable failure) {
+    return title + " has stopped: " + OneLineErrors.describe(failure);
+  }
 }

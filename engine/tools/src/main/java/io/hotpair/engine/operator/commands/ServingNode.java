@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * Runs one node until it is stopped. If the node fails in a way that a restart fixes, this class
  * restarts the node within the same process.
  */
-final class ServingNode implements Server {
+final class ServingNode {
   private final Settings settings;
   private final ServiceKind service;
   private final String name;
@@ -59,13 +59,12 @@ final class ServingNode implements Server {
     return this;
   }
 
-  @Override
-  public String title() {
-    return host == null ? name : name + " of " + settings.get(Setting.CLUSTER);
+  Server asServer() {
+    String title = host == null ? name : name + " of " + settings.get(Setting.CLUSTER);
+    return new Server(title, this::serve);
   }
 
-  @Override
-  public Throwable serve() throws Exception {
+  private Throwable serve() throws Exception {
     try (ProcessLog log = ProcessLog.open(settings, name)) {
       Throwable failure;
       do {

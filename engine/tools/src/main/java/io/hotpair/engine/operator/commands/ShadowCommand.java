@@ -89,7 +89,7 @@ public final class ShadowCommand extends Subcommand {
   @Override
   public Integer call() throws Exception {
     Settings settings = options.settings();
-    String name = service == null ? named(settings) : service;
+    String name = service == null ? ServiceKind.nameIn(settings) : service;
     String present = against == null ? settings.get(Setting.SERVICE_JAR) : against;
     ServiceKind presentBuild =
         against == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, against);
@@ -119,10 +119,6 @@ public final class ShadowCommand extends Subcommand {
       shadow.report();
       return shadow.differences() == 0 ? 0 : 1;
     }
-  }
-
-  private static String named(Settings settings) {
-    return settings.isGiven(Setting.SERVICE) ? settings.get(Setting.SERVICE) : null;
   }
 
   private void follow(Shadow shadow, Lifetime lifetime) throws InterruptedException {

@@ -8,6 +8,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeFiles;
@@ -59,7 +60,7 @@ public final class SkipCommand extends Subcommand {
     }
     String name = "node-" + settings.get(Setting.NODE_ID);
     try (ChronicleJournal journal = open(settings, directory);
-        EventLog log = EventLog.open(directory.resolve(name + "-events.jsonl"), name)) {
+        EventLog log = EventLog.open(ProcessLog.file(directory, name), name)) {
       Throwable failure =
           new OperationSkipper(
                   journal,

@@ -5,12 +5,11 @@ import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
-import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.internal.watchdog.Drains;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.operator.console.ShownProcess;
 import io.hotpair.engine.process.CommandException;
-import java.util.LinkedHashMap;
+import io.hotpair.engine.report.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,13 +63,12 @@ public final class StatusCommand extends Subcommand {
     List<String> drained =
         options.isOfSystem() ? Drains.of(options.watchdogDirectory()) : List.of();
     if (isJson) {
-      Map<String, Object> all = new LinkedHashMap<>();
-      all.put("whole", isFullyRedundant);
+      Json all = new Json().put("whole", isFullyRedundant);
       all.put("processes", found.stream().map(ShownProcess::toJson).toList());
       if (options.isOfSystem()) {
         all.put("drained", drained);
       }
-      out().println(JsonText.of(all));
+      out().println(all);
     } else {
       NodeNames names = options.nodeNames();
       found.forEach(each -> print(each, names));

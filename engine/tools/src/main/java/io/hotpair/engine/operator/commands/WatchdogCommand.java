@@ -65,8 +65,9 @@ public final class WatchdogCommand extends Subcommand {
       return 0;
     }
     WatchdogSettings settings = read(options.watchdogSettings(null));
-    Servers.serveAlone(
-        new Serving("the watchdog", settings, RunningWatchdog::launch, new Lifetime(isTied)));
+    Lifetime lifetime = new Lifetime(isTied);
+    new Server("the watchdog", () -> serve(settings, RunningWatchdog::launch, lifetime))
+        .serveAlone();
     return 0;
   }
 
@@ -87,10 +88,12 @@ public final class WatchdogCommand extends Subcommand {
       for (String name : system.components()) {
         WatchdogSettings each = read(system.watchdog(name));
         String title = "the watchdog of " + each.all().get(Setting.CLUSTER);
-        servers.add(new Serving(title, each, watch.launcher(name), lifetime.part()));
+        RunningWatchdog.Launcher launcher = watch.launcher(name);
+        Lifetime part = lifetime.part();
+        servers.add(new Server(title, () -> serve(each, launcher, part)));
       }
       watch.serveOperators();
-      new Servers(err()).serve(servers);
+      Server.serveAll(servers, err());
     }
   }
 
@@ -100,46 +103,21 @@ public final class WatchdogCommand extends Subcommand {
   }
 
   /** Runs the watchdog of one cluster or component until it is stopped. */
-  private final class Serving implements Server {
-    private final String title;
-    private final WatchdogSettings settings;
-    private final RunningWatchdog.Launcher launcher;
-    private final Lifetime lifetime;
-
-    Serving(
-        String title,
-        WatchdogSettings settings,
-        RunningWatchdog.Launcher launcher,
-        Lifetime lifetime) {
-      this.title = title;
-      this.settings = settings;
-      this.launcher = launcher;
-      this.lifetime = lifetime;
-    }
-
-    @Override
-    public String title() {
-      return title;
-    }
-
-    @Override
-    public Throwable serve() throws Exception {
-      try (ProcessLog log = ProcessLog.open(settings.all(), NAME)) {
-        Throwable failure = serve(log);
-        log.end(failure == null ? null : OneLineErrors.describe(failure));
-        return failure;
-      }
-    }
-
-    private Throwable serve(ProcessLog log) throws Exception {
+  private Throwable serve(
+      WatchdogSettings settings, RunningWatchdog.Launcher launcher, Lifetime lifetime)
+      throws Exception {
+    try (ProcessLog log = ProcessLog.open(settings.all(), NAME)) {
+      Throwable failure;
       WatchdogErrors errors = new WatchdogErrors(log.events(), lifetime::fail);
       try (RunningWatchdog watchdog = launcher.launch(settings, log.events(), errors)) {
         log.events().event("serving", "counters", watchdog.driverDirectory());
         StartLine.print(
             out(), NAME, settings.all(), "view " + ViewNumbers.format(watchdog.view().version()));
         decisions.carryOut(watchdog, lifetime, out());
-        return lifetime.await();
+        failure = lifetime.await();
       }
+      log.end(failure == null ? null : OneLineErrors.describe(failure));
+      return failure;
     }
   }
 

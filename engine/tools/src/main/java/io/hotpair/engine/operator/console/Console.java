@@ -4,13 +4,12 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.status.ProcessFile;
-import io.hotpair.engine.internal.text.JsonText;
+import io.hotpair.engine.report.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,11 +64,12 @@ final class Console {
   /** Returns the JSON status that the web page displays. */
   byte[] status() {
     List<ShownProcess> found = find();
-    Map<String, Object> all = new LinkedHashMap<>();
-    all.put("consoles", consoles);
-    all.put("pairs", pairs.stream().map(pair -> pair.toJson(seen)).toList());
-    all.put("processes", found.stream().map(this::toJson).toList());
-    return JsonText.of(all).getBytes(StandardCharsets.UTF_8);
+    Json all =
+        new Json()
+            .put("consoles", consoles)
+            .put("pairs", pairs.stream().map(pair -> pair.toJson(seen)).toList())
+            .put("processes", found.stream().map(this::toJson).toList());
+    return all.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private Map<String, Object> toJson(ShownProcess shown) {

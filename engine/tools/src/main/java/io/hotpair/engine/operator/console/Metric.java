@@ -8,224 +8,133 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_cluster_nodes",
       "Nodes in the console's settings. Exported even while no process runs.",
-      "cluster"),
+      List.of("cluster")),
   CLUSTER_WATCHDOGS(
-      Type.GAUGE, "hotpair_cluster_watchdogs", "Watchdogs in the console's settings.", "cluster"),
+      Type.GAUGE,
+      "hotpair_cluster_watchdogs",
+      "Watchdogs in the console's settings.",
+      List.of("cluster")),
   PROCESS_UP(
       Type.GAUGE,
       "hotpair_process_up",
-      "1 if the process runs, 0 if it crashed or was killed. Absent after a clean shutdown.",
-      "cluster",
-      "process"),
+      "1 if the process runs, 0 if it crashed or was killed. Absent after a clean shutdown."),
   PROCESS_TROUBLES(
       Type.GAUGE,
       "hotpair_process_troubles",
-      "Number of problems, as seen by this process, that prevent full redundancy.",
-      "cluster",
-      "process"),
-  PROCESS_NOTICES(
-      Type.GAUGE,
-      "hotpair_process_notices",
-      "Current notices of the process.",
-      "cluster",
-      "process"),
+      "Number of problems, as seen by this process, that prevent full redundancy."),
+  PROCESS_NOTICES(Type.GAUGE, "hotpair_process_notices", "Current notices of the process."),
   NOTICE(
       Type.GAUGE,
       "hotpair_notice",
       "Current notices with this code. Absent if there are none.",
-      "cluster",
-      "process",
-      "code"),
+      List.of("cluster", "process", "code")),
   PROCESS_SILENT(
       Type.GAUGE,
       "hotpair_process_silent_seconds",
-      "Time since the process last completed a duty cycle.",
-      "cluster",
-      "process"),
+      "Time since the process last completed a duty cycle."),
   DISK_WAIT(
       Type.GAUGE,
       "hotpair_disk_wait_seconds",
-      "Time for which a write to hotpair.dir has been stalled. 0 if the disk responds.",
-      "cluster",
-      "process"),
+      "Time for which a write to hotpair.dir has been stalled. 0 if the disk responds."),
   DISK_FREE(
-      Type.GAUGE,
-      "hotpair_disk_free_bytes",
-      "Free space on the disk of the node's hotpair.dir.",
-      "cluster",
-      "process"),
+      Type.GAUGE, "hotpair_disk_free_bytes", "Free space on the disk of the node's hotpair.dir."),
   DISK_LOW(
       Type.GAUGE,
       "hotpair_disk_low",
-      "1 while free space is below hotpair.disk.low.bytes, which pauses intake.",
-      "cluster",
-      "process"),
+      "1 while free space is below hotpair.disk.low.bytes, which pauses intake."),
   NODE_ROLE(
       Type.GAUGE,
       "hotpair_node_role",
       "1 for the node's current role, 0 for the other roles.",
-      "cluster",
-      "process",
-      "role"),
-  NODE_VIEW_VERSION(
-      Type.GAUGE, "hotpair_node_view_version", "Version of the node's view.", "cluster", "process"),
-  NODE_EPOCH(Type.GAUGE, "hotpair_node_epoch", "Epoch of the node's view.", "cluster", "process"),
+      List.of("cluster", "process", "role")),
+  NODE_VIEW_VERSION(Type.GAUGE, "hotpair_node_view_version", "Version of the node's view."),
+  NODE_EPOCH(Type.GAUGE, "hotpair_node_epoch", "Epoch of the node's view."),
   NODE_APPENDED(
       Type.GAUGE,
       "hotpair_node_held_record",
-      "Sequence number of the last record in the node's journal.",
-      "cluster",
-      "process"),
+      "Sequence number of the last record in the node's journal."),
   NODE_COMMITTED(
       Type.GAUGE,
       "hotpair_node_committed_record",
-      "Sequence number of the last record that the node knows to be committed.",
-      "cluster",
-      "process"),
+      "Sequence number of the last record that the node knows to be committed."),
   NODE_APPLIED(
       Type.GAUGE,
       "hotpair_node_applied_record",
-      "Sequence number of the last record that the node has applied.",
-      "cluster",
-      "process"),
+      "Sequence number of the last record that the node has applied."),
   NODE_LAG(
       Type.GAUGE,
       "hotpair_node_lag_records",
-      "Records that the node has appended but not applied.",
-      "cluster",
-      "process"),
-  NODE_MEMBERS(
-      Type.GAUGE, "hotpair_node_members", "Nodes in the node's view.", "cluster", "process"),
-  NODE_EXPECTED_MEMBERS(
-      Type.GAUGE, "hotpair_node_expected_members", "Nodes in hotpair.nodes.", "cluster", "process"),
+      "Records that the node has appended but not applied."),
+  NODE_MEMBERS(Type.GAUGE, "hotpair_node_members", "Nodes in the node's view."),
+  NODE_EXPECTED_MEMBERS(Type.GAUGE, "hotpair_node_expected_members", "Nodes in hotpair.nodes."),
   NODE_WARM(
-      Type.GAUGE,
-      "hotpair_node_warm",
-      "1 once the node's warm-up has finished, and 0 before.",
-      "cluster",
-      "process"),
-  NODE_SESSIONS(Type.GAUGE, "hotpair_node_sessions", "Open client sessions.", "cluster", "process"),
-  NODE_OUTPUTS(
-      Type.COUNTER,
-      "hotpair_node_outputs",
-      "Outputs that the service has published.",
-      "cluster",
-      "process"),
-  NODE_SUBSCRIBERS(
-      Type.GAUGE,
-      "hotpair_node_followers",
-      "Subscribers that this node serves.",
-      "cluster",
-      "process"),
+      Type.GAUGE, "hotpair_node_warm", "1 once the node's warm-up has finished, and 0 before."),
+  NODE_SESSIONS(Type.GAUGE, "hotpair_node_sessions", "Open client sessions."),
+  NODE_OUTPUTS(Type.COUNTER, "hotpair_node_outputs", "Outputs that the service has published."),
+  NODE_SUBSCRIBERS(Type.GAUGE, "hotpair_node_followers", "Subscribers that this node serves."),
   NODE_WATCHDOG_SILENT(
       Type.GAUGE,
       "hotpair_node_watchdog_silent_seconds",
-      "Time since the node last received a message from the watchdog. Absent before the first one.",
-      "cluster",
-      "process"),
+      "Time since the node last received a message from the watchdog. Absent before the first one."),
   OPERATION_LATENCY(
       Type.HISTOGRAM,
       "hotpair_operation_seconds",
-      "Time from sequencing an operation to answering it, on the primary.",
-      "cluster",
-      "process"),
-  JOURNAL_BYTES(
-      Type.GAUGE,
-      "hotpair_journal_bytes",
-      "Disk space that the node's journal uses.",
-      "cluster",
-      "process"),
-  SNAPSHOTS(Type.GAUGE, "hotpair_snapshots", "Snapshots on the node's disk.", "cluster", "process"),
+      "Time from sequencing an operation to answering it, on the primary."),
+  JOURNAL_BYTES(Type.GAUGE, "hotpair_journal_bytes", "Disk space that the node's journal uses."),
+  SNAPSHOTS(Type.GAUGE, "hotpair_snapshots", "Snapshots on the node's disk."),
   SNAPSHOT_AGE(
       Type.GAUGE,
       "hotpair_snapshot_age_seconds",
-      "Age of the newest snapshot. Absent if there is none.",
-      "cluster",
-      "process"),
+      "Age of the newest snapshot. Absent if there is none."),
   BACKUP_AGE(
       Type.GAUGE,
       "hotpair_backup_age_seconds",
-      "Age of the last backup of this node. Absent if the node was never backed up.",
-      "cluster",
-      "process"),
-  SNAPSHOT_FAILURES(
-      Type.COUNTER,
-      "hotpair_snapshot_failures",
-      "Snapshot attempts that failed.",
-      "cluster",
-      "process"),
+      "Age of the last backup of this node. Absent if the node was never backed up."),
+  SNAPSHOT_FAILURES(Type.COUNTER, "hotpair_snapshot_failures", "Snapshot attempts that failed."),
   SNAPSHOT_FAILING(
-      Type.GAUGE,
-      "hotpair_snapshot_failing",
-      "1 if the last snapshot attempt failed.",
-      "cluster",
-      "process"),
+      Type.GAUGE, "hotpair_snapshot_failing", "1 if the last snapshot attempt failed."),
   STORAGE_TASKS_FAILING(
       Type.GAUGE,
       "hotpair_storage_tasks_failing",
-      "Pruning, archiving and preallocation tasks whose last attempt failed.",
-      "cluster",
-      "process"),
+      "Pruning, archiving and preallocation tasks whose last attempt failed."),
   WATCHDOG_STANDBY(
-      Type.GAUGE,
-      "hotpair_watchdog_standby",
-      "1 on a standby watchdog, 0 on the active watchdog.",
-      "cluster",
-      "process"),
+      Type.GAUGE, "hotpair_watchdog_standby", "1 on a standby watchdog, 0 on the active watchdog."),
   WATCHDOG_VIEW_CHANGES(
-      Type.COUNTER,
-      "hotpair_watchdog_view_changes",
-      "Views that the watchdog has granted.",
-      "cluster",
-      "process"),
+      Type.COUNTER, "hotpair_watchdog_view_changes", "Views that the watchdog has granted."),
   WATCHDOG_SUSPICIONS(
       Type.COUNTER,
       "hotpair_watchdog_suspicions",
-      "Times that the watchdog suspected a node of having failed.",
-      "cluster",
-      "process"),
+      "Times that the watchdog suspected a node of having failed."),
   WATCHDOG_FALSE_SUSPICIONS(
       Type.COUNTER,
       "hotpair_watchdog_false_suspicions",
-      "Suspicions after which the node turned out to be alive.",
-      "cluster",
-      "process"),
+      "Suspicions after which the node turned out to be alive."),
   WATCHDOG_OWN_STALLS(
-      Type.COUNTER,
-      "hotpair_watchdog_own_stalls",
-      "Times that the watchdog itself was stalled.",
-      "cluster",
-      "process"),
+      Type.COUNTER, "hotpair_watchdog_own_stalls", "Times that the watchdog itself was stalled."),
   WATCHDOG_FAILOVER(
       Type.SUMMARY,
       "hotpair_watchdog_failover_seconds",
-      "Time from a failed primary's last heartbeat until its successor took over.",
-      "cluster",
-      "process"),
+      "Time from a failed primary's last heartbeat until its successor took over."),
   WATCHDOG_NODE_SERVING(
       Type.GAUGE,
       "hotpair_watchdog_node_serving",
       "1 if the node is in the view and sends heartbeats.",
-      "cluster",
-      "node"),
+      List.of("cluster", "node")),
   WATCHDOG_NODE_LAG(
       Type.GAUGE,
       "hotpair_watchdog_node_lag_records",
       "Records between the node's applied position and the longest journal.",
-      "cluster",
-      "node"),
+      List.of("cluster", "node")),
   WATCHDOG_NODE_SILENT(
       Type.GAUGE,
       "hotpair_watchdog_node_silent_seconds",
       "Time since the node's last heartbeat. Absent before the first one.",
-      "cluster",
-      "node"),
+      List.of("cluster", "node")),
   WATCHDOG_NODE_TIMEOUT(
       Type.GAUGE,
       "hotpair_watchdog_node_patience_seconds",
       "Current failure-detection timeout for the node.",
-      "cluster",
-      "node");
+      List.of("cluster", "node"));
 
   /** A Prometheus metric type. */
   public enum Type {
@@ -242,11 +151,16 @@ public enum Metric {
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> labelNames;
 
-  Metric(Type type, String baseName, String help, String... labelNames) {
+  /** Declares a metric that has one sample for each process. */
+  Metric(Type type, String baseName, String help) {
+    this(type, baseName, help, List.of("cluster", "process"));
+  }
+
+  Metric(Type type, String baseName, String help, List<String> labelNames) {
     this.type = type;
     this.baseName = baseName;
     this.help = help;
-    this.labelNames = List.of(labelNames);
+    this.labelNames = labelNames;
   }
 
   public Type type() {

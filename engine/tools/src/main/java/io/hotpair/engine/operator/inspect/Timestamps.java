@@ -11,12 +11,9 @@ public final class Timestamps implements ITypeConverter<Long> {
   public static final String HELP =
       " Give a time with a zone, such as '2026-01-31 13:00 +01:00', or a Unix time.";
 
-  private static final long NS_PER_S = 1_000_000_000L;
-
   /** Formats nanoseconds since the Unix epoch as an ISO 8601 instant. */
   public static String text(long ns) {
-    return Instant.ofEpochSecond(Math.floorDiv(ns, NS_PER_S), Math.floorMod(ns, NS_PER_S))
-        .toString();
+    return Instant.EPOCH.plusNanos(ns).toString();
   }
 
   @Override

@@ -1,30 +1,23 @@
 package io.hotpair.engine.operator.inspect;
 
+import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.manifest.BackupSelection;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Base class for commands that read journals. Output is buffered, and each error is reported as one
  * line.
  */
-@Command(mixinStandardHelpOptions = true)
-abstract class Tool implements Callable<Integer> {
+abstract class Tool extends Subcommand {
   static final int FINE = ExitCode.OK;
   static final int FAILED = ExitCode.SOFTWARE;
-
-  @Spec CommandSpec spec;
 
   /** Runs the command, and returns its exit code. */
   abstract int run(Lines lines) throws IOException;
@@ -34,12 +27,11 @@ abstract class Tool implements Callable<Integer> {
 
   @Override
   public final Integer call() {
-    try (Lines lines = new Lines(spec.commandLine().getOut())) {
+    try (Lines lines = new Lines(out())) {
       for (Path directory : directories()) {
         BackupSelection.warningFor(directory)
-            .ifPresent(warning -> err().println(spec.qualifiedName() + ": WARNING: " + warning));
+            .ifPresent(warning -> printError(spec.qualifiedName() + ": WARNING: " + warning));
       }
-      err().flush();
       return run(lines);
     } catch (Lines.ClosedException e) {
       return FINE; // The reader has closed standard output.
@@ -51,10 +43,6 @@ abstract class Tool implements Callable<Integer> {
       err().flush();
     }
     return FAILED;
-  }
-
-  final PrintWriter err() {
-    return spec.commandLine().getErr();
   }
 
   /** Throws a usage error if {@code isWrong} is true. */
