@@ -66,7 +66,8 @@ class SimulatedVenueTest {
   void shouldFindWhatIsWrong(Supplier<ReplicatedService> services) {
     List<String> found = new ArrayList<>();
     boolean isFound = false;
-    for (long seed = 30; seed < 55 && !isFound; seed++) {
+    // HashOrder shows only in the few runs that close a session with several resting orders.
+    for (long seed = 30; seed < 230 && !isFound; seed++) {
       try {
         simulate(services).seeds(seed, 1).run();
       } catch (AssertionError e) {
