@@ -42,7 +42,6 @@ final class HeadlinePipeline implements AutoCloseable {
       new UnsafeBuffer(new byte[OperationSource.MAX_OPERATION_LENGTH]);
   private final OperationSource orders;
   private final PipelinePair pair;
-  private long offered;
   private long keepAliveNs;
 
   /** Starts the nodes, and waits until both subscriptions are served. */
@@ -101,12 +100,7 @@ final class HeadlinePipeline implements AutoCloseable {
 
   /** Offers the next order, and drives the nodes until both have answered it. */
   void trade() {
-    int length = orders.next(operation, 0);
-    while (!pair.offer(operation, 0, length)) {
-      pair.duty();
-    }
-    offered++;
-    pair.awaitAnswers(offered * NODES);
+    pair.roundTrip(operation, orders.next(operation, 0));
   }
 
   /** Renews the subscriptions once a second, which allocates. Call this between orders. */

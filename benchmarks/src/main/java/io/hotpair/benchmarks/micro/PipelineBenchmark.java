@@ -40,7 +40,6 @@ public class PipelineBenchmark extends NanosBenchmark {
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[512]);
   private PipelinePair pair;
   private OperationSource workload;
-  private long expected;
 
   /**
    * Starts the nodes. This runs once per trial, so that its allocations are not attributed to
@@ -61,7 +60,6 @@ public class PipelineBenchmark extends NanosBenchmark {
         size == Workload.ORDERS ? OrderBookService::new : KeyValueService::new;
     pair = new PipelinePair(journals, services);
     workload = Workload.of(size, 1);
-    expected = 0;
   }
 
   @TearDown(Level.Trial)
@@ -74,11 +72,6 @@ public class PipelineBenchmark extends NanosBenchmark {
   /** Offers one operation, and waits until all nodes have answered it. */
   @Benchmark
   public void claimToAnswer() {
-    int length = workload.next(operation, 0);
-    while (!pair.offer(operation, 0, length)) {
-      pair.duty();
-    }
-    expected += nodes;
-    pair.awaitAnswers(expected);
+    pair.roundTrip(operation, workload.next(operation, 0));
   }
 }

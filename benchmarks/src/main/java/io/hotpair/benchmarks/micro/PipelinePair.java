@@ -102,6 +102,14 @@ public final class PipelinePair implements AutoCloseable {
     return true;
   }
 
+  /** Offers an operation, and drives the nodes until all of them have answered it. */
+  void roundTrip(DirectBuffer operation, int length) {
+    while (!offer(operation, 0, length)) {
+      duty();
+    }
+    awaitAnswers(clientSequence * nodes.size());
+  }
+
   /** Runs one duty cycle for every thread of every node. */
   public void duty() {
     network.deliver();

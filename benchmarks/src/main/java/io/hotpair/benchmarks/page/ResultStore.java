@@ -1,8 +1,7 @@
 package io.hotpair.benchmarks.page;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static io.hotpair.benchmarks.result.BenchResult.JSON;
+
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,9 +13,6 @@ import java.util.Map;
 
 /** The directory with one JSON file for each section. */
 record ResultStore(Path directory) {
-  static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
-
   /** Returns the results of those of the given sections that have a file. */
   Map<Section, SectionResult> read(Collection<Section> sections) {
     Map<Section, SectionResult> results = new EnumMap<>(Section.class);

@@ -45,8 +45,8 @@ record SectionRunner(Path checkout, Profile profile, Inputs inputs, PrintWriter 
           profile,
           shown,
           failure,
-          isMatrix ? null : ResultStore.JSON.readValue(json, BenchResult.class),
-          isMatrix ? ResultStore.JSON.readValue(json, MatrixResult.class) : null);
+          isMatrix ? null : BenchResult.JSON.readValue(json, BenchResult.class),
+          isMatrix ? BenchResult.JSON.readValue(json, MatrixResult.class) : null);
     } finally {
       Files.deleteIfExists(file);
     }

@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks.report;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -28,10 +29,7 @@ final class TimeLine {
     int step = rows.size() / most + 1;
     List<double[]> points = new ArrayList<>();
     for (int i = 0; i < rows.size(); i += step) {
-      double value = 0;
-      for (int j = i; j < Math.min(rows.size(), i + step); j++) {
-        value = Math.max(value, greatest[j]);
-      }
+      double value = Arrays.stream(greatest, i, Math.min(rows.size(), i + step)).max().orElse(0);
       if (value > 0) {
         points.add(new double[] {rows.get(i)[SECONDS], value});
       }

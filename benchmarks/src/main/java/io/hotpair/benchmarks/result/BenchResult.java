@@ -28,13 +28,14 @@ public record BenchResult(
     List<RunResult> runs,
     List<Spread> spreads,
     List<Ratio> ratios) {
-  private static final ObjectMapper MAPPER =
+  /** Reads and writes all result files. It ignores keys that this build does not know. */
+  public static final ObjectMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /** Reads a file that was created by {@link #write}. */
   public static BenchResult read(Path file) {
     try {
-      return MAPPER.readValue(file.toFile(), BenchResult.class);
+      return JSON.readValue(file.toFile(), BenchResult.class);
     } catch (IOException e) {
       throw new CommandException(
           file + " is not a result file of 'hotpair bench': " + e.getMessage(), e);
@@ -45,7 +46,7 @@ public record BenchResult(
   public void write(Path file) {
     try {
       Files.writeString(
-          file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+          file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     } catch (IOException e) {
       throw new CommandException("cannot write " + file + ": " + e.getMessage(), e);
     }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
@@ -123,12 +124,10 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
       SnapshotRequest request = SnapshotRequest.of(store);
       request.make();
       step("snapshot", pair.node(primary), request::isDone);
-      request
-          .failure()
-          .ifPresent(
-              why -> {
-                throw new CommandException("The snapshot failed: " + why);
-              });
+      Optional<String> failure = request.failure();
+      if (failure.isPresent()) {
+        throw new CommandException("The snapshot failed: " + failure.get());
+      }
       figures.put(
           "snapshot file MiB", (double) (store.list().get(0).path().toFile().length() >> 20));
     }

@@ -1,6 +1,8 @@
 package io.hotpair.benchmarks.system;
 
-import java.util.StringJoiner;
+import static java.util.stream.Collectors.joining;
+
+import java.util.stream.IntStream;
 
 /** The endpoints of an Aeron Cluster's nodes, derived from a base port. */
 record AeronClusterPorts(int base) {
@@ -27,27 +29,19 @@ record AeronClusterPorts(int base) {
 
   /** Returns the value for {@code ConsensusModule.Context.clusterMembers}. */
   String members() {
-    StringJoiner all = new StringJoiner("|");
-    for (int id = 0; id < RaftProcesses.NODES; id++) {
-      all.add(
-          new StringJoiner(",")
-              .add(Integer.toString(id))
-              .add(endpoint(id, INGRESS))
-              .add(endpoint(id, CONSENSUS))
-              .add(endpoint(id, LOG))
-              .add(endpoint(id, CATCH_UP))
-              .add(endpoint(id, ARCHIVE))
-              .toString());
-    }
-    return all.toString();
+    return IntStream.range(0, RaftProcesses.NODES).mapToObj(this::member).collect(joining("|"));
+  }
+
+  private String member(int nodeId) {
+    return IntStream.of(INGRESS, CONSENSUS, LOG, CATCH_UP, ARCHIVE)
+        .mapToObj(offset -> endpoint(nodeId, offset))
+        .collect(joining(",", nodeId + ",", ""));
   }
 
   /** Returns the value for {@code AeronCluster.Context.ingressEndpoints}. */
   String ingress() {
-    StringJoiner all = new StringJoiner(",");
-    for (int id = 0; id < RaftProcesses.NODES; id++) {
-      all.add(id + "=" + endpoint(id, INGRESS));
-    }
-    return all.toString();
+    return IntStream.range(0, RaftProcesses.NODES)
+        .mapToObj(id -> id + "=" + endpoint(id, INGRESS))
+        .collect(joining(","));
   }
 }

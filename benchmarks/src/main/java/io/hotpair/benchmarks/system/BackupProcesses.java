@@ -17,12 +17,10 @@ public final class BackupProcesses extends HotpairProcesses {
   private static final List<String> TOOL_HEAP = List.of("-Xms16m", "-Xmx256m");
 
   private final Path directory;
-  private final Site site;
   private final List<ChildProcess> tools = new ArrayList<>();
 
   BackupProcesses(Scratch scratch, Site site, long heapMib) {
     super(scratch, site, (name, isFirst) -> command(site, name, isFirst, heapMib));
-    this.site = site;
     directory = scratch.directory();
   }
 
@@ -86,7 +84,7 @@ public final class BackupProcesses extends HotpairProcesses {
         new ArrayList<>(
             List.of(
                 "backup",
-                "--config=" + configOf(nodeId),
+                "--config=" + site.configOf(Site.nameOf(nodeId)),
                 "--to=" + backupDirectory(),
                 "--end-with-stdin"));
     arguments.addAll(List.of(options));
@@ -99,13 +97,9 @@ public final class BackupProcesses extends HotpairProcesses {
         List.of(),
         List.of(
             "restore",
-            "--config=" + configOf(0),
+            "--config=" + site.configOf(Site.nameOf(0)),
             "--from=" + backupDirectory(),
             "--node=0=" + restoredDirectory()));
-  }
-
-  private Path configOf(int nodeId) {
-    return site.directory().resolve(Site.nameOf(nodeId) + ".properties");
   }
 
   private ChildProcess startTool(List<String> prefix, List<String> arguments) {

@@ -30,11 +30,8 @@ public enum CorePlacement {
     if (allowed.isEmpty()) {
       return PinnedAgent.ANY_CORE; // The operating system does not report the affinity.
     }
-    int core = allowed.nextSetBit(0);
-    for (int i = 0; i < Math.floorMod(nodeId, allowed.cardinality()); i++) {
-      core = allowed.nextSetBit(core + 1);
-    }
-    return core;
+    int[] cores = allowed.stream().toArray();
+    return cores[Math.floorMod(nodeId, cores.length)];
   }
 
   @Override

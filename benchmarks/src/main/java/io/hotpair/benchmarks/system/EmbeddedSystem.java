@@ -60,7 +60,7 @@ record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSyste
     void startAll() {
       fleet.start(Site.WATCHDOG);
       start(OTHER_ID);
-      Settings own = settings(OWN_ID);
+      Settings own = site.settingsOf(Site.nameOf(OWN_ID));
       ServiceKind service = ServiceKind.of(own);
       replica =
           Replica.launch(

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 class HotpairProcesses extends RunningSystem {
   private static final int MOVE_TIMEOUT_S = 10;
 
-  private final Site site;
+  final Site site;
   private final PairObserver observer;
   private final Map<Integer, Long> restartedNs = new HashMap<>();
 
@@ -47,11 +47,6 @@ class HotpairProcesses extends RunningSystem {
     restartedNs.put(nodeId, System.nanoTime());
     observer.onGone(nodeId, restartedNs.get(nodeId));
     super.start(nodeId);
-  }
-
-  /** Returns a node's settings. */
-  Settings settings(int nodeId) {
-    return Settings.load(site.directory().resolve(Site.nameOf(nodeId) + ".properties"));
   }
 
   @Override

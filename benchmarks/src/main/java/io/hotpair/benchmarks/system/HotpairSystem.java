@@ -70,11 +70,10 @@ public record HotpairSystem(
    * of this process acts as the switch. This allows partitions, but makes each hop slower.
    */
   public HotpairSystem inLab() {
-    NetworkLab.whyUnavailable()
-        .ifPresent(
-            why -> {
-              throw new CommandException("network faults need network namespaces, which " + why);
-            });
+    Optional<String> why = NetworkLab.whyUnavailable();
+    if (why.isPresent()) {
+      throw new CommandException("network faults need network namespaces, which " + why.get());
+    }
     return new HotpairSystem(name, pair, nodeClass, cores, true);
   }
 

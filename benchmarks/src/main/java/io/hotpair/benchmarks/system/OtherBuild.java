@@ -67,7 +67,7 @@ public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchS
         new ArrayList<>(
             List.of(
                 "env",
-                "JAVA_HOME=" + System.getProperty("java.home"),
+                "JAVA_HOME=" + JavaCommand.JAVA_HOME,
                 HotpairSystem.warmUpVariable(),
                 launcher.toString()));
     command.addAll(own.subList(own.indexOf(JavaCommand.MAIN_CLASS) + 1, own.size()));

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.JvmOptions;
-import java.nio.file.Path;
+import io.hotpair.engine.lab.harness.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ final class PeerJava {
 
   static List<String> command(Class<?> mainClass, Object... arguments) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaCommand.JAVA_HOME.resolve("bin/java").toString());
     command.addAll(JvmOptions.list());
     command.addAll(OPTIONS);
     if (HugePages.isHeap()) {

@@ -73,13 +73,8 @@ public record StageRig(LoadOptions options, long rate) implements Rig {
     }
     Map<String, Double> figures = new LinkedHashMap<>(stages.micros());
     figures.put("operations stamped", (double) stages.count());
-    return new RunResult(
-        traced.name(),
-        String.format(Locale.ROOT, "stages at %,d/s", rate),
-        run,
-        figures,
-        List.of(),
-        List.of());
+    String label = String.format(Locale.ROOT, "stages at %,d/s", rate);
+    return new RunResult(traced.name(), label, run, figures, List.of(), List.of());
   }
 
   private static Stamps stamps(Scratch scratch, int nodeId) throws IOException {

@@ -264,17 +264,14 @@ public final class DeterminismCheck {
   }
 
   private List<String> command(Variation variation, Path trace) {
-    boolean isShared = variation == Variation.FIRST || variation.begin() == Trial.Begin.SNAPSHOT;
+    boolean isShared =
+        variation.equals(Variation.FIRST) || variation.begin() == Trial.Begin.SNAPSHOT;
     Path snapshot = isShared ? directory.resolve("snapshot") : directory.resolve("unused");
     List<String> jvmOptions = new ArrayList<>(Variation.FIRST.jvmOptions());
     jvmOptions.addAll(CollectionOrder.JVM_OPTIONS);
     jvmOptions.addAll(variation.jvmOptions());
-    Path javaHome =
-        variation.javaHome() == null
-            ? Path.of(System.getProperty("java.home"))
-            : variation.javaHome();
     return JavaCommand.of(
-        javaHome,
+        variation.javaHome(),
         jvmOptions,
         "trial",
         "--service=" + service.name(),

@@ -1,12 +1,14 @@
 package io.hotpair.engine.lab.check;
 
+import io.hotpair.engine.lab.harness.JavaCommand;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /** Finds an installed JDK whose feature release differs from that of the running JDK. */
 final class OtherJava {
@@ -19,21 +21,14 @@ final class OtherJava {
    * only the parent directory of the running JDK.
    */
   static Optional<Path> find() {
-    Path own = Path.of(System.getProperty("java.home"));
-    Path newest = null;
-    int release = 0;
-    try (DirectoryStream<Path> homes = Files.newDirectoryStream(own.toRealPath().getParent())) {
-      for (Path home : homes) {
-        int found = releaseOf(home);
-        if (found >= OLDEST && found != Runtime.version().feature() && found > release) {
-          newest = home;
-          release = found;
-        }
-      }
+    try (Stream<Path> homes = Files.list(JavaCommand.JAVA_HOME.toRealPath().getParent())) {
+      return homes
+          .filter(home -> releaseOf(home) >= OLDEST)
+          .filter(home -> releaseOf(home) != Runtime.version().feature())
+          .max(Comparator.comparingInt(OtherJava::releaseOf));
     } catch (IOException e) {
       return Optional.empty(); // Treat an unreadable directory as empty.
     }
-    return Optional.ofNullable(newest);
   }
 
   /**

@@ -6,12 +6,12 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Writes the frames of a snapshot to a file, and computes their fingerprint.
@@ -43,12 +43,9 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
   }
 
   byte[] fingerprint() {
-    byte[] bytes = new byte[counts.length * Long.BYTES];
-    UnsafeBuffer into = new UnsafeBuffer(bytes);
-    for (int i = 0; i < counts.length; i++) {
-      into.putLong(i * Long.BYTES, counts[i]);
-    }
-    return bytes;
+    ByteBuffer bytes = ByteBuffer.allocate(counts.length * Long.BYTES);
+    bytes.asLongBuffer().put(counts);
+    return bytes.array();
   }
 
   @Override

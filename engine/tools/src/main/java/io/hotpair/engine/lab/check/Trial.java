@@ -15,8 +15,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Runs a service over a file of operations in the current process. Records the result of each call,
  * and takes a snapshot halfway through and at the end.
+ *
+ * @param operations a file of length-prefixed operations
+ * @param count the number of operations to apply
+ * @param offset the offset of each operation in its buffer. If the offset is not 0, the surrounding
+ *     bytes are nonzero.
+ * @param snapshot the snapshot file that the run writes or starts from
  */
-public final class Trial {
+public record Trial(ServiceKind kind, Path operations, long count, int offset, Path snapshot) {
   /** The starting point of a run. */
   public enum Begin {
     /** The run starts with the first operation. */
@@ -28,30 +34,6 @@ public final class Trial {
     SECOND_INSTANCE,
     /** The run starts from the snapshot that another run wrote. */
     SNAPSHOT
-  }
-
-  private final ServiceKind kind;
-  private final Path operations;
-  private final long count;
-  private final int offset;
-  private final Path snapshot;
-  private ServiceRun run;
-
-  /**
-   * Prepares a run.
-   *
-   * @param operations a file of length-prefixed operations
-   * @param count the number of operations to apply
-   * @param offset the offset of each operation in its buffer. If the offset is not 0, the
-   *     surrounding bytes are nonzero.
-   * @param snapshot the snapshot file that the run writes or starts from
-   */
-  public Trial(ServiceKind kind, Path operations, long count, int offset, Path snapshot) {
-    this.kind = kind;
-    this.operations = operations;
-    this.count = count;
-    this.offset = offset;
-    this.snapshot = snapshot;
   }
 
   /**
@@ -74,6 +56,7 @@ public final class Trial {
         source.next(buffer, offset);
       }
       steps.call(TrialTrace.BEGINNING, () -> start(steps, number));
+      ServiceRun run = steps.run();
       if (begin == Begin.SNAPSHOT) {
         steps.snapshot(TrialTrace.HALF_WAY);
       } else {
@@ -84,7 +67,7 @@ public final class Trial {
         run.apply(buffer, offset, source.next(buffer, offset));
         if (next == half) {
           steps.snapshot(TrialTrace.HALF_WAY);
-          writeSnapshot();
+          writeSnapshot(run);
         }
       }
       run.end();
@@ -95,19 +78,19 @@ public final class Trial {
   }
 
   private void start(TrialTrace steps, long applied) {
-    run = steps.start(kind);
+    steps.start(kind);
     if (applied > 0) {
-      readSnapshot();
+      readSnapshot(steps.run());
     }
   }
 
-  private void writeSnapshot() throws IOException {
+  private void writeSnapshot(ServiceRun run) throws IOException {
     try (StateFrames frames = new StateFrames(snapshot)) {
       run.writeSnapshot(frames);
     }
   }
 
-  private void readSnapshot() {
+  private void readSnapshot(ServiceRun run) {
     try (DataInputStream in = StateFrames.open(snapshot)) {
       run.readSnapshot(
           handler -> {

@@ -25,6 +25,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private final DataOutputStream out;
   private final Effects effects = new Effects();
   private ReplicatedService service;
+  private ServiceRun run;
   private byte[] fingerprint;
   private long number;
 
@@ -52,10 +53,14 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     return directory.resolve(moment);
   }
 
-  /** Creates a service instance, and returns a run whose calls are recorded in this trace. */
-  ServiceRun start(ServiceKind kind) {
+  /** Creates a service instance, and a {@link #run} whose calls are recorded in this trace. */
+  void start(ServiceKind kind) {
     service = kind.newService();
-    return new ServiceRun(service, kind.link(), effects, this);
+    run = new ServiceRun(service, kind.link(), effects, this);
+  }
+
+  ServiceRun run() {
+    return run;
   }
 
   @Override

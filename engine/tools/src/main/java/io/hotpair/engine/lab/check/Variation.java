@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.check;
 
+import io.hotpair.engine.lab.harness.JavaCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Optional;
  *
  * @param advice the likely cause if this variation changes the results
  * @param jvmOptions JVM options that override those of the first run
- * @param javaHome the JDK to use, or null for the running JDK
+ * @param javaHome the JDK to use
  * @param offset the offset of each operation in its buffer
  */
 record Variation(
@@ -113,10 +114,11 @@ record Variation(
   }
 
   private static Variation of(String name, String advice, Trial.Begin begin, int offset) {
-    return new Variation(name, advice, List.of(), null, begin, offset);
+    return new Variation(name, advice, List.of(), JavaCommand.JAVA_HOME, begin, offset);
   }
 
   private static Variation of(String name, String advice, String... jvmOptions) {
-    return new Variation(name, advice, List.of(jvmOptions), null, Trial.Begin.FIRST, 0);
+    return new Variation(
+        name, advice, List.of(jvmOptions), JavaCommand.JAVA_HOME, Trial.Begin.FIRST, 0);
   }
 }

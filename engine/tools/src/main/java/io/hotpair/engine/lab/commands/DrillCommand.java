@@ -313,11 +313,10 @@ public final class DrillCommand extends Subcommand {
     Optional<Fault> done = Optional.ofNullable(fault).map(Fault::parse);
     KillTarget killed = done.isPresent() ? KillTarget.NONE : target == null ? usual : target;
     if (done.filter(Fault::isOfLinks).isPresent()) {
-      NetworkLab.whyUnavailable()
-          .ifPresent(
-              why -> {
-                throw new CommandException("network namespaces are not available: " + why);
-              });
+      Optional<String> why = NetworkLab.whyUnavailable();
+      if (why.isPresent()) {
+        throw new CommandException("network namespaces are not available: " + why.get());
+      }
     }
     long operations = count == null ? defaultCount(rate, killed) : count;
     OptionChecks.requireIn(spec, "--count", operations, 1, MAX_COUNT);

@@ -4,6 +4,8 @@ import io.hotpair.engine.lab.drill.proof.AnswerLog;
 import io.hotpair.engine.report.Plot;
 import io.hotpair.engine.report.ReportPage;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -98,10 +100,8 @@ record DrillPicture(DrillClient client) {
     int each = 1 + points.size() / 4_000;
     List<double[]> few = new ArrayList<>();
     for (int i = 0; i < points.size(); i += each) {
-      few.add(
-          points.subList(i, Math.min(points.size(), i + each)).stream()
-              .max((one, other) -> Double.compare(one[1], other[1]))
-              .orElseThrow());
+      List<double[]> group = points.subList(i, Math.min(points.size(), i + each));
+      few.add(Collections.max(group, Comparator.comparingDouble(point -> point[1])));
     }
     return few;
   }

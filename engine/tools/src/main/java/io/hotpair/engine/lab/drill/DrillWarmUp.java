@@ -11,25 +11,13 @@ import org.agrona.concurrent.NanoClock;
  * Warms up the cluster and the client, and chooses the drill's rate. The warm-up sends the first
  * operations of the drill's own flow in the first client's session. The drill therefore verifies
  * them like all other operations, and the sequence of operations does not depend on timing.
+ *
+ * @param rate the drill's planned rate
+ * @param count the drill's planned number of operations
  */
-final class DrillWarmUp {
+record DrillWarmUp(WarmUpPlan plan, long rate, long count, Screen screen, NanoClock clock) {
   /** The warm-up uses at most one in this many of the planned operations. */
   private static final int SHARE = 4;
-
-  private final WarmUpPlan plan;
-  private final long rate;
-  private final long count;
-  private final Screen screen;
-  private final NanoClock clock;
-
-  /** Creates the warm-up for a drill with the given planned rate and number of operations. */
-  DrillWarmUp(WarmUpPlan plan, long rate, long count, Screen screen, NanoClock clock) {
-    this.plan = plan;
-    this.rate = rate;
-    this.count = count;
-    this.screen = screen;
-    this.clock = clock;
-  }
 
   /** Returns the most operations that the warm-up sends. */
   long mostCount() {

@@ -55,6 +55,7 @@ public final class RestoreDrill {
   private final DrillPlan plan;
   private final Screen screen;
   private final DrilledSystem system;
+  private final Site site;
   private final PairSite pair;
   private final Path backup;
   private final List<String> problems = new ArrayList<>();
@@ -64,8 +65,9 @@ public final class RestoreDrill {
     this.plan = plan;
     this.screen = screen;
     this.system = system;
-    pair = system.site().pair();
-    backup = system.site().directory().resolve("backup");
+    site = system.site();
+    pair = site.pair();
+    backup = site.directory().resolve("backup");
     observer = new PairObserver(pair);
   }
 
@@ -130,8 +132,8 @@ public final class RestoreDrill {
    * failover.
    */
   private void stop() throws InterruptedException {
-    system.fleet().end(system.site().watchdogs().toArray(String[]::new));
-    system.fleet().end(system.site().processes().toArray(String[]::new));
+    system.fleet().end(site.watchdogs().toArray(String[]::new));
+    system.fleet().end(site.processes().toArray(String[]::new));
   }
 
   /**
@@ -140,7 +142,7 @@ public final class RestoreDrill {
    * backup.
    */
   private long backUpUnderLoad() throws InterruptedException {
-    DrillClient client = new DrillClient(plan, 0, system.site());
+    DrillClient client = new DrillClient(plan, 0, site);
     client.load().setExtended(true);
     client.start();
     try {
@@ -173,7 +175,7 @@ public final class RestoreDrill {
   }
 
   private long backUp(int nodeId) {
-    BackupContext context = new BackupContext().settings(settingsOf(Site.nameOf(nodeId)));
+    BackupContext context = new BackupContext().settings(site.settingsOf(Site.nameOf(nodeId)));
     try (Backup run = Backup.open(context.to(backup))) {
       BackupResult result = run.run().get(0);
       screen.note(
@@ -207,17 +209,17 @@ public final class RestoreDrill {
    * an operator would on separate hosts.
    */
   private void deleteAndRestore(long sequence) throws IOException {
-    for (String name : system.site().processes()) {
+    for (String name : site.processes()) {
       DurableFiles.deleteTree(pair.directoryOf(name));
     }
     screen.note("deleted", "the directories of all nodes and watchdogs");
     String id = RestoreContext.NEW_ID;
     for (int nodeId : pair.nodeIds()) {
       RestoreContext context = new RestoreContext().from(backup).toSequence(sequence).restoreId(id);
-      id = Restore.run(context.node(settingsOf(Site.nameOf(nodeId)))).restoreId();
+      id = Restore.run(context.node(site.settingsOf(Site.nameOf(nodeId)))).restoreId();
     }
-    for (String name : system.site().watchdogs()) {
-      Restore.run(new RestoreContext().restoreId(id).watchdog(settingsOf(name)));
+    for (String name : site.watchdogs()) {
+      Restore.run(new RestoreContext().restoreId(id).watchdog(site.settingsOf(name)));
     }
     screen.note("restored", "to sequence " + sequence);
     observer = new PairObserver(pair);
@@ -242,7 +244,7 @@ public final class RestoreDrill {
    * had.
    */
   private void serveUntilPast(Position beyond) throws InterruptedException {
-    DrillClient client = new DrillClient(plan, 0, system.site());
+    DrillClient client = new DrillClient(plan, 0, site);
     LoadRunner load = client.load();
     load.setExtended(true);
     client.start();
@@ -282,7 +284,7 @@ public final class RestoreDrill {
         stream,
         position.number(),
         position.epoch() == 0 ? "" : " of epoch " + position.epoch(),
-        ResumingSubscriber.outcome(system.site().clientSettings(), stream, position));
+        ResumingSubscriber.outcome(site.clientSettings(), stream, position));
   }
 
   /**
@@ -311,10 +313,6 @@ public final class RestoreDrill {
               end.text("digest"),
               reference.digest()));
     }
-  }
-
-  private Settings settingsOf(String process) {
-    return Settings.load(system.site().directory().resolve(process + ".properties"));
   }
 
   private void check(boolean isRight, String finding) {

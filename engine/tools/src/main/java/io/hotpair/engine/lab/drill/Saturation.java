@@ -1,7 +1,6 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.lab.harness.load.LoadResult;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -83,23 +82,20 @@ public record Saturation(long judged, long late) {
           "no latency is shown, because it would measure the queue: stop other work, or lower"
               + " --rate");
     }
-    List<String> lines = new ArrayList<>();
     String median =
         format(
             "latency at %,.0f/s, from the intended send time: p50 %,.0f µs",
             load.measuredRate(), load.latencyMicros(50));
     if (isTailSaturated()) {
-      lines.add(median);
-      lines.add(
+      return List.of(
+          median,
           "no tail latency is shown, because the machine was saturated at times: " + lateness);
-    } else {
-      lines.add(
-          median
-              + format(
-                  "  p99 %,.0f µs  p99.9 %,.0f µs  max %,.0f µs",
-                  load.latencyMicros(99), load.latencyMicros(99.9), load.latencyMicros(100)));
     }
-    return lines;
+    String tail =
+        format(
+            "  p99 %,.0f µs  p99.9 %,.0f µs  max %,.0f µs",
+            load.latencyMicros(99), load.latencyMicros(99.9), load.latencyMicros(100));
+    return List.of(median + tail);
   }
 
   private static String format(String format, Object... arguments) {

@@ -95,7 +95,7 @@ public final class ClassArchive {
   private static void run(String step, Path scratch, String... arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaCommand.JAVA_HOME.resolve("bin/java").toString());
     command.addAll(JvmOptions.list());
     command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.add("-XX:ErrorFile=" + scratch.resolve("crash"));

@@ -17,6 +17,9 @@ public final class JavaCommand {
   /** The main class of the {@code hotpair} command. */
   public static final String MAIN_CLASS = "io.hotpair.engine.cli.Hotpair";
 
+  /** The directory of the running JDK. */
+  public static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
+
   private static final List<String> NOT_INHERITED =
       List.of(
           "-Xm", "-XX:+Use", "-XX:MaxDirectMemorySize", "-Dhotpair.", "-javaagent", "-agentlib");
@@ -68,7 +71,7 @@ public final class JavaCommand {
 
   /** Returns a command line that runs the given main class on the current JDK. */
   public static List<String> of(List<String> jvmOptions, String mainClass, List<String> arguments) {
-    return of(Path.of(System.getProperty("java.home")), jvmOptions, mainClass, arguments);
+    return of(JAVA_HOME, jvmOptions, mainClass, arguments);
   }
 
   private static List<String> of(
@@ -80,7 +83,7 @@ public final class JavaCommand {
         command.add(option);
       }
     }
-    if (javaHome.equals(Path.of(System.getProperty("java.home")))) {
+    if (javaHome.equals(JAVA_HOME)) {
       ClassArchive.ofEnvironment()
           .filter(Files::exists)
           .ifPresent(

@@ -126,8 +126,18 @@ public final class Site {
     return this;
   }
 
+  /** Returns the settings file of the client, or of a process of a standalone cluster. */
+  public Path configOf(String name) {
+    return directory.resolve(name + ".properties");
+  }
+
+  /** Reads the settings in {@link #configOf}. */
+  public Settings settingsOf(String name) {
+    return Settings.load(configOf(name));
+  }
+
   private String store(String name, Settings settings) throws IOException {
-    Path file = directory.resolve(name + ".properties");
+    Path file = configOf(name);
     settings.store(file);
     return file.toString();
   }
@@ -218,7 +228,7 @@ public final class Site {
 
   /** Returns the command line for a client process. */
   public List<String> clientCommand(String subcommand, String... options) {
-    String file = directory.resolve(Testbed.CLIENT + ".properties").toString();
+    String file = configOf(Testbed.CLIENT).toString();
     List<String> all = new ArrayList<>(List.of(subcommand, "--config", file));
     all.addAll(List.of(options));
     return testbed.command(Testbed.CLIENT, all);

@@ -5,6 +5,7 @@ import io.hotpair.engine.operator.inspect.Records;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.directory.JournalReader;
 import java.nio.file.Path;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -69,8 +70,6 @@ public final class OutputLogCheck implements AutoCloseable {
 
   @Override
   public void close() {
-    if (cursor != null) {
-      cursor.close();
-    }
+    CloseHelper.close(cursor);
   }
 }

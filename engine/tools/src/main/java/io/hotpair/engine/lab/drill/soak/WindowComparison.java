@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.drill.soak;
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -20,13 +21,12 @@ record WindowComparison(List<SnapshotWindow> windows) {
 
   /**
    * Returns the latency at the given percentile for each time window with snapshots, or for each
-   * window without. The values are in ascending order.
+   * window without.
    */
   private List<Double> values(boolean isWithSnapshots, double percentile) {
     return windows.stream()
         .filter(window -> window.isWithSnapshots() == isWithSnapshots)
         .map(window -> Latencies.micros(window.latencies(), percentile))
-        .sorted()
         .toList();
   }
 
@@ -44,11 +44,11 @@ record WindowComparison(List<SnapshotWindow> windows) {
                   ? Long.toString((long) percentile)
                   : Double.toString(percentile),
               Latencies.median(without),
-              without.get(0),
-              without.get(without.size() - 1),
+              Collections.min(without),
+              Collections.max(without),
               Latencies.median(with),
-              with.get(0),
-              with.get(with.size() - 1),
+              Collections.min(with),
+              Collections.max(with),
               Latencies.median(with) / Latencies.median(without)));
     }
     return lines;
@@ -56,9 +56,8 @@ record WindowComparison(List<SnapshotWindow> windows) {
 
   List<String> problems() {
     List<String> problems = new ArrayList<>();
-    List<Double> without = values(false, 99);
     double with = Latencies.median(values(true, 99));
-    double worst = without.get(without.size() - 1);
+    double worst = Collections.max(values(false, 99));
     if (with > worst) {
       problems.add(
           String.format(
