@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.state.SnapshotRules;
+import io.hotpair.engine.kernel.state.SnapshotVersions;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
@@ -80,7 +80,7 @@ public final class SnapshotPositions {
     } else if (header.templateId() == StateEndDecoder.TEMPLATE_ID) {
       StateEndDecoder end = new StateEndDecoder();
       end.wrap(reader.buffer(), body, header.blockLength(), header.version());
-      rules = SnapshotRules.of(end);
+      rules = SnapshotVersions.of(end);
       isComplete = true;
     }
   }

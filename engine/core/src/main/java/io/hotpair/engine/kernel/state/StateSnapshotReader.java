@@ -233,6 +233,6 @@ final class StateSnapshotReader {
               + " were read");
     }
     outputs.restore(stateEnd.outputDigest());
-    rules = SnapshotRules.of(stateEnd);
+    rules = SnapshotVersions.of(stateEnd);
   }
 }

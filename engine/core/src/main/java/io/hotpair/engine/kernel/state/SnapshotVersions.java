@@ -4,8 +4,8 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.sbe.StateEndDecoder;
 
 /** Reads the rules version that was in effect when a snapshot was taken. */
-public final class SnapshotRules {
-  private SnapshotRules() {}
+public final class SnapshotVersions {
+  private SnapshotVersions() {}
 
   /**
    * Returns the rules version in a snapshot's StateEnd frame. Returns the first rules version for
