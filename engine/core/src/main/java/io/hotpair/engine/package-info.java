@@ -3,7 +3,7 @@
  *
  * <p>Start with the {@code service} package, which defines the interface that your service
  * implements. The {@code replica}, {@code watchdog} and {@code client} packages run the three kinds
- * of process. Packages under {@code internal} may change at any time.
+ * of process. Packages under {@code kernel} and {@code internal} may change at any time.
  *
  * <p>Hotpair needs some JVM options. This command writes them to a file:
  *

@@ -55,7 +55,6 @@ class UpgradeIT {
               "hotpair.watchdog.id = " + (name.equals(STANDBY) ? 1 : 0),
               "hotpair.patience.floor.us = " + TestTimeouts.FAILURE_DETECTION_US,
               "hotpair.idle = wait",
-              "hotpair.warm.up = off",
               String.join("\n", more));
       Files.write(settings(name), lines);
     }
@@ -123,7 +122,7 @@ class UpgradeIT {
     start(PRESENT, "node-1", "node");
     awaitFullyRedundant(WATCHDOG);
     // The clients run until the test stops them, however slow the machine is.
-    String[] load = {"--rate", "100", "--seconds", "3600", "--json"};
+    String[] load = {"--rate", "500", "--seconds", "3600", "--json"};
     start(PRESENT, "client", "load", load);
     start(next, "client of the next build", "load", load);
 

@@ -3,10 +3,10 @@
  * process has exited.
  *
  * <p>A killed process and a descheduled process are equally silent. A TCP connection distinguishes
- * them, because the kernel closes the connections of a dead process. An ordinary connection closes
- * 7 to 400 ms late, because the kernel frees a process's memory before it closes its files. The
- * liveness connection therefore belongs to a thread with a private file descriptor table. That
- * thread is among the first to end, and the kernel closes its table immediately:
+ * them, because Linux closes the connections of a dead process. An ordinary connection closes 7 to
+ * 400 ms late, because Linux frees a process's memory before it closes its files. The liveness
+ * connection therefore belongs to a thread with a private file descriptor table. That thread is
+ * among the first to end, and Linux closes its table immediately:
  *
  * <pre>
  *  node: LivenessClient ─starts▶ LivenessConnection (private fd table) ═TCP═▶ LivenessServer

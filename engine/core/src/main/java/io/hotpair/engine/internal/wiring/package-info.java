@@ -9,7 +9,6 @@
  *   ApplyAgent applies ─────────────────┘
  * </pre>
  *
- * <p>This package only passes messages and runs duty cycles. It must never make the protocol's
- * decisions.
+ * <p>This package only connects the parts. It must never make the protocol's decisions.
  */
 package io.hotpair.engine.internal.wiring;

@@ -111,6 +111,7 @@ public final class RelayInbox {
     sequences = ring.clientSequences();
     output = ports.network();
     events = ports.events();
+    // Leaves time for a relayed keep-alive before the session expires.
     silenceNs = Math.min(MAX_SILENCE_NS, sessionTimeoutNs / 3);
   }
 

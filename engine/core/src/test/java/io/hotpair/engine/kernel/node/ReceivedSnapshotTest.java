@@ -23,7 +23,7 @@ class ReceivedSnapshotTest {
   private static final long LAST = 1000;
 
   @TempDir private Path directory;
-  private StateSnapshot received = new ReceivedSnapshot();
+  private StateSnapshot received = new ReceivedSnapshot(LAST);
   private int restored;
   private boolean isRestoringLater;
   private Runnable later;
@@ -93,13 +93,37 @@ class ReceivedSnapshotTest {
     }
   }
 
+  @Test
+  void shouldRestoreEachSnapshotInItsOwnTurn() {
+    received = null;
+    isRestoringLater = true;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      for (int i = 1; i <= 3; i++) {
+        received = new ReceivedSnapshot(i * LAST);
+        node.pass(4 * LonePrimary.TURN_NS);
+      }
+      for (int i = 1; i <= 3; i++) {
+        later.run();
+        node.pass(4 * LonePrimary.TURN_NS);
+        assertEquals(i * LAST, node.node.applied());
+      }
+    }
+  }
+
   private final class ReceivedSnapshot implements StateSnapshot {
+    private final long last;
+
+    ReceivedSnapshot(long last) {
+      this.last = last;
+    }
+
     @Override
     public SnapshotHeader header() {
       EpochTable epochs = new EpochTable();
       epochs.restore(1, 1);
-      epochs.restoreEnd(LAST);
-      return new SnapshotHeader("test", "scripted", LAST, 1, 1, 0, epochs);
+      epochs.restoreEnd(last);
+      return new SnapshotHeader("test", "scripted", last, 1, 1, 0, epochs);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.membership;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
@@ -101,7 +102,9 @@ public final class ReplicaProtocol implements AdoptedView {
     if (next.version() <= view.version()) {
       throw new IllegalArgumentException("view " + next + " is not above " + view);
     }
-    assert next.epoch() >= view.epoch() : "epochs only rise";
+    // A takeover can discard an epoch that only nodes outside the view have received.
+    assert next.epoch() >= view.epoch() || Ballot.baseOf(next.version()) > view.version()
+        : "epochs only rise under one ballot";
 
     boolean needsAlignment = next.epoch() != view.epoch() || role == NodeRole.RECOVERING;
     boolean wasMember = isMember();

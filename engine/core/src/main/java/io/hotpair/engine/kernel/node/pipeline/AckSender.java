@@ -61,7 +61,7 @@ final class AckSender {
       waitingSinceNs = nowNs;
     }
     assert journal.epochs().lastEpoch() == epoch : "only an aligned journal is acknowledged";
-    assert epoch > ackedEpoch || held > ackedSequence : "acks only rise";
+    assert epoch != ackedEpoch || held > ackedSequence : "acks only rise within an epoch";
     boolean isDelayed = mayDelay(epoch) && nowNs - waitingSinceNs < holdNs;
     if (!isDelayed && output.ack(epoch, held, protocol.committed())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);

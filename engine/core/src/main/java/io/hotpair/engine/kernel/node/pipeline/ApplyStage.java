@@ -104,6 +104,7 @@ public final class ApplyStage {
       case SNAPSHOT -> {
         logOutputs();
         StateSnapshot next = installing;
+        installing = null;
         restoring = next;
         isRestored = false;
         transfers.restore(
@@ -261,5 +262,10 @@ public final class ApplyStage {
 
   public DigestLog digests() {
     return digests;
+  }
+
+  /** Returns whether a snapshot still waits for this stage to reach its slot. Thread-safe. */
+  boolean hasPendingSnapshot() {
+    return installing != null;
   }
 }

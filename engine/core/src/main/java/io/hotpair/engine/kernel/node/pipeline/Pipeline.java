@@ -74,6 +74,7 @@ public final class Pipeline {
             records::inProcessSequence,
             waits.ackHoldNs());
     commitStage = new CommitStage(ring, protocol, sequenced, budget, ports);
+    // Two requests can be in flight, and live records need room in the ring, too.
     maxCatchUpRecords = settings.ringSize() / 4;
   }
 
@@ -162,12 +163,15 @@ public final class Pipeline {
   }
 
   /**
-   * Replaces the state and the journal with a snapshot from the primary. Returns false if the ring
-   * has no room yet.
+   * Replaces the state and the journal with a snapshot from the primary. Returns false if that must
+   * wait.
    *
    * @param prepare runs when the replacement is certain, before anything is discarded.
    */
   public boolean replaceWith(StateSnapshot snapshot, Runnable prepare) {
+    if (applyStage.hasPendingSnapshot()) {
+      return false; // its slot would restore this snapshot instead
+    }
     journalAll();
     long position = publisher.claimAfterJournaled();
     if (position == OperationRing.FULL) {

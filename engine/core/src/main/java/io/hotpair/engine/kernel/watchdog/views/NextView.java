@@ -51,7 +51,7 @@ public final class NextView {
   }
 
   static Verdict.Grant replaced(View view, List<Member> kept, int successorId) {
-    Invariants.check(view.members().containsAll(kept), "only a member is promoted");
+    Invariants.check(view.members().containsAll(kept), "a failover adds no member");
     assert successorId != view.primaryId() : "the failed primary is not its own successor";
     View next = withNextEpoch(view, successorId, kept);
     return new Verdict.Grant(next, GrantReason.PRIMARY_REPLACED, view.primaryId());

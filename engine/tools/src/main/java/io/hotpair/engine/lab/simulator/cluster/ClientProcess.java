@@ -137,7 +137,7 @@ public final class ClientProcess implements SimClientStreams.Network {
         receiver,
         (handler, cluster) -> {
           AnswerAdapter adapter =
-              new AnswerAdapter(consumer.tap(handler), sim.rejections(), cluster);
+              new AnswerAdapter(consumer.tap(workload.tap(handler)), sim.rejections(), cluster);
           return new SimClientStreams(this, channel + purpose, cluster, adapter);
         });
   }

@@ -8,6 +8,7 @@ import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
+import io.hotpair.transport.message.AnswerHandler;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,10 @@ final class Workload implements SessionListener {
   private int offered;
   private long answered;
   private long created;
+
+  /** The highest client sequence whose answer has arrived, even out of order. */
+  private long arrived;
+
   private long nextOfferNs;
   private long lastAnsweredOfferNs = -1;
   private Query query;
@@ -124,6 +129,18 @@ final class Workload implements SessionListener {
     return buffer;
   }
 
+  /** Returns a handler that inspects each message before the session filters it. */
+  AnswerHandler tap(AnswerHandler session) {
+    return (nodeId, status, id, number, sequence, buffer, offset, length) -> {
+      switch (status) {
+        case OK, REPEAT, NO_ANSWER -> arrived = Math.max(arrived, number);
+        case SESSION_UNKNOWN, NULL_VAL -> throw violation("answers", "receives " + status);
+        default -> {}
+      }
+      session.onAnswer(nodeId, status, id, number, sequence, buffer, offset, length);
+    };
+  }
+
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
@@ -177,7 +194,9 @@ final class Workload implements SessionListener {
 
   @Override
   public void onNameOpened(NamedSession session) {
-    if (session.firstRedelivered() != answered + 1 || session.lastApplied() > created) {
+    if (session.firstRedelivered() != answered + 1
+        || session.lastApplied() < arrived
+        || session.lastApplied() > created) {
       throw violation(
           "names-settle-outcomes", "has " + answered + " of " + created + " answers: " + session);
     }
