@@ -43,14 +43,21 @@ class SimulatedVenueTest {
    * the order of Set.of.
    */
   static Stream<Supplier<ReplicatedService>> sick() {
-    return Stream.of(
-        FaultyVenues.WallClock::new, FaultyVenues.HashOrder::new, FaultyVenues.StaticCounter::new);
+    return Stream.of(FaultyVenues.WallClock::new, FaultyVenues.StaticCounter::new);
   }
 
-  /** Few short runs restore a snapshot between two trades, but every long life does. */
-  @Test
-  void shouldFindAnIncompleteSnapshot() {
-    UserService venue = new UserService(FaultyVenues.ForgottenField::new, VenueOrders.list(500));
+  /**
+   * Few short runs restore a snapshot between two trades, or close a session with several resting
+   * orders.
+   */
+  static Stream<Supplier<ReplicatedService>> rarelySick() {
+    return Stream.of(FaultyVenues.ForgottenField::new, FaultyVenues.HashOrder::new);
+  }
+
+  @ParameterizedTest
+  @MethodSource("rarelySick")
+  void shouldFindARareBugInEveryLongLife(Supplier<ReplicatedService> services) {
+    UserService venue = new UserService(services, VenueOrders.list(500));
     SimulationOptions options = SimulationOptions.of(2, venue).with(RunKind.LONG_LIFE);
     List<String> found = new ArrayList<>();
     for (long seed = 1; seed <= 5; seed++) {
@@ -66,8 +73,8 @@ class SimulatedVenueTest {
   void shouldFindWhatIsWrong(Supplier<ReplicatedService> services) {
     List<String> found = new ArrayList<>();
     boolean isFound = false;
-    // HashOrder shows only in the few runs that close a session with several resting orders.
-    for (long seed = 30; seed < 230 && !isFound; seed++) {
+
+    for (long seed = 30; seed < 55 && !isFound; seed++) {
       try {
         simulate(services).seeds(seed, 1).run();
       } catch (AssertionError e) {

@@ -15,7 +15,7 @@ import org.agrona.collections.LongLongConsumer;
  * of the node's tables.
  */
 final class UserTimers {
-  /** The id of that one timer. The simulator's own service never uses this id. */
+  /** The id of the node's timer. The simulator's own service never uses this id. */
   static final long ID = Long.MAX_VALUE;
 
   private record Timer(long id, long deadlineNs) {}
