@@ -3,6 +3,7 @@ package io.hotpair.engine.command;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.process.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -214,7 +215,11 @@ public final class SettingsOptions {
     if (!node.matches("[0-9]{1,2}")) {
       throw new CommandException("'" + node + "' is not a node id, such as 0 or 1");
     }
-    return Integer.parseInt(node);
+    int nodeId = Integer.parseInt(node);
+    if (!NodeIds.isValid(nodeId)) {
+      throw new CommandException("node ids range from 0 to " + (NodeIds.MAX - 1) + ", not " + node);
+    }
+    return nodeId;
   }
 
   /** Returns these options quoted for a shell, for use in another command. */

@@ -3,7 +3,6 @@ package io.hotpair.engine.operator.commands;
 import io.hotpair.engine.command.NodeNames;
 import io.hotpair.engine.internal.operator.DecisionRequests;
 import io.hotpair.engine.internal.operator.NotDoneException;
-import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.process.CommandException;
 import java.io.BufferedReader;
@@ -51,12 +50,7 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
     NodeNames names = options.nodeNames();
     long nodes = 0;
     for (String node : nodes()) {
-      int nodeId = options.nodeId(node);
-      if (!NodeIds.isValid(nodeId)) {
-        throw new CommandException(
-            "node ids range from 0 to " + (NodeIds.MAX - 1) + ", not " + node);
-      }
-      nodes |= 1L << nodeId;
+      nodes |= 1L << options.nodeId(node);
     }
     try {
       DecisionRequests.Plan plan =

@@ -51,5 +51,6 @@ class RulesCommandTest {
   void shouldRejectInvalidArguments() {
     assertTrue(run("6", "--without", "1").err().contains("'6' is not a rules version"));
     assertTrue(run("6.2", "--without", "b").err().contains("'b' is not a node id"));
+    assertTrue(run("6.2", "--without", "64").err().contains("from 0 to 31, not 64"));
   }
 }
