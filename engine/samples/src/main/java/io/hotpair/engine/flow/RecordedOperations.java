@@ -35,7 +35,8 @@ final class RecordedOperations implements OperationSource {
     int longest = 0;
     long offset = 0;
     try (DataInputStream input = open(file)) {
-      for (int length = nextLength(input); length != END; length = nextLength(input)) {
+      while (hasMore(input)) {
+        int length = input.readInt();
         if (length < 1 || length > MAX_BYTES) {
           throw new FlowException(
               file
@@ -77,24 +78,21 @@ final class RecordedOperations implements OperationSource {
     return new FlowException(file + ": cannot be read (" + cause.getMessage() + ")", cause);
   }
 
-  /** Returns the length of the next operation, or {@link #END} at the end of the file. */
-  private static int nextLength(DataInputStream input) throws IOException {
-    int first = input.read();
-    if (first < 0) {
-      return END;
-    }
-    return first << 24 | input.readUnsignedByte() << 16 | input.readUnsignedShort();
+  private static boolean hasMore(InputStream input) throws IOException {
+    input.mark(1);
+    boolean hasMore = input.read() >= 0;
+    input.reset();
+    return hasMore;
   }
 
   @Override
   public int next(MutableDirectBuffer into, int offset) {
     try {
-      int length = nextLength(input);
-      if (length == END) {
+      if (!hasMore(input)) {
         input.close();
         input = open(file);
-        length = nextLength(input);
       }
+      int length = input.readInt();
       input.readFully(operation, 0, length);
       into.putBytes(offset, operation, 0, length);
       return length;

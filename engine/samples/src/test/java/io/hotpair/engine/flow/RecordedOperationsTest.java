@@ -8,6 +8,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -46,10 +47,12 @@ class RecordedOperationsTest {
   void shouldReportTheLocationOfAnErrorOnOpening() throws IOException {
     Path file = write("ab", "cd");
     byte[] bytes = Files.readAllBytes(file);
-    assertRefused(file, java.util.Arrays.copyOf(bytes, 11), "byte offset 6: the file ends within");
-    assertRefused(file, java.util.Arrays.copyOf(bytes, 8), "byte offset 6: the file ends within");
+    assertRefused(file, Arrays.copyOf(bytes, 11), "byte offset 6: the file ends within");
+    assertRefused(file, Arrays.copyOf(bytes, 8), "byte offset 6: the file ends within");
     bytes[6] = -1;
     assertRefused(file, bytes, "byte offset 6: an operation of -16777214 bytes");
+    Arrays.fill(bytes, 6, 10, (byte) -1);
+    assertRefused(file, bytes, "byte offset 6: an operation of -1 bytes");
     assertRefused(file, new byte[0], "has no operations");
     assertRefused(file, new byte[4], "byte offset 0: an operation of 0 bytes");
     Files.delete(file);
