@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A flyweight for the current line of a LOBSTER message file. It normally allocates only to report
@@ -106,7 +107,8 @@ final class LobsterLine {
 
   private boolean isHeader() {
     final List<String> cells = new ArrayList<>();
-    for (final String cell : text(0, length).split(Character.toString((char) separator), -1)) {
+    for (final String cell :
+        text(0, length).split(Pattern.quote(Character.toString(separator)), -1)) {
       cells.add(cell.replace('"', ' ').strip());
     }
     try {

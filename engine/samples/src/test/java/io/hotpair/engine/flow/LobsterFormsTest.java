@@ -52,6 +52,8 @@ class LobsterFormsTest {
         Arguments.of("line ends of old", plain.replace('\n', '\r')),
         Arguments.of("tabs", plain.replace(',', '\t')),
         Arguments.of("semicolons", plain.replace(',', ';')),
+        Arguments.of("pipes", plain.replace(',', '|')),
+        Arguments.of("pipes and header", ("0,1,2,3,4,5\n" + plain).replace(',', '|')),
         Arguments.of("decimal comma", plain.replace(',', ';').replace('.', ',')),
         Arguments.of("blanks", plain.replace(",", ", ").replace("\n", " \n")),
         Arguments.of("quotes", eachRow(row -> '"' + row.replace(",", "\",\"") + '"')),
