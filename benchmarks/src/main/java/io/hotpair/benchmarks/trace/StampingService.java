@@ -7,6 +7,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -67,6 +68,32 @@ final class StampingService implements ReplicatedService, StageObserver {
     int length = service.onOperation(operation, answer);
     stamps.stamp(Point.APPLIED, operation.clientSequence());
     return length;
+  }
+
+  @Override
+  public String name() {
+    return service.name();
+  }
+
+  @Override
+  public int rulesVersion() {
+    return service.rulesVersion();
+  }
+
+  @Override
+  public void onRulesVersion(int version) {
+    service.onRulesVersion(version);
+  }
+
+  @Override
+  public int onFailedOperation(
+      Operation operation, RuntimeException failure, MutableDirectBuffer answer) {
+    return service.onFailedOperation(operation, failure, answer);
+  }
+
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    return service.onQuery(query, offset, length, answer);
   }
 
   @Override
