@@ -1,5 +1,7 @@
 package io.hotpair.engine.orderbook;
 
+import static io.hotpair.engine.orderbook.OrderBookCodec.putUnless;
+
 import io.hotpair.engine.orderbook.sbe.BooleanType;
 import io.hotpair.engine.orderbook.sbe.CancelReason;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
@@ -7,6 +9,10 @@ import io.hotpair.engine.orderbook.sbe.OrderReportDecoder;
 import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.TopOfBookDecoder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /** Renders answers as JSON objects. */
@@ -22,17 +28,16 @@ final class AnswerDescriber {
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
   /**
-   * Appends an answer as JSON.
+   * Adds an answer's fields to the members of a JSON object.
    *
-   * @return false if the bytes are not a valid answer, in which case partial JSON may have been
-   *     appended
+   * @return false if the bytes are not a valid answer
    */
-  boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
+  boolean describe(DirectBuffer buffer, int offset, int length, Map<String, Object> members) {
     return switch (ANSWERS.templateId(buffer, offset, length)) {
       case OrderReportDecoder.TEMPLATE_ID ->
-          report(new OrderReportDecoder().wrapAndApplyHeader(buffer, offset, header), json);
+          report(new OrderReportDecoder().wrapAndApplyHeader(buffer, offset, header), members);
       case TopOfBookDecoder.TEMPLATE_ID ->
-          topOfBook(new TopOfBookDecoder().wrapAndApplyHeader(buffer, offset, header), json);
+          topOfBook(new TopOfBookDecoder().wrapAndApplyHeader(buffer, offset, header), members);
       default -> false;
     };
   }
@@ -44,64 +49,63 @@ final class AnswerDescriber {
         && report.cancelReasonRaw() <= CancelReason.LEVEL_FULL.value();
   }
 
-  private static boolean report(OrderReportDecoder report, StringBuilder json) {
+  private static boolean report(OrderReportDecoder report, Map<String, Object> members) {
     if (!hasKnownValues(report)) {
       return false;
     }
-    JsonObject object = new JsonObject(json);
     ReportStatus status = report.status();
     RejectReason rejectReason = report.rejectReason();
     CancelReason cancelReason = report.cancelReason();
-    object.text("status", status.name());
+    members.put("status", status);
     if (rejectReason != RejectReason.NONE) {
-      object.text("reason", rejectReason.name());
+      members.put("reason", rejectReason);
     }
-    object
-        .numberUnless(ReportWriter.NO_SYMBOL, "symbol", report.symbolId())
-        .numberUnless(0, "id", report.orderId());
+    putUnless(ReportWriter.NO_SYMBOL, "symbol", report.symbolId(), members);
+    putUnless(0, "id", report.orderId(), members);
     if (status == ReportStatus.REPLACED) {
-      object.number("originalId", report.originalOrderId());
-      object.number("originalRemaining", report.originalRemaining());
+      members.put("originalId", report.originalOrderId());
+      members.put("originalRemaining", report.originalRemaining());
     }
     if (status != ReportStatus.REJECTED && report.orderId() != 0) {
-      object.number("remaining", report.remaining());
+      members.put("remaining", report.remaining());
     }
     if (cancelReason != CancelReason.NONE) {
-      object.number("cancelled", report.cancelled()).text("cancelReason", cancelReason.name());
+      members.put("cancelled", report.cancelled());
+      members.put("cancelReason", cancelReason);
     }
     OrderReportDecoder.FillsDecoder fills = report.fills();
     if (fills.count() > 0) {
-      object.beginArray("fills");
+      List<Map<String, Object>> all = new ArrayList<>();
       while (fills.hasNext()) {
         fills.next();
-        object
-            .beginElement()
-            .number("maker", fills.makerOrderId())
-            .number("taker", report.orderId())
-            .number("price", fills.price())
-            .number("quantity", fills.quantity())
-            .number("makerRemaining", fills.makerRemaining())
-            .end();
+        Map<String, Object> fill = new LinkedHashMap<>();
+        fill.put("maker", fills.makerOrderId());
+        fill.put("taker", report.orderId());
+        fill.put("price", fills.price());
+        fill.put("quantity", fills.quantity());
+        fill.put("makerRemaining", fills.makerRemaining());
+        all.add(fill);
       }
-      object.endArray();
+      members.put("fills", all);
     }
-    object.end();
     return true;
   }
 
-  private static boolean topOfBook(TopOfBookDecoder top, StringBuilder json) {
+  private static boolean topOfBook(TopOfBookDecoder top, Map<String, Object> members) {
     if (top.haltedRaw() > 1) {
       return false;
     }
-    JsonObject object = new JsonObject(json);
-    object.text("status", "TOP").number("symbol", top.symbolId());
+    members.put("status", "TOP");
+    members.put("symbol", top.symbolId());
     if (top.bidPrice() != 0) {
-      object.number("bidPrice", top.bidPrice()).number("bidQuantity", top.bidQuantity());
+      members.put("bidPrice", top.bidPrice());
+      members.put("bidQuantity", top.bidQuantity());
     }
     if (top.askPrice() != 0) {
-      object.number("askPrice", top.askPrice()).number("askQuantity", top.askQuantity());
+      members.put("askPrice", top.askPrice());
+      members.put("askQuantity", top.askQuantity());
     }
-    object.flag("halted", top.halted() == BooleanType.YES).end();
+    members.put("halted", top.halted() == BooleanType.YES);
     return true;
   }
 }

@@ -1,5 +1,7 @@
 package io.hotpair.engine.orderbook;
 
+import static io.hotpair.engine.orderbook.OrderBookCodec.putUnless;
+
 import io.hotpair.engine.orderbook.sbe.CancelOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.HaltSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
@@ -11,6 +13,7 @@ import io.hotpair.engine.orderbook.sbe.ReduceOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.ReplaceOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.ResumeSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.Side;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /** Renders operations as JSON objects. */
@@ -18,62 +21,62 @@ final class OperationDescriber {
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
   /**
-   * Appends an operation as JSON.
+   * Adds an operation's fields to the members of a JSON object.
    *
-   * @return false if the bytes are not a valid operation, in which case partial JSON may have been
-   *     appended
+   * @return false if the bytes are not a valid operation
    */
-  boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    JsonObject object = new JsonObject(json);
+  boolean describe(DirectBuffer buffer, int offset, int length, Map<String, Object> members) {
     switch (OperationForm.OPERATIONS.templateId(buffer, offset, length)) {
       case NewOrderDecoder.TEMPLATE_ID -> {
-        return newOrder(buffer, offset, Orders.NO_OWNER, object);
+        return newOrder(buffer, offset, Orders.NO_OWNER, members);
       }
       case NewOwnedOrderDecoder.TEMPLATE_ID -> {
         var owned = new NewOwnedOrderDecoder().wrapAndApplyHeader(buffer, offset, header);
-        return newOrder(buffer, offset, owned.owner(), object);
+        return newOrder(buffer, offset, owned.owner(), members);
       }
       case CancelOrderDecoder.TEMPLATE_ID -> {
         var cancel = new CancelOrderDecoder().wrapAndApplyHeader(buffer, offset, header);
-        object.text("op", "cancel").number("id", cancel.orderId());
+        members.put("op", "cancel");
+        members.put("id", cancel.orderId());
       }
       case ReduceOrderDecoder.TEMPLATE_ID -> {
         var reduce = new ReduceOrderDecoder().wrapAndApplyHeader(buffer, offset, header);
-        object
-            .text("op", "reduce")
-            .number("id", reduce.orderId())
-            .number("quantity", reduce.quantity());
+        members.put("op", "reduce");
+        members.put("id", reduce.orderId());
+        members.put("quantity", reduce.quantity());
       }
       case ReplaceOrderDecoder.TEMPLATE_ID -> {
         var replace = new ReplaceOrderDecoder().wrapAndApplyHeader(buffer, offset, header);
-        object
-            .text("op", "replace")
-            .number("id", replace.orderId())
-            .number("newId", replace.newOrderId())
-            .number("price", replace.price())
-            .number("quantity", replace.quantity());
+        members.put("op", "replace");
+        members.put("id", replace.orderId());
+        members.put("newId", replace.newOrderId());
+        members.put("price", replace.price());
+        members.put("quantity", replace.quantity());
       }
       case HaltSymbolDecoder.TEMPLATE_ID -> {
         var halt = new HaltSymbolDecoder().wrapAndApplyHeader(buffer, offset, header);
-        object.text("op", "halt").number("symbol", halt.symbolId());
+        members.put("op", "halt");
+        members.put("symbol", halt.symbolId());
       }
       case ResumeSymbolDecoder.TEMPLATE_ID -> {
         var resume = new ResumeSymbolDecoder().wrapAndApplyHeader(buffer, offset, header);
-        object.text("op", "resume").number("symbol", resume.symbolId());
+        members.put("op", "resume");
+        members.put("symbol", resume.symbolId());
       }
       case QueryTopDecoder.TEMPLATE_ID -> {
         var query = new QueryTopDecoder().wrapAndApplyHeader(buffer, offset, header);
-        object.text("op", "top").number("symbol", query.symbolId());
+        members.put("op", "top");
+        members.put("symbol", query.symbolId());
       }
       default -> {
         return false;
       }
     }
-    object.end();
     return true;
   }
 
-  private static boolean newOrder(DirectBuffer buffer, int offset, long owner, JsonObject object) {
+  private static boolean newOrder(
+      DirectBuffer buffer, int offset, long owner, Map<String, Object> members) {
     NewOrderDecoder order = new NewOrderDecoder();
     order.wrap(
         buffer,
@@ -85,16 +88,16 @@ final class OperationDescriber {
     if (side == null || orderType == null) {
       return false;
     }
-    object
-        .text("op", "new")
-        .number("symbol", order.symbolId())
-        .number("id", order.orderId())
-        .text("side", side.name())
-        .text("type", orderType.name());
+    members.put("op", "new");
+    members.put("symbol", order.symbolId());
+    members.put("id", order.orderId());
+    members.put("side", side);
+    members.put("type", orderType);
     if (orderType != OrderType.MARKET) {
-      object.number("price", order.price());
+      members.put("price", order.price());
     }
-    object.number("quantity", order.quantity()).numberUnless(Orders.NO_OWNER, "owner", owner).end();
+    members.put("quantity", order.quantity());
+    putUnless(Orders.NO_OWNER, "owner", owner, members);
     return true;
   }
 }

@@ -1,7 +1,10 @@
 package io.hotpair.engine.orderbook;
 
+import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
@@ -22,32 +25,37 @@ public final class OrderBookCodec implements ServiceCodec {
 
   @Override
   public void describeOperation(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    int start = json.length();
-    if (!operations.describe(buffer, offset, length, json)) {
-      json.setLength(start);
-      malformed(buffer, offset, length, json);
-    }
+    describe(operations::describe, buffer, offset, length, json);
   }
 
   @Override
   public void describeAnswer(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    int start = json.length();
-    if (!answers.describe(buffer, offset, length, json)) {
-      json.setLength(start);
-      malformed(buffer, offset, length, json);
-    }
+    describe(answers::describe, buffer, offset, length, json);
   }
 
   @Override
   public void describeOutput(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    int start = json.length();
-    if (!outputs.describe(buffer, offset, length, json)) {
-      json.setLength(start);
-      malformed(buffer, offset, length, json);
+    describe(outputs::describe, buffer, offset, length, json);
+  }
+
+  /** Adds a numeric member unless its value equals {@code absent}. */
+  static void putUnless(long absent, String name, long value, Map<String, Object> members) {
+    if (value != absent) {
+      members.put(name, value);
     }
   }
 
-  private static void malformed(DirectBuffer buffer, int offset, int length, StringBuilder json) {
+  private interface Describer {
+    boolean describe(DirectBuffer buffer, int offset, int length, Map<String, Object> members);
+  }
+
+  private static void describe(
+      Describer describer, DirectBuffer buffer, int offset, int length, StringBuilder json) {
+    Map<String, Object> members = new LinkedHashMap<>();
+    if (describer.describe(buffer, offset, length, members)) {
+      JsonText.append(json, members);
+      return;
+    }
     json.append(MALFORMED);
     for (int i = 0; i < Math.min(length, MAX_HEX_BYTES); i++) {
       HexFormat.of().toHexDigits(json, buffer.getByte(offset + i));

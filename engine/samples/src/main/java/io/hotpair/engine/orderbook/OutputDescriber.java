@@ -1,5 +1,7 @@
 package io.hotpair.engine.orderbook;
 
+import static io.hotpair.engine.orderbook.OrderBookCodec.putUnless;
+
 import io.hotpair.engine.orderbook.sbe.BooleanType;
 import io.hotpair.engine.orderbook.sbe.CancelReason;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
@@ -8,6 +10,10 @@ import io.hotpair.engine.orderbook.sbe.OwnerEvent;
 import io.hotpair.engine.orderbook.sbe.OwnerReportDecoder;
 import io.hotpair.engine.orderbook.sbe.PriceLevelDecoder;
 import io.hotpair.engine.orderbook.sbe.TradeDecoder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /** Renders the book's outputs as JSON objects. */
@@ -22,125 +28,113 @@ final class OutputDescriber {
   private final ExecutionReader executions = new ExecutionReader();
 
   /**
-   * Appends an output as JSON.
+   * Adds an output's fields to the members of a JSON object.
    *
-   * @return false if the bytes are not a valid output, in which case partial JSON may have been
-   *     appended
+   * @return false if the bytes are not a valid output
    */
-  boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    JsonObject object = new JsonObject(json);
+  boolean describe(DirectBuffer buffer, int offset, int length, Map<String, Object> members) {
     return switch (OUTPUTS.templateId(buffer, offset, length)) {
       case TradeDecoder.TEMPLATE_ID ->
-          trade(new TradeDecoder().wrapAndApplyHeader(buffer, offset, header), object);
+          trade(new TradeDecoder().wrapAndApplyHeader(buffer, offset, header), members);
       case PriceLevelDecoder.TEMPLATE_ID ->
-          level(new PriceLevelDecoder().wrapAndApplyHeader(buffer, offset, header), object);
+          level(new PriceLevelDecoder().wrapAndApplyHeader(buffer, offset, header), members);
       case OwnerReportDecoder.TEMPLATE_ID ->
-          report(new OwnerReportDecoder().wrapAndApplyHeader(buffer, offset, header), object);
-      default -> execution(executions.read(buffer, offset, length), object);
+          report(new OwnerReportDecoder().wrapAndApplyHeader(buffer, offset, header), members);
+      default -> execution(executions.read(buffer, offset, length), members);
     };
   }
 
-  private static boolean trade(TradeDecoder trade, JsonObject object) {
+  private static boolean trade(TradeDecoder trade, Map<String, Object> members) {
     if (OperationForm.sideOrNull(trade.takerSideRaw()) == null) {
       return false;
     }
-    object
-        .text("output", "trade")
-        .number("symbol", trade.symbolId())
-        .number("price", trade.price())
-        .number("quantity", trade.quantity())
-        .number("maker", trade.makerOrderId())
-        .number("taker", trade.takerOrderId())
-        .text("takerSide", trade.takerSide().name())
-        .end();
+    members.put("output", "trade");
+    members.put("symbol", trade.symbolId());
+    members.put("price", trade.price());
+    members.put("quantity", trade.quantity());
+    members.put("maker", trade.makerOrderId());
+    members.put("taker", trade.takerOrderId());
+    members.put("takerSide", trade.takerSide());
     return true;
   }
 
-  private static boolean level(PriceLevelDecoder level, JsonObject object) {
+  private static boolean level(PriceLevelDecoder level, Map<String, Object> members) {
     if (OperationForm.sideOrNull(level.sideRaw()) == null) {
       return false;
     }
-    object
-        .text("output", "level")
-        .number("symbol", level.symbolId())
-        .text("side", level.side().name())
-        .number("price", level.price())
-        .number("quantity", level.quantity())
-        .end();
+    members.put("output", "level");
+    members.put("symbol", level.symbolId());
+    members.put("side", level.side());
+    members.put("price", level.price());
+    members.put("quantity", level.quantity());
     return true;
   }
 
-  private static boolean report(OwnerReportDecoder report, JsonObject object) {
+  private static boolean report(OwnerReportDecoder report, Map<String, Object> members) {
     if (OperationForm.sideOrNull(report.sideRaw()) == null
         || report.whatRaw() < OwnerEvent.FILLED.value()
         || report.whatRaw() > OwnerEvent.REJECTED.value()
         || report.cancelReasonRaw() > CancelReason.LEVEL_FULL.value()) {
       return false;
     }
-    object
-        .text("output", "order")
-        .text("event", report.what().name())
-        .number("symbol", report.symbolId())
-        .number("id", report.orderId())
-        .text("side", report.side().name())
-        .number("price", report.price())
-        .number("quantity", report.quantity())
-        .number("remaining", report.remaining())
-        .numberUnless(0, "other", report.otherOrderId());
-    cancelReason(report.cancelReason(), object);
-    object.end();
+    members.put("output", "order");
+    members.put("event", report.what());
+    members.put("symbol", report.symbolId());
+    members.put("id", report.orderId());
+    members.put("side", report.side());
+    members.put("price", report.price());
+    members.put("quantity", report.quantity());
+    members.put("remaining", report.remaining());
+    putUnless(0, "other", report.otherOrderId(), members);
+    cancelReason(report.cancelReason(), members);
     return true;
   }
 
-  private static boolean execution(ExecutionDecoder execution, JsonObject object) {
+  private static boolean execution(ExecutionDecoder execution, Map<String, Object> members) {
     if (execution == null) {
       return false;
     }
-    object
-        .text("output", "execution")
-        .text("status", execution.status().name())
-        .number("symbol", execution.symbolId())
-        .number("id", execution.orderId())
-        .numberUnless(0, "originalId", execution.originalOrderId())
-        .numberUnless(Orders.NO_OWNER, "owner", execution.owner());
+    members.put("output", "execution");
+    members.put("status", execution.status());
+    members.put("symbol", execution.symbolId());
+    members.put("id", execution.orderId());
+    putUnless(0, "originalId", execution.originalOrderId(), members);
+    putUnless(Orders.NO_OWNER, "owner", execution.owner(), members);
     if (OperationForm.sideOrNull(execution.sideRaw()) != null) {
-      object.text("side", execution.side().name());
+      members.put("side", execution.side());
     }
-    object
-        .number("price", execution.price())
-        .number("remaining", execution.remaining())
-        .numberUnless(0, "cancelled", execution.cancelled());
-    cancelReason(execution.cancelReason(), object);
-    fills(execution.fills(), object);
+    members.put("price", execution.price());
+    members.put("remaining", execution.remaining());
+    putUnless(0, "cancelled", execution.cancelled(), members);
+    cancelReason(execution.cancelReason(), members);
+    fills(execution.fills(), members);
     if (execution.last() == BooleanType.NO) {
-      object.flag("last", false);
+      members.put("last", false);
     }
-    object.end();
     return true;
   }
 
-  private static void fills(ExecutionDecoder.FillsDecoder fills, JsonObject object) {
+  private static void fills(ExecutionDecoder.FillsDecoder fills, Map<String, Object> members) {
     if (fills.count() == 0) {
       return;
     }
-    object.beginArray("fills");
+    List<Map<String, Object>> all = new ArrayList<>();
     while (fills.hasNext()) {
       fills.next();
-      object
-          .beginElement()
-          .number("maker", fills.makerOrderId())
-          .numberUnless(Orders.NO_OWNER, "makerOwner", fills.makerOwner())
-          .number("price", fills.price())
-          .number("quantity", fills.quantity())
-          .number("makerRemaining", fills.makerRemaining())
-          .end();
+      Map<String, Object> fill = new LinkedHashMap<>();
+      fill.put("maker", fills.makerOrderId());
+      putUnless(Orders.NO_OWNER, "makerOwner", fills.makerOwner(), fill);
+      fill.put("price", fills.price());
+      fill.put("quantity", fills.quantity());
+      fill.put("makerRemaining", fills.makerRemaining());
+      all.add(fill);
     }
-    object.endArray();
+    members.put("fills", all);
   }
 
-  private static void cancelReason(CancelReason reason, JsonObject object) {
+  private static void cancelReason(CancelReason reason, Map<String, Object> members) {
     if (reason != CancelReason.NONE) {
-      object.text("cancelReason", reason.name());
+      members.put("cancelReason", reason);
     }
   }
 }
