@@ -1,6 +1,7 @@
 package io.hotpair.engine.clearing;
 
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.flow.SourceFilter;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.orderbook.ExecutionReader;
 import io.hotpair.engine.orderbook.OrderBookService;
@@ -18,11 +19,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * order book, and returns the resulting executions. Every eighth operation is an account query
  * instead.
  */
-public final class ExecutionSource implements OperationSource {
+public final class ExecutionSource extends SourceFilter {
   private static final String STREAM = "executions";
   private static final int QUERY_INTERVAL = 8;
 
-  private final OperationSource orders;
   private final int accounts;
   private final long count;
   private final OrderBookService matching = new OrderBookService();
@@ -84,7 +84,7 @@ public final class ExecutionSource implements OperationSource {
    * @param count the number of operations to generate
    */
   public ExecutionSource(OperationSource orders, int accounts, long count) {
-    this.orders = orders;
+    super(orders);
     this.accounts = accounts;
     this.count = count;
     bytes = new UnsafeBuffer(new byte[orders.longest()]);
@@ -102,7 +102,7 @@ public final class ExecutionSource implements OperationSource {
       return commands.queryAccount(into, offset, 1 + given / QUERY_INTERVAL % accounts, 0);
     }
     while (executions.isEmpty()) {
-      matching.onOperation(order.wrap(bytes, 0, orders.next(bytes, 0)), answer);
+      matching.onOperation(order.wrap(bytes, 0, source.next(bytes, 0)), answer);
     }
     byte[] execution = executions.remove();
     into.putBytes(offset, execution);
@@ -112,15 +112,5 @@ public final class ExecutionSource implements OperationSource {
   @Override
   public int longest() {
     return Outputs.MAX_LENGTH;
-  }
-
-  @Override
-  public long skipped() {
-    return orders.skipped();
-  }
-
-  @Override
-  public void close() {
-    orders.close();
   }
 }

@@ -3,7 +3,6 @@ package io.hotpair.engine.flow;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.io.IOException;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -92,10 +91,6 @@ final class ItchMessage {
 
   long unsignedInt(int at) {
     return buffer.getInt(at, ByteOrder.BIG_ENDIAN) & 0xFFFF_FFFFL;
-  }
-
-  String text(int at, int length) {
-    return new String(bytes, at, length, StandardCharsets.US_ASCII).strip();
   }
 
   Side side(int at) {

@@ -2,7 +2,6 @@ package io.hotpair.engine.flow;
 
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.io.IOException;
-import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Reads NASDAQ TotalView-ITCH 5.0 files, in which each message has a two-byte big-endian length
@@ -18,8 +17,6 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 final class ItchReader extends FileSource {
   private static final int ORDER_REF = 11;
-  private static final int STOCK = 11;
-  private static final int STOCK_LENGTH = 8;
   private static final int SIDE = 19;
   private static final int SHARES_OF_ADD = 20;
   private static final int PRICE_OF_ADD = 32;
@@ -30,7 +27,6 @@ final class ItchReader extends FileSource {
   private static final int PRICE_OF_REPLACE = 31;
 
   private final ItchMessage message;
-  private final Int2ObjectHashMap<String> symbolNames = new Int2ObjectHashMap<>();
 
   ItchReader(FlowInput input, OrderEncoder orders) {
     super(input, orders);
@@ -50,12 +46,6 @@ final class ItchReader extends FileSource {
     return true;
   }
 
-  @Override
-  public String symbolName(int symbolId) {
-    final String name = symbolNames.get(symbolId);
-    return name == null ? Integer.toString(symbolId) : name;
-  }
-
   private void dispatch() {
     switch (message.type()) {
       case 'A', 'F' -> onAdd();
@@ -65,7 +55,6 @@ final class ItchReader extends FileSource {
           orders.onReduce(message.orderRef(ORDER_REF), message.unsignedInt(SHARES_OF_CHANGE));
       case 'D' -> orders.onCancel(message.orderRef(ORDER_REF));
       case 'U' -> onReplace();
-      case 'R' -> onDirectory();
       default -> skipped++;
     }
   }
@@ -91,10 +80,5 @@ final class ItchReader extends FileSource {
         message.orderRef(NEW_ORDER_REF),
         message.unsignedInt(PRICE_OF_REPLACE),
         message.unsignedInt(SHARES_OF_REPLACE));
-  }
-
-  private void onDirectory() {
-    symbolNames.put(message.stockLocate(), message.text(STOCK, STOCK_LENGTH));
-    skipped++;
   }
 }

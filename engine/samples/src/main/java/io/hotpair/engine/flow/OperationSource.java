@@ -42,11 +42,6 @@ public interface OperationSource extends AutoCloseable {
     return 0;
   }
 
-  /** Returns a symbol's name in the file, or its id as text if no name has been read yet. */
-  default String symbolName(int symbolId) {
-    return Integer.toString(symbolId);
-  }
-
   /** Closes the underlying file, if there is one. */
   @Override
   default void close() {}

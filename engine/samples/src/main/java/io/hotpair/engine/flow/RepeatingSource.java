@@ -51,11 +51,6 @@ final class RepeatingSource implements OperationSource {
   }
 
   @Override
-  public String symbolName(int symbolId) {
-    return round.symbolName(symbolId);
-  }
-
-  @Override
   public void close() {
     round.close();
   }

@@ -26,11 +26,6 @@ public abstract class SourceFilter implements OperationSource {
   }
 
   @Override
-  public String symbolName(int symbolId) {
-    return source.symbolName(symbolId);
-  }
-
-  @Override
   public void close() {
     source.close();
   }

@@ -60,8 +60,6 @@ class ItchFilesTest {
           }
         };
     assertEquals(1, filter.altered());
-    assertEquals("AAPL", source.symbolName(40_000));
-    assertEquals("2", source.symbolName(2));
   }
 
   @Test
