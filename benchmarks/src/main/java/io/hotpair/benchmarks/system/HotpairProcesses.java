@@ -103,7 +103,7 @@ class HotpairProcesses extends RunningSystem {
   }
 
   /** Returns whether a node's event marks the end of its warm-up, successful or not. */
-  boolean endsWarmUp(LoggedEvent event) {
+  private static boolean endsWarmUp(LoggedEvent event) {
     return event.is("warm") || event.is("notRehearsed");
   }
 

@@ -3,7 +3,6 @@ package io.hotpair.benchmarks.system;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
-import io.hotpair.engine.process.LoggedEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,13 +51,7 @@ public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchS
   public RunningSystem start(Scratch scratch) {
     Site site = cluster.site(scratch);
     ProcessFleet.Commands commands = (name, isFirst) -> command(site.command(name, isFirst));
-    return new HotpairProcesses(scratch, site, commands) {
-      @Override
-      boolean endsWarmUp(LoggedEvent event) {
-        // Older builds do not log the event "warm".
-        return event.is("rehearsed") || super.endsWarmUp(event);
-      }
-    }.launch();
+    return new HotpairProcesses(scratch, site, commands).launch();
   }
 
   /** Converts one of this build's Java command lines into a call of the other launcher. */
