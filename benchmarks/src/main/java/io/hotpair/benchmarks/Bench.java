@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       RateCommand.Floor.class,
       RateCommand.Durability.class,
       RigCommand.Throughput.class,
+      RigCommand.Saturation.class,
       RateCommand.Embedded.class,
       RateCommand.Futures.class,
       RigCommand.Failover.class,

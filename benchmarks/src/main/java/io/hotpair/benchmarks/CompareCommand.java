@@ -24,6 +24,7 @@ final class CompareCommand extends RateCommand {
   enum Measure {
     LATENCY,
     THROUGHPUT,
+    SATURATION,
     FAILOVER,
     COST,
     BURST,
@@ -49,6 +50,7 @@ final class CompareCommand extends RateCommand {
   }
 
   @Mixin private SearchArguments search;
+  @Mixin private SaturationArguments saturation;
   @Mixin private FailoverArguments failover;
   @Mixin private BurstArguments burst;
 
@@ -77,6 +79,7 @@ final class CompareCommand extends RateCommand {
     switch (measure) {
       case LATENCY, COST -> latency(systems, measure == Measure.COST);
       case THROUGHPUT -> measure(systems, search.rig(load, count));
+      case SATURATION -> measure(systems, saturation.rig(load, count));
       case FAILOVER -> measure(systems, failover.rig(load, count, rates.get(0)));
       case BURST -> measure(systems, burst.rig(load, count, rates.get(0)));
       case IDLE -> measure(systems, new IdleRig(load.options(2 * count), rates.get(0)));

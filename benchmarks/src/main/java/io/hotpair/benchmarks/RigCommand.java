@@ -97,6 +97,18 @@ abstract class RigCommand implements Runnable {
   }
 
   @Command(
+      name = "saturation",
+      description = "Measures how many operations per second a cluster answers in a closed loop.")
+  static final class Saturation extends RigCommand implements Headline {
+    @Mixin private SaturationArguments saturation;
+
+    @Override
+    public void run() {
+      measure(List.of(load.hotpair()), saturation.rig(load, 1));
+    }
+  }
+
+  @Command(
       name = "failover",
       description =
           "Injects faults at random times, and measures how long clients get no answer. It "

@@ -59,6 +59,11 @@ final class OutputCheck {
     return received;
   }
 
+  /** Returns the number of outputs that have arrived. */
+  long received() {
+    return received.count();
+  }
+
   /**
    * Waits for all outputs since the start, checks them, and returns the metrics of the measured
    * operations. Operations are numbered from 1 across all loads.
