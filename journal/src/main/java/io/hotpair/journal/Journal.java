@@ -1,8 +1,8 @@
 package io.hotpair.journal;
 
 import io.hotpair.journal.record.EpochTable;
-import io.hotpair.journal.record.OutputPackReader;
-import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.PackReader;
+import io.hotpair.journal.record.PackWriter;
 import io.hotpair.journal.record.SkipTable;
 import org.agrona.DirectBuffer;
 
@@ -51,15 +51,13 @@ public interface Journal extends AutoCloseable {
   void append(DirectBuffer buffer, int offset, int length);
 
   /**
-   * Appends the records in a pack to an output log, as if by {@link #append(DirectBuffer, int,
-   * int)}. The journal may store them packed, which builds before rules version 6 cannot read.
-   * Cursors return the original records in either case.
+   * Appends the records in a pack, as if by {@link #append(DirectBuffer, int, int)}. The journal
+   * may store them packed. Cursors return the original records in either case.
    *
    * @param pack the records. There must be at least one.
    */
-  default void append(OutputPackWriter pack) {
-    OutputPackReader records = new OutputPackReader();
-    records.load(pack.seal(), 0, pack.length());
+  default void append(PackWriter pack) {
+    PackReader records = pack.records();
     while (records.next()) {
       append(records.record(), 0, records.recordLength());
     }

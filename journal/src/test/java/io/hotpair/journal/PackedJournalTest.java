@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.record.OutputPackTest;
 import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.scan.JournalScan;
 import io.hotpair.journal.scan.JournalSegments;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -28,7 +30,7 @@ class PackedJournalTest {
   private static final long SECOND_EPOCH_FROM = 30_003;
 
   @TempDir private Path directory;
-  private final OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
+  private final OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
   private final SplittableRandom random = new SplittableRandom(1);
   private ChronicleJournal journal;
 
@@ -67,7 +69,7 @@ class PackedJournalTest {
     pack.clear();
     for (long n = next; n < next + count; n++) {
       UnsafeBuffer record = output(n);
-      assertTrue(pack.add(record, 0, record.capacity()));
+      assertTrue(pack.add(new OutputRecord().wrap(record, 0, record.capacity())));
     }
     journal.append(pack);
   }

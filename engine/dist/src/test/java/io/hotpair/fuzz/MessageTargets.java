@@ -18,13 +18,14 @@ import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -197,8 +198,8 @@ public final class MessageTargets {
     if (record.wrap(buffer, 0, input.length).verify() == RecordCheck.BAD_CHECKSUM) {
       new RecordWriter().wrap(buffer, 0, input.length).seal();
     }
-    OutputRecord output = new OutputRecord().wrap(buffer, 0, input.length);
-    if (output.isValid()) {
+    OutputRecord output = new OutputRecord();
+    if (output.tryWrap(buffer, 0, input.length)) {
       buffer.boundsCheck(output.offset(), output.length());
     }
     if (record.verify() != RecordCheck.OK) {
@@ -222,7 +223,7 @@ public final class MessageTargets {
     boolean isAny = false;
     while (pack.next()) {
       isAny = true;
-      if (!new OutputRecord().wrap(pack.record(), 0, pack.recordLength()).isValid()) {
+      if (!new OutputRecord().tryWrap(pack.record(), 0, pack.recordLength())) {
         throw new AssertionError("a pack yielded an invalid record");
       }
     }
@@ -231,9 +232,9 @@ public final class MessageTargets {
 
   private static byte[] outputPack() {
     UnsafeBuffer record = new UnsafeBuffer(outputRecord());
-    OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
-    pack.add(record, 0, record.capacity());
-    pack.add(record, 0, record.capacity());
+    OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
+    pack.add(new OutputRecord().wrap(record, 0, record.capacity()));
+    pack.add(new OutputRecord().wrap(record, 0, record.capacity()));
     return Target.copy(pack.seal(), 0, pack.length());
   }
 

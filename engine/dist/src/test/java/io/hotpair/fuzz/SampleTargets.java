@@ -8,7 +8,6 @@ import io.hotpair.engine.internal.snapshot.SnapshotTargets;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.LinkSession;
@@ -18,6 +17,7 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderBookSettings;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.record.OutputRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -198,9 +198,8 @@ public final class SampleTargets {
           }
 
           @Override
-          public void onOutput(DirectBuffer record, int length) {
-            OutputRecord output = new OutputRecord().wrap(record, 0, length);
-            seeds.add(Target.copy(record, output.offset(), output.length()));
+          public void onOutput(OutputRecord output) {
+            seeds.add(Target.copy(output.buffer(), output.offset(), output.length()));
           }
         };
     apply(service, collector, false, operations);

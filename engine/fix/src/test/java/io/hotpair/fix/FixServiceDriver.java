@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.fix.FixOperation.Kind;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.OutputEncoder;
@@ -140,7 +141,9 @@ final class FixServiceDriver implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
+  public void onOutput(OutputRecord output) {
+    DirectBuffer record = output.encode();
+    int length = output.recordLength();
     RecordFlyweight flyweight = new RecordFlyweight().wrap(record, 0, length);
     if (flyweight.sessionId() >= FixSessions.FIRST_OWNER) {
       int at = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;

@@ -17,6 +17,12 @@ public record NodeIdentity(String clusterName, int nodeId) {
   public static final String FILE_NAME = "NODE";
   private static final long FORMAT = 1;
 
+  /**
+   * The format of a directory whose journal may have batches. An older build must refuse it,
+   * because that build would take a batch for a torn write, and discard the records from there on.
+   */
+  private static final long FORMAT_WITH_BATCHES = 2;
+
   public static NodeIdentity read(Path directory) {
     if (!Files.isDirectory(directory)) {
       throw new JournalException(
@@ -24,7 +30,9 @@ public record NodeIdentity(String clusterName, int nodeId) {
     }
     NodeFiles.requireRestoreComplete(directory);
     KeyValueFile file = KeyValueFile.read(directory.resolve(FILE_NAME));
-    file.requireFormat(FORMAT);
+    if (file.number("format") != FORMAT) {
+      file.requireFormat(FORMAT_WITH_BATCHES);
+    }
     return new NodeIdentity(file.text("cluster"), (int) file.number("node"));
   }
 
@@ -52,8 +60,21 @@ public record NodeIdentity(String clusterName, int nodeId) {
       throw new JournalException(
           file + " is missing though there are segments: restore it, or move the segments away");
     }
+    write(file, FORMAT);
+  }
+
+  public static boolean isMarkedForBatches(Path directory) {
+    return KeyValueFile.read(directory.resolve(FILE_NAME)).number("format") == FORMAT_WITH_BATCHES;
+  }
+
+  /** Changes the directory's format durably. This must precede the first batch. */
+  public static void markForBatches(Path directory) throws IOException {
+    read(directory).write(directory.resolve(FILE_NAME), FORMAT_WITH_BATCHES);
+  }
+
+  private void write(Path file, long format) throws IOException {
     Map<String, String> values = new LinkedHashMap<>();
-    values.put("format", Long.toString(FORMAT));
+    values.put("format", Long.toString(format));
     values.put("cluster", clusterName);
     values.put("node", Integer.toString(nodeId));
     DurableFiles.replace(file, KeyValueFile.format(values));

@@ -12,13 +12,13 @@ import org.agrona.DirectBuffer;
  * from a disk or the network, call {@link #verify} before any accessor. Not thread-safe. It does
  * not allocate.
  */
-public final class RecordFlyweight {
+public final class RecordFlyweight implements RecordFields {
   /** The maximum payload length of a record in bytes. */
   public static final int MAX_PAYLOAD_LENGTH = (int) BytesDecoder.lengthMaxValue();
 
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
   private final RecordDecoder record = new RecordDecoder();
-  private final RecordChecksum checksum = new RecordChecksum();
+  private final Checksum checksum = new Checksum();
   private DirectBuffer buffer;
   private int offset;
   private int length;
@@ -64,7 +64,7 @@ public final class RecordFlyweight {
         || payloadLength() != length - RecordLayout.PAYLOAD_OFFSET) {
       return RecordCheck.WRONG_LENGTH;
     }
-    if ((int) record.checksum() != checksum.compute(buffer, offset, length)) {
+    if ((int) record.checksum() != checksum.ofRecord(buffer, offset, length)) {
       return RecordCheck.BAD_CHECKSUM;
     }
     short kind = record.kindRaw();
@@ -79,16 +79,19 @@ public final class RecordFlyweight {
   }
 
   /** Returns the kind of record. */
+  @Override
   public RecordKind kind() {
     return record.kind();
   }
 
   /** Returns the epoch in which the record was sequenced, or 0 if it has not been sequenced yet. */
+  @Override
   public long epoch() {
     return record.epoch();
   }
 
   /** Returns the sequence number, or 0 if the record has not been sequenced yet. */
+  @Override
   public long sequence() {
     return record.sequence();
   }
@@ -97,21 +100,25 @@ public final class RecordFlyweight {
    * Returns the time at which the primary sequenced the record, in nanoseconds since
    * 1970-01-01T00:00Z.
    */
+  @Override
   public long timestampNs() {
     return record.timestampNs();
   }
 
   /** Returns the client's session id, or 0 for Hotpair's own records. */
+  @Override
   public long sessionId() {
     return record.sessionId();
   }
 
   /** Returns the client sequence. For a timer, returns the timer's correlation id. */
+  @Override
   public long clientSequence() {
     return record.clientSequence();
   }
 
   /** Returns the buffer that was passed to {@link #wrap}. */
+  @Override
   public DirectBuffer buffer() {
     return buffer;
   }
@@ -127,11 +134,13 @@ public final class RecordFlyweight {
   }
 
   /** Returns the offset of the payload in {@link #buffer()}. */
+  @Override
   public int payloadOffset() {
     return offset + RecordLayout.PAYLOAD_OFFSET;
   }
 
   /** Returns the payload length in bytes, as stored in the record. */
+  @Override
   public int payloadLength() {
     return buffer.getInt(offset + RecordLayout.PAYLOAD_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
   }

@@ -22,7 +22,7 @@ import org.agrona.MutableDirectBuffer;
 public final class RecordWriter {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final RecordEncoder record = new RecordEncoder();
-  private final RecordChecksum checksum = new RecordChecksum();
+  private final Checksum checksum = new Checksum();
   private MutableDirectBuffer buffer;
   private int offset;
   private int length;
@@ -94,6 +94,18 @@ public final class RecordWriter {
     return length;
   }
 
+  /** Encodes and seals a record at index 0 of a buffer that has the record's payload in place. */
+  public void complete(MutableDirectBuffer target, RecordFields fields) {
+    encode(
+        target,
+        0,
+        fields.kind(),
+        fields.sessionId(),
+        fields.clientSequence(),
+        fields.payloadLength());
+    stamp(fields.epoch(), fields.sequence(), fields.timestampNs()).seal();
+  }
+
   /** Points this writer at an encoded record, so that the record can be stamped and sealed. */
   public RecordWriter wrap(MutableDirectBuffer target, int at, int recordLength) {
     buffer = target;
@@ -115,7 +127,7 @@ public final class RecordWriter {
 
   /** Computes and stores the checksum. The record must not change afterwards. */
   public void seal() {
-    record.checksum(Integer.toUnsignedLong(checksum.compute(buffer, offset, length)));
+    record.checksum(Integer.toUnsignedLong(checksum.ofRecord(buffer, offset, length)));
   }
 
   /** Returns the length in bytes of the record that was last encoded or wrapped. */

@@ -1,7 +1,8 @@
 package io.hotpair.journal.segment;
 
-import io.hotpair.journal.record.OutputPackLayout;
-import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.PackLayout;
+import io.hotpair.journal.record.PackReader;
+import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
@@ -10,14 +11,14 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the entry that holds a record in a segment of an output log. An entry there may be a pack
- * of several records, so its number cannot be computed from a record's position. Not thread-safe.
+ * Finds the entry that holds a record in a segment. An entry may be a pack of several records, so
+ * its number cannot be computed from a record's position. Not thread-safe.
  */
 final class PackedEntries {
   /** The result of {@link #peek} after the last entry. */
   static final long END = Long.MAX_VALUE;
 
-  /** The result of {@link #peek} for an entry that is corrupt, or is not from an output log. */
+  /** The result of {@link #peek} for an entry that is corrupt or torn. */
   static final long UNKNOWN = -1;
 
   private final ExcerptTailer tailer;
@@ -34,6 +35,7 @@ final class PackedEntries {
 
   private long scannedFrom;
   private int peekedCount;
+  private PackReader pack;
 
   PackedEntries(ExcerptTailer tailer, long firstSequence, int maxRecordLength) {
     this.tailer = tailer;
@@ -93,7 +95,9 @@ final class PackedEntries {
     return tailer.moveToIndex(SegmentQueues.index(entry));
   }
 
-  /** Returns the position of the first output in the next entry, without moving the tailer. */
+  /**
+   * Returns the sequence number of the first record in the next entry, without moving the tailer.
+   */
   long peek() {
     return look(true);
   }
@@ -113,14 +117,19 @@ final class PackedEntries {
       }
       int length = (int) bytes.readRemaining();
       source.wrap(bytes.addressForRead(bytes.readPosition()), length);
-      if (OutputPackLayout.isPack(source, 0, length)) {
-        peekedCount = OutputPackReader.countOf(source, 0);
-        return OutputPackReader.firstPositionOf(source, 0, length);
-      }
-      peekedCount = 1;
-      return RecordFlyweight.isOutput(source, 0, length)
-          ? record.wrap(source, 0, length).sequence()
-          : UNKNOWN;
+      return firstSequenceIn(length);
     }
+  }
+
+  /** Verifies the entry, because a torn write after the segment's end must not mislead a search. */
+  private long firstSequenceIn(int length) {
+    if (PackLayout.isPack(source, 0, length)) {
+      pack = PackReader.suiting(source, 0, pack);
+      RecordCheck check = pack.load(source, 0, length);
+      peekedCount = pack.remaining();
+      return check == RecordCheck.OK ? pack.sequence() + 1 : UNKNOWN;
+    }
+    peekedCount = 1;
+    return record.wrap(source, 0, length).verify() == RecordCheck.OK ? record.sequence() : UNKNOWN;
   }
 }

@@ -2,9 +2,8 @@ package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
-import io.hotpair.journal.record.OutputPackLayout;
-import io.hotpair.journal.record.OutputPackReader;
-import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.PackLayout;
+import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -23,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * a memory mapping, so corrupt data cannot crash it.
  *
  * <p>Each entry is a length word followed by that many bytes, padded to a multiple of 4. A length
- * word that is 0 or marked incomplete ends the data. An entry holds a record, or a pack of outputs.
+ * word that is 0 or marked incomplete ends the data. An entry holds a record, or a pack of records.
  */
 public final class SegmentScanner implements AutoCloseable {
   private static final int WINDOW_BYTES = 1 << 20;
@@ -41,8 +40,8 @@ public final class SegmentScanner implements AutoCloseable {
   private RecordCheck check = RecordCheck.OK;
   private boolean isRecordAfterHole;
 
-  /** The pack that is being read. Null until the first pack, since only output logs have packs. */
-  private OutputPackReader pack;
+  /** The pack that is being read. Null until the first pack. */
+  private PackReader pack;
 
   /** The file position after the entry that is being read. */
   private long entryEnd;
@@ -227,8 +226,8 @@ public final class SegmentScanner implements AutoCloseable {
   }
 
   private boolean looksLikePack(long at, int length) {
-    return length <= OutputPackWriter.MAX_LENGTH
-        && OutputPackLayout.isPack(window, at(at) + HEADER_BYTES, length);
+    return length <= PackLayout.MAX_LENGTH
+        && PackLayout.isPack(window, at(at) + HEADER_BYTES, length);
   }
 
   private boolean looksLikeRecord(long at, int length) {
@@ -245,7 +244,7 @@ public final class SegmentScanner implements AutoCloseable {
       return RecordCheck.WRONG_LENGTH;
     }
     if (looksLikePack(at, length)) {
-      pack = pack == null ? new OutputPackReader() : pack;
+      pack = PackReader.suiting(window, at(at) + HEADER_BYTES, pack);
       return pack.load(window, at(at) + HEADER_BYTES, length);
     }
     return record.wrap(window, at(at) + HEADER_BYTES, length).verify();

@@ -2,8 +2,8 @@ package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.PageReleaser;
-import io.hotpair.journal.record.OutputPackLayout;
-import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.PackLayout;
+import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,8 +29,8 @@ public final class SegmentTailer implements AutoCloseable {
   private final long firstSequence;
   private final PackedEntries entries;
 
-  /** The pack that is being read. Null until the first pack, since only output logs have packs. */
-  private OutputPackReader pack;
+  /** The pack that is being read. Null until the first pack. */
+  private PackReader pack;
 
   /** The record of the last seek. A pack may have earlier records, which are then skipped. */
   private long wanted;
@@ -73,13 +73,10 @@ public final class SegmentTailer implements AutoCloseable {
     }
   }
 
-  /** Assumes one entry for each record, and searches only if that fails in an output log. */
+  /** Assumes one entry for each record, and searches only if that fails. */
   private boolean seekUnlessPacked(long sequence) {
-    if (entries.moveTo(sequence - firstSequence)) {
-      long first = entries.peek();
-      return first == sequence || first == PackedEntries.UNKNOWN || entries.seek(sequence);
-    }
-    return entries.moveTo(0) && entries.peek() != PackedEntries.UNKNOWN && entries.seek(sequence);
+    return (entries.moveTo(sequence - firstSequence) && entries.peek() == sequence)
+        || entries.seek(sequence);
   }
 
   /**
@@ -101,10 +98,10 @@ public final class SegmentTailer implements AutoCloseable {
   int read(UnsafeBuffer frame) {
     if (pack == null || !pack.hasNext()) {
       int length = readEntry(frame);
-      if (!OutputPackLayout.isPack(frame, 0, length)) {
+      if (!PackLayout.isPack(frame, 0, length)) {
         return length;
       }
-      pack = pack == null ? new OutputPackReader() : pack;
+      pack = PackReader.suiting(frame, 0, pack);
       RecordCheck check = pack.load(frame, 0, length);
       if (check != RecordCheck.OK) {
         throw new IllegalStateException(check + " in the pack at byte " + position);

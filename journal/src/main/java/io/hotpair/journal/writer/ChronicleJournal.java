@@ -12,8 +12,9 @@ import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.directory.SkipFile;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.LockFile;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.EpochTable;
-import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.PackWriter;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.segment.Recovery;
@@ -45,6 +46,8 @@ public final class ChronicleJournal implements Journal {
   private final EpochTable epochs;
   private volatile EpochTable publishedEpochs;
   private volatile SkipTable skips;
+  private volatile boolean areBatchesAllowed;
+  private volatile boolean storesBatches;
   private final int maxRecordLength;
   private final RollPlan rollPlan;
   private final long incarnation;
@@ -66,6 +69,7 @@ public final class ChronicleJournal implements Journal {
     SegmentStore store = new SegmentStore(context.directory);
     new NodeIdentity(context.clusterName, context.nodeId)
         .claim(context.directory, !store.list().isEmpty());
+    storesBatches = NodeIdentity.isMarkedForBatches(context.directory);
     store.prepare();
     skips = SkipFile.read(context.directory);
     WriteErrors writeErrors = new WriteErrors(context.directory);
@@ -208,13 +212,14 @@ public final class ChronicleJournal implements Journal {
   }
 
   @Override
-  public void append(OutputPackWriter pack) {
+  public void append(PackWriter pack) {
     failures.requireUsable();
-    long last = pack.lastPosition();
-    if (!pack.continues(lastSequence.getPlain(), epochs.lastEpoch())
+    long last = pack.lastSequence();
+    if ((pack instanceof BatchWriter && !storesBatches)
+        || !pack.continues(lastSequence.getPlain(), epochs.lastEpoch())
         || rollPlan.mustRoll(last)
         || rollPlan.shouldRoll(last)) {
-      // A segment or an epoch begins among these records, or one of them must be refused.
+      // A segment or an epoch may begin among these records, or one of them must be refused.
       Journal.super.append(pack);
       return;
     }
@@ -226,9 +231,8 @@ public final class ChronicleJournal implements Journal {
   private void onWritten(long epoch, long sequence, int count, int length) {
     rollPlan.onAppended(sequence, count, length);
     boolean isNewEpoch = epoch != epochs.lastEpoch();
-    for (long each = sequence - count + 1; each <= sequence; each++) {
-      epochs.onRecord(epoch, each);
-    }
+    epochs.onRecord(epoch, sequence - count + 1);
+    epochs.restoreEnd(sequence);
     if (isNewEpoch) {
       publishedEpochs = epochs.copy();
     }
@@ -294,6 +298,14 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
+   * Lets the journal store batches as they are, after the next call to {@link #maintain}. Builds
+   * before rules version 7 refuse the directory from then on. Thread-safe.
+   */
+  public void allowBatches() {
+    areBatchesAllowed = true;
+  }
+
+  /**
    * Performs the slow work that would otherwise delay the owner thread:
    *
    * <ul>
@@ -315,6 +327,10 @@ public final class ChronicleJournal implements Journal {
     runInBackground(
         "create its next segment",
         () -> segments.maintain(publishedEpochs, next.firstSequence(), isNear));
+    if (areBatchesAllowed && !storesBatches) {
+      runInBackground("change its format", () -> NodeIdentity.markForBatches(context.directory));
+      storesBatches = true;
+    }
   }
 
   /**

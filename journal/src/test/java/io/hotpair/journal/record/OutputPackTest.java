@@ -36,7 +36,7 @@ public class OutputPackTest {
         .previousEpoch(fields.getAsLong())
         .previous(fields.getAsLong())
         .mark(fields.getAsLong());
-    record.putBytes(OutputPackLayout.BYTES_OFFSET, bytes);
+    record.putBytes(OutputRecord.PAYLOAD_OFFSET, bytes);
     header.stamp(epoch, position, timestampNs).seal();
     return record;
   }
@@ -49,7 +49,7 @@ public class OutputPackTest {
   }
 
   private boolean add(DirectBuffer record) {
-    return writer.add(record, 0, record.capacity());
+    return writer.add(new OutputRecord().wrap(record, 0, record.capacity()));
   }
 
   private List<UnsafeBuffer> unpack() {

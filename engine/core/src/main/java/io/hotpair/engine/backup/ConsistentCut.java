@@ -2,12 +2,12 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.SystemSettings.Link;
 import io.hotpair.engine.internal.snapshot.SnapshotPositions;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.manifest.BackupFile;
 import io.hotpair.journal.manifest.BackupFile.Log;
 import io.hotpair.journal.manifest.BackupFile.Segment;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;

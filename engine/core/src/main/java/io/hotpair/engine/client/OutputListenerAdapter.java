@@ -2,7 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.Deliveries;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
+import io.hotpair.journal.record.OutputRecord;
 import org.agrona.DirectBuffer;
 
 /**

@@ -17,6 +17,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.directory.Membership;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.RecordWriter;
@@ -35,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -187,8 +187,8 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
   }
 
   @Override
-  public void onOutput(DirectBuffer output, int length) {
-    outputs.append(output, 0, length);
+  public void onOutput(OutputRecord output) {
+    outputs.append(output.encode(), 0, output.recordLength());
   }
 
   FakeNode snapshot() {

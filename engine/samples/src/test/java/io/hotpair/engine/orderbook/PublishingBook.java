@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -82,7 +83,9 @@ final class PublishingBook implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
+  public void onOutput(OutputRecord output) {
+    DirectBuffer record = output.encode();
+    int length = output.recordLength();
     RecordFlyweight flyweight = new RecordFlyweight().wrap(record, 0, length);
     assertEquals(RecordCheck.OK, flyweight.verify());
     int at = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;

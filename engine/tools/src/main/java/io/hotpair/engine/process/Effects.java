@@ -1,9 +1,9 @@
 package io.hotpair.engine.process;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -19,7 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Effects implements AnswerOutput {
   private static final int HEADER = Long.BYTES + Integer.BYTES;
 
-  private final OutputRecord output = new OutputRecord();
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
   private final ExpandableArrayBuffer outputs = new ExpandableArrayBuffer();
   private int answerLength;
@@ -39,8 +38,7 @@ public final class Effects implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    output.wrap(record, 0, length);
+  public void onOutput(OutputRecord output) {
     outputs.putLong(outputsLength, output.stream());
     outputs.putInt(outputsLength + Long.BYTES, output.length());
     outputs.putBytes(outputsLength + HEADER, output.buffer(), output.offset(), output.length());

@@ -4,11 +4,10 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.agrona.DirectBuffer;
 
 /**
  * Fills the gap between the end of an output log and a snapshot (R3). It replays the journal from
@@ -81,12 +80,11 @@ public final class OutputRebuilder {
   }
 
   private final class Appender implements AnswerOutput {
-    private final RecordFlyweight output = new RecordFlyweight();
 
     @Override
-    public void onOutput(DirectBuffer record, int length) {
-      if (output.wrap(record, 0, length).sequence() > log.lastSequence()) {
-        log.append(record, 0, length);
+    public void onOutput(OutputRecord output) {
+      if (output.position() > log.lastSequence()) {
+        log.append(output.encode(), 0, output.recordLength());
       }
     }
   }

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.OutputRecord;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -80,17 +81,22 @@ final class Feed {
    * pressure, in which case the caller must retry. The output may wait in a pack until {@link
    * #flush} is called.
    */
-  boolean send(OutputRecord output, DirectBuffer record, int offset, int length) {
+  boolean send(OutputRecord output) {
     if (output.stream() != streamId || output.number() < next) {
       return true;
     }
-    if (length <= OutputPackWriter.MAX_RECORD_LENGTH) {
-      if (!pack.add(record, offset, length) && !(flush() && pack.add(record, offset, length))) {
+    if (output.isPackable()) {
+      if (!pack.add(output) && !(flush() && pack.add(output))) {
         return false;
       }
       lastPacked = output.number();
     } else if (!flush()
-        || !sendOutputs(AnswerChannel.Status.OUTPUT, output.number(), record, offset, length)) {
+        || !sendOutputs(
+            AnswerChannel.Status.OUTPUT,
+            output.number(),
+            output.encode(),
+            0,
+            output.recordLength())) {
       return false;
     }
     next = output.number() + 1;

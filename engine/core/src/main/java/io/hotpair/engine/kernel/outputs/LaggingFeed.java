@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.outputs;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.OutputRecord;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -145,7 +146,9 @@ final class LaggingFeed {
     cursor = log.cursor(lastPosition);
     read(lastPosition);
     while (output.number() > feed.next()) {
-      boolean isMarkBehind = output.mark() >= log.first() && output.markNumber() >= feed.next();
+      long markNumber =
+          (output.number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
+      boolean isMarkBehind = output.mark() >= log.first() && markNumber >= feed.next();
       if (isMarkBehind) {
         few.clear();
         few.addLong(0); // marks the list as incomplete
@@ -203,13 +206,13 @@ final class LaggingFeed {
     if (!cursor.next()) {
       throw new JournalException("output " + position + " was just truncated");
     }
-    output.wrap(cursor);
+    output.wrap(cursor.buffer(), cursor.offset(), cursor.length());
   }
 
   private boolean readFew() {
     while (!few.isEmpty()) {
       read(few.getLong(few.size() - 1));
-      if (!feed.send(output, cursor.buffer(), cursor.offset(), cursor.length())) {
+      if (!feed.send(output)) {
         return false;
       }
       few.removeAt(few.size() - 1);
@@ -225,10 +228,10 @@ final class LaggingFeed {
         if (feed.position() >= log.end() || !cursor.next()) {
           return true;
         }
-        output.wrap(cursor);
+        output.wrap(cursor.buffer(), cursor.offset(), cursor.length());
         isRecordWaiting = true;
       }
-      if (!feed.send(output, cursor.buffer(), cursor.offset(), cursor.length())) {
+      if (!feed.send(output)) {
         return false;
       }
       isRecordWaiting = false;

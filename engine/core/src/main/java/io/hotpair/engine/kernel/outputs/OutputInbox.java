@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputRecord;
 import org.agrona.DirectBuffer;
 
 /**
@@ -19,7 +20,7 @@ public final class OutputInbox {
 
   /** Delivers the output in a message that holds one record. */
   public void onRecord(int nodeId, DirectBuffer buffer, int offset, int length, long nowNs) {
-    if (output.wrap(buffer, offset, length).isValid()) {
+    if (output.tryWrap(buffer, offset, length)) {
       merge.onOutput(nodeId, output, nowNs);
     }
   }
@@ -35,7 +36,7 @@ public final class OutputInbox {
     int count = 0;
     while (count < limit && pack.next()) {
       count++;
-      merge.onOutput(packNodeId, output.wrap(pack.record(), 0, pack.recordLength()), nowNs);
+      merge.onOutput(packNodeId, pack.output(), nowNs);
     }
     return count;
   }

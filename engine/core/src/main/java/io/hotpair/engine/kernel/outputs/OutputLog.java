@@ -5,6 +5,8 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -32,7 +34,7 @@ public final class OutputLog {
   private final MessageHandler copyHandler = this::onCopy;
   private final UnsafeBuffer known = new UnsafeBuffer(0, 0);
   private final UnsafeBuffer made = new UnsafeBuffer(0, 0);
-  private final OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
+  private final OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
   private boolean isPacking;
   private JournalCursor former;
   private volatile long end;
@@ -98,16 +100,15 @@ public final class OutputLog {
   }
 
   /** Adds an output that the service has published. It is in the log after {@link #flush}. */
-  void append(DirectBuffer record, int length, long position) {
-    if (!isPacking
-        || length > OutputPackWriter.MAX_RECORD_LENGTH
-        || position <= journal.lastSequence()) {
+  void append(OutputRecord output) {
+    long position = output.position();
+    if (!isPacking || !output.isPackable() || position <= journal.lastSequence()) {
       flush();
-      keep(record, 0, length, position);
+      keep(output.encode(), 0, output.recordLength(), position);
       end = position;
-    } else if (!pack.add(record, 0, length)) {
+    } else if (!pack.add(output)) {
       flush();
-      pack.add(record, 0, length);
+      pack.add(output);
     }
   }
 
@@ -121,7 +122,7 @@ public final class OutputLog {
     if (!pack.isEmpty()) {
       closeFormer();
       journal.append(pack);
-      end = pack.lastPosition();
+      end = pack.lastSequence();
       pack.clear();
     }
   }
@@ -159,7 +160,7 @@ public final class OutputLog {
   }
 
   private void onCopy(int type, MutableDirectBuffer buffer, int index, int length) {
-    if (copy.wrap(buffer, index, length).isValid()) {
+    if (copy.tryWrap(buffer, index, length)) {
       appendCopy(copy, buffer, index, length);
     }
   }

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.journal.record.Checksum;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
@@ -59,7 +61,8 @@ public final class OutputMerge {
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final Taker taker;
-  private final int[] checksums = new int[CHECKED];
+  private final Checksum checksum = new Checksum();
+  private final long[] fingerprints = new long[CHECKED];
   private final long[] heardNs = new long[MAX_NODES];
   private final boolean[] isHeard = new boolean[MAX_NODES];
 
@@ -118,7 +121,7 @@ public final class OutputMerge {
     }
     number = next;
     epoch = output.epoch();
-    checksums[(int) next & (CHECKED - 1)] = output.checksum();
+    fingerprints[(int) next & (CHECKED - 1)] = output.fingerprint(checksum);
     onProgress(nowNs);
     taker.onOutput(output);
   }
@@ -140,7 +143,8 @@ public final class OutputMerge {
   private void compare(OutputRecord output) {
     long back = number - output.number();
     boolean isKnown = back < CHECKED && output.number() >= firstTaken;
-    if (isKnown && checksums[(int) output.number() & (CHECKED - 1)] != output.checksum()) {
+    if (isKnown
+        && fingerprints[(int) output.number() & (CHECKED - 1)] != output.fingerprint(checksum)) {
       stop(
           "the nodes differ in output "
               + output.number()

@@ -3,13 +3,13 @@ package io.hotpair.engine.kernel.outputs;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -96,7 +96,6 @@ public final class OutputSender {
   private final List<Follower> followers = new ArrayList<>();
   private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
   private final RecentOutputs recent = new RecentOutputs();
-  private final OutputRecord output = new OutputRecord();
   private final AtomicLong said = new AtomicLong();
 
   /**
@@ -160,12 +159,10 @@ public final class OutputSender {
   }
 
   /** Handles an output that the service has published. */
-  public void onOutput(DirectBuffer record, int length) {
-    long position = streams.position();
-    log.append(record, length, position);
-    said.lazySet(position);
+  public void onOutput(OutputRecord output) {
+    log.append(output);
     if (!followers.isEmpty()) {
-      recent.put(record, length, position);
+      recent.put(output);
     }
   }
 
@@ -178,6 +175,7 @@ public final class OutputSender {
   public void flush() {
     if (log != null) {
       log.flush();
+      said.lazySet(streams.position());
     }
   }
 
@@ -235,17 +233,14 @@ public final class OutputSender {
     Feed feed = follower.feed;
     feed.share(clients, follower.latest.number());
     for (long position = feed.position() + 1; position <= streams.position(); position++) {
-      if (!recent.contains(position)) {
+      OutputRecord output = recent.get(position);
+      if (output == null) {
         feed.flush();
         handOver(follower);
         return;
       }
-      if (recent.stream(position) == feed.streamId()) {
-        DirectBuffer record = recent.record(position);
-        int length = recent.length(position);
-        if (!feed.send(output.wrap(record, 0, length), record, 0, length)) {
-          return;
-        }
+      if (!feed.send(output)) {
+        return;
       }
       feed.position(position);
     }

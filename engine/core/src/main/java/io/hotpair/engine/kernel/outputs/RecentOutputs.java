@@ -1,77 +1,53 @@
 package io.hotpair.engine.kernel.outputs;
 
-import java.util.ArrayDeque;
-import org.agrona.BitUtil;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.hotpair.journal.record.OutputRecord;
+import java.util.Arrays;
 
 /**
  * Caches the latest outputs, so that subscribers that are caught up, or nearly so, need no reads
- * from the log. Long outputs are not cached. The cache stops allocating once it has enough buffers
- * of each size. Used only on the apply thread.
+ * from the log. The payloads share one circular array. Used only on the apply thread.
  */
 final class RecentOutputs {
   static final int CAPACITY = 4096;
-  private static final int LONGEST = 4096;
-  private static final int SMALLEST = 256;
 
-  private final UnsafeBuffer[] records = new UnsafeBuffer[CAPACITY];
-  private final int[] lengths = new int[CAPACITY];
-  private final long[] positions = new long[CAPACITY];
-  private final long[] streams = new long[CAPACITY];
-  private final OutputRecord output = new OutputRecord();
+  private static final int BYTES = 1 << 20;
 
-  /**
-   * The unused buffers, by capacity. Without them, a rare long output would allocate until every
-   * slot had held one.
-   */
-  private final Int2ObjectHashMap<ArrayDeque<UnsafeBuffer>> unused = new Int2ObjectHashMap<>();
+  private final OutputRecord[] outputs = new OutputRecord[CAPACITY];
 
-  void put(DirectBuffer record, int length, long position) {
+  /** The value of {@link #written} at the start of each payload. */
+  private final long[] starts = new long[CAPACITY];
+
+  /** Encodes the outputs that cannot be packed, so that no entry keeps a buffer for that. */
+  private final OutputRecord longOutput = new OutputRecord();
+
+  /** Null until there is a subscriber. */
+  private byte[] payloads;
+
+  private long written;
+
+  void put(OutputRecord output) {
+    if (payloads == null) {
+      payloads = new byte[BYTES];
+      Arrays.setAll(outputs, index -> new OutputRecord());
+    }
+    int at = (int) written & (BYTES - 1);
+    if (at + output.length() > BYTES) {
+      written += BYTES - at;
+      at = 0;
+    }
+    int index = (int) output.position() & (CAPACITY - 1);
+    outputs[index].set(output).movePayload(payloads, at);
+    starts[index] = written;
+    written += output.length();
+  }
+
+  /** Returns an output that is valid until the next call, or null if it is no longer cached. */
+  OutputRecord get(long position) {
     int index = (int) position & (CAPACITY - 1);
-    if (length > LONGEST) {
-      positions[index] = 0;
-      return;
+    OutputRecord output = outputs[index];
+    if (output == null || output.position() != position || written - starts[index] > BYTES) {
+      return null;
     }
-    UnsafeBuffer entry = records[index];
-    int capacity = BitUtil.findNextPositivePowerOfTwo(Math.max(SMALLEST, length));
-    if (entry == null || entry.capacity() != capacity) {
-      entry = exchange(entry, capacity);
-      records[index] = entry;
-    }
-    entry.putBytes(0, record, 0, length);
-    lengths[index] = length;
-    positions[index] = position;
-    streams[index] = output.wrap(record, 0, length).stream();
-  }
-
-  /** Releases a slot's buffer, if it has one, and returns a buffer of the given capacity. */
-  private UnsafeBuffer exchange(UnsafeBuffer released, int capacity) {
-    if (released != null) {
-      unusedOf(released.capacity()).push(released);
-    }
-    UnsafeBuffer buffer = unusedOf(capacity).poll();
-    return buffer == null ? new UnsafeBuffer(new byte[capacity]) : buffer;
-  }
-
-  private ArrayDeque<UnsafeBuffer> unusedOf(int capacity) {
-    return unused.computeIfAbsent(capacity, (int key) -> new ArrayDeque<>());
-  }
-
-  boolean contains(long position) {
-    return positions[(int) position & (CAPACITY - 1)] == position;
-  }
-
-  long stream(long position) {
-    return streams[(int) position & (CAPACITY - 1)];
-  }
-
-  DirectBuffer record(long position) {
-    return records[(int) position & (CAPACITY - 1)];
-  }
-
-  int length(long position) {
-    return lengths[(int) position & (CAPACITY - 1)];
+    return output.isPackable() ? output : longOutput.set(output);
   }
 }

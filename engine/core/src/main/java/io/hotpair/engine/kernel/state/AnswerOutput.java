@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.journal.record.OutputRecord;
 import org.agrona.DirectBuffer;
 
 /**
@@ -44,9 +45,6 @@ public interface AnswerOutput {
   /** Called when a session was closed. */
   default void onClosed(Session session) {}
 
-  /**
-   * Called when the service has published an output. The buffer holds a record of the output log at
-   * index 0, and is valid only during the call.
-   */
-  default void onOutput(DirectBuffer record, int length) {}
+  /** Called when the service has published an output, which is valid only during the call. */
+  default void onOutput(OutputRecord output) {}
 }

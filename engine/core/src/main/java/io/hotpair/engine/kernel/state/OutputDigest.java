@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.journal.record.Checksum;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
@@ -11,9 +13,33 @@ import org.agrona.DirectBuffer;
  * public domain).
  */
 final class OutputDigest {
+  /**
+   * The first rules version that hashes payloads with CRC-32C, which processors compute in
+   * hardware.
+   */
+  private static final int HASHES_IN_BULK = 7;
+
+  private final Checksum checksum = new Checksum();
+  private boolean isBulk;
   private long value;
 
+  void onRules(int hotpairRules) {
+    isBulk = hotpairRules >= HASHES_IN_BULK;
+  }
+
+  /** Adds an answer. */
   void add(long sequence, DirectBuffer buffer, int length) {
+    if (isBulk) {
+      value =
+          mix(
+              mix(value ^ sequence)
+                  ^ ((long) checksum.of(buffer, 0, length) << Integer.SIZE | length));
+    } else {
+      addByWords(sequence, buffer, length);
+    }
+  }
+
+  private void addByWords(long sequence, DirectBuffer buffer, int length) {
     long hash = mix(value ^ sequence) + length;
     int index = 0;
     for (int end = length - BitUtil.SIZE_OF_LONG; index <= end; index += BitUtil.SIZE_OF_LONG) {
@@ -26,12 +52,13 @@ final class OutputDigest {
     value = mix(hash ^ rest);
   }
 
-  /**
-   * Adds an output to the digest. Hashing the record's header is sufficient, because the header
-   * includes the record's checksum and position.
-   */
-  void add(DirectBuffer record, int length) {
-    add(length, record, RecordLayout.PAYLOAD_OFFSET);
+  void add(OutputRecord output) {
+    if (isBulk) {
+      value = mix(value ^ output.fingerprint(checksum));
+    } else {
+      // The record's header is sufficient, because it includes the record's checksum.
+      addByWords(output.recordLength(), output.encode(), RecordLayout.PAYLOAD_OFFSET);
+    }
   }
 
   /** Adds the result of a request about a session name. */

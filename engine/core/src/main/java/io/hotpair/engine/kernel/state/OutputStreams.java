@@ -1,10 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.service.Outputs;
-import io.hotpair.journal.record.RecordLayout;
-import io.hotpair.journal.record.RecordWriter;
-import io.hotpair.journal.sbe.OutputEncoder;
-import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.agrona.MutableDirectBuffer;
@@ -12,9 +9,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Numbers a service's outputs and encodes them as records of the output log. The position of each
- * stream is part of the replicated state, so every node gives an output the same number and the
- * same bytes. This class allocates only for a stream's first output. Used only on the apply thread.
+ * Numbers a service's outputs. The position of each stream is part of the replicated state, so
+ * every node gives an output the same number and the same bytes. This class allocates only for a
+ * stream's first output. Used only on the apply thread.
  */
 public final class OutputStreams implements Outputs {
   /**
@@ -24,10 +21,8 @@ public final class OutputStreams implements Outputs {
    */
   public static final int MARK_INTERVAL = 1024;
 
-  private static final int OUTPUT_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
-
   /** The maximum length in bytes of a record in the output log. */
-  public static final int MAX_RECORD_LENGTH = OUTPUT_OFFSET + MAX_LENGTH;
+  public static final int MAX_RECORD_LENGTH = OutputRecord.PAYLOAD_OFFSET + MAX_LENGTH;
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]{0,63}");
 
@@ -43,10 +38,9 @@ public final class OutputStreams implements Outputs {
   private final AnswerOutput output;
   private final OutputDigest digest;
   private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
-  private final UnsafeBuffer record = new UnsafeBuffer(new byte[MAX_RECORD_LENGTH]);
-  private final UnsafeBuffer payload = new UnsafeBuffer(record, OUTPUT_OFFSET, MAX_LENGTH);
-  private final RecordWriter writer = new RecordWriter();
-  private final OutputEncoder encoder = new OutputEncoder();
+  private final byte[] bytes = new byte[MAX_LENGTH];
+  private final UnsafeBuffer payload = new UnsafeBuffer(bytes);
+  private final OutputRecord record = new OutputRecord();
   private boolean isEnabled;
   private long position;
   private long epoch;
@@ -132,23 +126,19 @@ public final class OutputStreams implements Outputs {
     }
     position++;
     long number = stream.number + 1;
-    int payloadLength = OutputEncoder.BLOCK_LENGTH + length;
-    writer.encode(record, 0, RecordKind.OUTPUT, streamId, number, payloadLength);
-    encoder
-        .wrap(record, RecordLayout.PAYLOAD_OFFSET)
-        .madeBy(madeBy)
-        .previousEpoch(stream.epoch)
-        .previous(stream.position)
-        .mark(stream.mark);
-    writer.stamp(epoch, position, timestampNs).seal();
+    record
+        .at(streamId, number, position)
+        .causedBy(epoch, madeBy, timestampNs)
+        .after(stream.epoch, stream.position, stream.mark)
+        .payload(bytes, 0, length);
     stream.number = number;
     stream.epoch = epoch;
     stream.position = position;
     if (number % MARK_INTERVAL == 0) {
       stream.mark = position;
     }
-    digest.add(record, writer.length());
-    output.onOutput(record, writer.length());
+    digest.add(record);
+    output.onOutput(record);
     return number;
   }
 

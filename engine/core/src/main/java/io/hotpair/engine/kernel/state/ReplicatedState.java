@@ -25,6 +25,11 @@ public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
   public static final int RULES = 7;
 
+  /**
+   * The first rules version in which every node reads batches, from the network and the journal.
+   */
+  public static final int OPERATIONS_ARE_BATCHED = 7;
+
   /** The first rules version in which a name's generation rises even across lost history. */
   public static final int GENERATIONS_FOLLOW_TIME = 7;
 
@@ -317,6 +322,7 @@ public final class ReplicatedState implements ServiceContext {
       isServiceRunning = false;
     }
     rules = next;
+    digest.onRules(next.hotpair());
     replies.enforce(next.hotpair() >= ANSWERS_HAVE_A_BUDGET);
     output.onRules(next.hotpair());
     updateOutputsEnabled();
@@ -355,6 +361,7 @@ public final class ReplicatedState implements ServiceContext {
   /** Returns the digest that would result from skipping the next record. Changes nothing. */
   public long digestIfSkipped(long sequence) {
     OutputDigest next = new OutputDigest();
+    next.onRules(rules.hotpair());
     next.restore(digest.value());
     next.add(sequence, answer, 0);
     return next.with(service.digest());

@@ -13,6 +13,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.EmptySnapshots;
@@ -44,7 +45,6 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
 
   @TempDir private Path directory;
   private final LaggingFeeds late = new LaggingFeeds(() -> {}, this::fail);
-  private final OutputRecord output = new OutputRecord();
   private final List<Long> sent = new ArrayList<>();
   private ChronicleJournal journal;
   private OutputLog log;
@@ -261,7 +261,8 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
         OutputPackReader pack = new OutputPackReader();
         assertEquals(RecordCheck.OK, pack.load(buffer, offset, length));
         while (pack.next()) {
-          assertTrue(output.wrap(pack.record(), 0, pack.recordLength()).isValid());
+          OutputRecord output = new OutputRecord();
+          assertTrue(output.tryWrap(pack.record(), 0, pack.recordLength()));
           sent.add(output.number());
         }
       }
@@ -278,8 +279,8 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    log.append(record, length, streams.position());
+  public void onOutput(OutputRecord output) {
+    log.append(output);
   }
 
   @Override

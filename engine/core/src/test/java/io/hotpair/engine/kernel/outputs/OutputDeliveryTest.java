@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.EmptySnapshots;
 import java.nio.file.Path;
@@ -128,8 +129,8 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     }
 
     @Override
-    public void onOutput(DirectBuffer record, int length) {
-      sender.onOutput(record, length);
+    public void onOutput(OutputRecord output) {
+      sender.onOutput(output);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -44,14 +45,14 @@ class OutputLogTest {
   private void make(long from, long to, long epoch) {
     for (long number = from; number <= to; number++) {
       UnsafeBuffer record = OutputRecords.record(number, epoch, epoch);
-      log.append(record, record.capacity(), number);
+      log.append(new OutputRecord().wrap(record, 0, record.capacity()));
     }
   }
 
   private long epochAt(long position) {
     try (JournalCursor cursor = log.cursor(position)) {
       assertTrue(cursor.next());
-      return new OutputRecord().wrap(cursor).epoch();
+      return new OutputRecord().wrap(cursor.buffer(), cursor.offset(), cursor.length()).epoch();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.OutputEncoder;

@@ -12,6 +12,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.EmptySnapshots;
 import java.nio.file.Path;
@@ -153,8 +154,8 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    sender.onOutput(record, length);
+  public void onOutput(OutputRecord output) {
+    sender.onOutput(output);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.testing.EmptySnapshots;
@@ -55,7 +56,9 @@ class OutputStreamsTest {
     private final List<RecordFlyweight> log = new ArrayList<>();
 
     @Override
-    public void onOutput(DirectBuffer record, int length) {
+    public void onOutput(OutputRecord output) {
+      DirectBuffer record = output.encode();
+      int length = output.recordLength();
       byte[] copy = new byte[length];
       record.getBytes(0, copy);
       RecordFlyweight flyweight = new RecordFlyweight().wrap(new UnsafeBuffer(copy), 0, length);

@@ -1,16 +1,15 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.scan.JournalScan;
 import java.nio.file.Path;
-import org.agrona.DirectBuffer;
 
 /**
  * Computes the expected state of a restored cluster. The state is built from the original cluster's
@@ -22,7 +21,6 @@ final class RestoreReference implements AnswerOutput {
   private static final long STREAM = -1;
 
   private final ReplicatedState state;
-  private final OutputRecord output = new OutputRecord();
   private Position lastOutput = new Position(0, 0);
   private long sequence;
 
@@ -57,8 +55,8 @@ final class RestoreReference implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    if (output.wrap(record, 0, length).stream() == STREAM) {
+  public void onOutput(OutputRecord output) {
+    if (output.stream() == STREAM) {
       lastOutput = new Position(output.number(), output.epoch());
     }
   }

@@ -1,17 +1,16 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.lab.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.operator.inspect.StreamNames;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -47,12 +46,11 @@ public final class Subscriptions {
 
   private static Set<Long> owners(ServiceKind service, OperationSource operations) {
     Set<Long> owners = new TreeSet<>();
-    OutputRecord output = new OutputRecord();
     AnswerOutput hearing =
         new AnswerOutput() {
           @Override
-          public void onOutput(DirectBuffer record, int length) {
-            long stream = output.wrap(record, 0, length).stream();
+          public void onOutput(OutputRecord output) {
+            long stream = output.stream();
             if (stream >= 0 && owners.size() < OWNERS) {
               owners.add(stream);
             }

@@ -2,11 +2,11 @@ package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.status.ProcessFile;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.manifest.BackupManifests;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.scan.JournalScan;
 import java.nio.file.Files;
 import java.nio.file.Path;

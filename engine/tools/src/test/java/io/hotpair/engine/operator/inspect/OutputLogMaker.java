@@ -6,10 +6,10 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
-import org.agrona.DirectBuffer;
 
 /** Writes the output log that an order book node would keep next to its journal. */
 public final class OutputLogMaker implements AnswerOutput {
@@ -43,7 +43,7 @@ public final class OutputLogMaker implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    log.append(record, 0, length);
+  public void onOutput(OutputRecord output) {
+    log.append(output.encode(), 0, output.recordLength());
   }
 }

@@ -2,9 +2,9 @@ package io.hotpair.engine.kernel.node.links;
 
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.service.Outputs;
+import io.hotpair.journal.record.OutputRecord;
 import java.nio.ByteOrder;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -140,9 +141,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
+  public void onOutput(OutputRecord output) {
     if (outputs != null) {
-      outputs.onOutput(record, length);
+      outputs.onOutput(output);
     }
   }
 

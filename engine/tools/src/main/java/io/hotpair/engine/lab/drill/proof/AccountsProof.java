@@ -4,12 +4,12 @@ import io.hotpair.engine.clearing.ClearingCodec;
 import io.hotpair.engine.clearing.ClearingCommands;
 import io.hotpair.engine.clearing.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.clearing.sbe.StatementDecoder;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.orderbook.ExecutionReader;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.record.OutputRecord;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
@@ -26,7 +25,6 @@ import org.agrona.ExpandableArrayBuffer;
  */
 public final class AccountsProof implements OutputSink {
   private final long streamId;
-  private final OutputRecord output = new OutputRecord();
   private final ExecutionReader reader = new ExecutionReader();
   private final Map<Long, Holdings> accounts = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
@@ -66,8 +64,7 @@ public final class AccountsProof implements OutputSink {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    output.wrap(record, 0, length);
+  public void onOutput(OutputRecord output) {
     if (output.stream() != streamId) {
       return;
     }

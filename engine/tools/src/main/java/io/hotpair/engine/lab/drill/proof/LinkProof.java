@@ -1,17 +1,16 @@
 package io.hotpair.engine.lab.drill.proof;
 
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.operator.inspect.Records;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -22,7 +21,6 @@ import org.agrona.collections.LongArrayList;
 public final class LinkProof implements OutputSink {
   private final SystemSettings.Link link;
   private final long streamId;
-  private final OutputRecord output = new OutputRecord();
   private final ReceivedOutputs.Checksum checksum = new ReceivedOutputs.Checksum();
   private final LongArrayList published = new LongArrayList();
   private final List<String> problems = new ArrayList<>();
@@ -44,8 +42,7 @@ public final class LinkProof implements OutputSink {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    output.wrap(record, 0, length);
+  public void onOutput(OutputRecord output) {
     if (output.stream() == streamId) {
       published.addLong(
           checksum.of(output.epoch(), 0, 0, output.buffer(), output.offset(), output.length()));

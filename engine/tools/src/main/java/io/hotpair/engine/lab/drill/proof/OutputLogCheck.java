@@ -1,12 +1,11 @@
 package io.hotpair.engine.lab.drill.proof;
 
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.operator.inspect.Records;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.record.OutputRecord;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -47,7 +46,7 @@ public final class OutputLogCheck implements AutoCloseable {
    *
    * @param record the output, encoded as an output log record
    */
-  Finding find(OutputRecord output, DirectBuffer record, int length) {
+  Finding find(OutputRecord output) {
     long position = output.position();
     if (position < log.firstSequence()) {
       return Finding.GONE;
@@ -64,7 +63,7 @@ public final class OutputLogCheck implements AutoCloseable {
       return Finding.MISSING;
     }
     kept.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-    published.wrap(record, 0, length);
+    published.wrap(output.encode(), 0, output.recordLength());
     return kept.equals(published) ? Finding.SAME : Finding.DIFFERENT;
   }
 

@@ -1,9 +1,8 @@
 package io.hotpair.engine.lab.drill.proof;
 
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.List;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -14,7 +13,6 @@ public class OutputProof implements OutputSink {
   private final List<ReceivedOutputs> all;
   private final List<OutputLogCheck> logs;
   private final Long2ObjectHashMap<ReceivedOutputs> taken = new Long2ObjectHashMap<>();
-  private final OutputRecord output = new OutputRecord();
   private final ReceivedOutputs.Checksum checksum = new ReceivedOutputs.Checksum();
   private long published;
   private long missed;
@@ -29,19 +27,18 @@ public class OutputProof implements OutputSink {
   }
 
   @Override
-  public void onOutput(DirectBuffer record, int length) {
-    output.wrap(record, 0, length);
+  public void onOutput(OutputRecord output) {
     published++;
     ReceivedOutputs stream = taken.get(output.stream());
     long found = stream == null ? ReceivedOutputs.NONE : stream.checksum(output.number());
     if (found == ReceivedOutputs.NONE && stream != null && stream.isDue(output.number())) {
       missed++;
       note(output.number(), stream.name());
-    } else if (found != ReceivedOutputs.NONE && found != expected()) {
+    } else if (found != ReceivedOutputs.NONE && found != expected(output)) {
       different++;
       note(output.number(), stream.name());
     } else {
-      compareLogs(record, length);
+      compareLogs(output);
     }
   }
 
@@ -49,10 +46,10 @@ public class OutputProof implements OutputSink {
    * Checks an output against the nodes' output logs. The output counts as missed only if no node
    * has it, because a subscriber tries each node in turn.
    */
-  private void compareLogs(DirectBuffer record, int length) {
+  private void compareLogs(OutputRecord output) {
     boolean isKept = logs.isEmpty();
     for (OutputLogCheck log : logs) {
-      switch (log.find(output, record, length)) {
+      switch (log.find(output)) {
         case DIFFERENT -> {
           different++;
           note(output.number(), nameOf(output.stream()) + " in node " + log.node() + "'s log");
@@ -74,7 +71,7 @@ public class OutputProof implements OutputSink {
     return stream < 0 ? "stream " + -stream : "owner " + stream;
   }
 
-  private long expected() {
+  private long expected(OutputRecord output) {
     return checksum.of(
         output.epoch(),
         output.madeBy(),

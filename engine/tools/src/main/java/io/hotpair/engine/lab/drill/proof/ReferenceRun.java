@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
 import java.util.BitSet;
@@ -148,7 +149,7 @@ public final class ReferenceRun implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer published, int length) {
-    outputs.forEach(sink -> sink.onOutput(published, length));
+  public void onOutput(OutputRecord output) {
+    outputs.forEach(sink -> sink.onOutput(output));
   }
 }

@@ -3,10 +3,10 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.record.OutputRecord;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Traces the events of one node process, and fails the run if an event violates an invariant. */

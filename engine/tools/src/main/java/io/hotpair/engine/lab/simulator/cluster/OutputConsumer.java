@@ -3,11 +3,11 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
@@ -65,11 +65,11 @@ final class OutputConsumer implements OutputMerge.Taker {
   }
 
   private void takeDuplicate(DirectBuffer buffer, int offset, int length) {
-    OutputRecord output = new OutputRecord();
+
     OutputPackReader pack = new OutputPackReader();
     pack.load(buffer, offset, length);
-    if (pack.next() && output.wrap(pack.record(), 0, pack.recordLength()).number() <= number) {
-      onOutput(output);
+    if (pack.next() && pack.output().number() <= number) {
+      onOutput(pack.output());
     }
   }
 

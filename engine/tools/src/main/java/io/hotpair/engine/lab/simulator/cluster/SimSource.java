@@ -2,10 +2,10 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.node.links.LinkStream;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.OutputEncoder;

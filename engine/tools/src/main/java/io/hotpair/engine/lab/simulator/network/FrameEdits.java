@@ -9,6 +9,8 @@ import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.transport.sbe.AckDecoder;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
@@ -193,12 +195,12 @@ public final class FrameEdits {
     }
     OutputPackReader sent = new OutputPackReader();
     sent.load(frame.buffer(), offset, frame.length() - offset);
-    OutputPackWriter pack = new OutputPackWriter(OutputPackWriter.MAX_LENGTH);
+    OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
     while (sent.next()) {
       UnsafeBuffer record = new UnsafeBuffer(new byte[sent.recordLength()]);
       record.putBytes(0, sent.record(), 0, record.capacity());
       edit.accept(record);
-      pack.add(record, 0, record.capacity());
+      pack.add(new OutputRecord().wrap(record, 0, record.capacity()));
     }
     UnsafeBuffer edited = new UnsafeBuffer(new byte[offset + pack.length()]);
     edited.putBytes(0, frame.buffer(), 0, offset);

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.lab.drill.Subscriptions;
 import io.hotpair.engine.operator.inspect.OutputLogMaker;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.record.OutputRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,6 @@ class OutputProofTest {
 
   /** Collects the outputs of a reference run. */
   private static final class Listener implements OutputSink {
-    private final OutputRecord output = new OutputRecord();
     private final List<Published> published;
 
     Listener(List<Published> published) {
@@ -72,8 +71,7 @@ class OutputProofTest {
     }
 
     @Override
-    public void onOutput(DirectBuffer record, int length) {
-      output.wrap(record, 0, length);
+    public void onOutput(OutputRecord output) {
       byte[] bytes = new byte[output.length()];
       output.buffer().getBytes(output.offset(), bytes);
       published.add(

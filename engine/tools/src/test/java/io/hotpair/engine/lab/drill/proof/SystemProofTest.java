@@ -7,7 +7,6 @@ import io.hotpair.engine.clearing.ClearingService;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.kernel.outputs.OutputRecord;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.orderbook.OrderBookService;
@@ -56,14 +55,13 @@ class SystemProofTest {
       maker.epoch().rules(ReplicatedState.RULES, new OrderBookService().rulesVersion());
       maker.session(1).operations(1, 1, orders);
     }
-    OutputRecord output = new OutputRecord();
+
     run(
         matching,
         new OrderBookService(),
-        (record, length) -> {
-          link.onOutput(record, length);
-          accounts.onOutput(record, length);
-          output.wrap(record, 0, length);
+        output -> {
+          link.onOutput(output);
+          accounts.onOutput(output);
           if (output.stream() == EXECUTIONS) {
             byte[] bytes = new byte[output.length() + LinkSession.EPOCH_LENGTH];
             output.buffer().getBytes(output.offset(), bytes, 0, output.length());

@@ -1,0 +1,101 @@
+package io.hotpair.journal.record;
+
+import io.hotpair.journal.sbe.RecordKind;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Reads the operations that a {@link BatchWriter} has packed. The accessors refer to the current
+ * one.
+ */
+@NullMarked
+public final class BatchReader extends PackReader implements RecordFields {
+  private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+  private final RecordWriter writer = new RecordWriter();
+  private final UnsafeBuffer record =
+      new UnsafeBuffer(new byte[RecordLayout.recordLength(PackLayout.MAX_PAYLOAD_LENGTH)]);
+  private long epoch;
+  private long timestampNs;
+  private long sessionId;
+  private long clientSequence;
+
+  public BatchReader() {
+    super(PackLayout.OPERATIONS);
+  }
+
+  @Override
+  void begin() {
+    buffer.wrap(bytes);
+    epoch = varint();
+    timestampNs = 0;
+    sessionId = 0;
+    clientSequence = 0;
+  }
+
+  @Override
+  void readFields() {
+    long lengthAndFlag = varint();
+    sequence++;
+    clientSequence++;
+    if ((lengthAndFlag & 1) != 0) {
+      sessionId = PackLayout.unzigzag(varint());
+      clientSequence = varint();
+    }
+    timestampNs += varint();
+    readPayload(lengthAndFlag >>> 1);
+  }
+
+  @Override
+  public DirectBuffer record() {
+    System.arraycopy(
+        bytes, payloadOffset, record.byteArray(), RecordLayout.PAYLOAD_OFFSET, payloadLength);
+    writer.complete(record, this);
+    return record;
+  }
+
+  @Override
+  public int recordLength() {
+    return RecordLayout.recordLength(payloadLength);
+  }
+
+  @Override
+  public RecordKind kind() {
+    return RecordKind.OPERATION;
+  }
+
+  @Override
+  public long epoch() {
+    return epoch;
+  }
+
+  @Override
+  public long timestampNs() {
+    return timestampNs;
+  }
+
+  @Override
+  public long sessionId() {
+    return sessionId;
+  }
+
+  @Override
+  public long clientSequence() {
+    return clientSequence;
+  }
+
+  @Override
+  public DirectBuffer buffer() {
+    return buffer;
+  }
+
+  @Override
+  public int payloadOffset() {
+    return payloadOffset;
+  }
+
+  @Override
+  public int payloadLength() {
+    return payloadLength;
+  }
+}
