@@ -372,6 +372,12 @@
     <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
   </sbe:message>
 
+  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes, from rules version 7: submits consecutive operations. It also shows that the client reads AnswerBatch.">
+    <field name="sessionId" id="1" type="int64"/>
+    <field name="clientSequence" id="2" type="int64" description="The first operation's number within the session."/>
+    <data name="entries" id="3" type="bytes" description="For each operation: its length (uint16), and its bytes."/>
+  </sbe:message>
+
   <sbe:message name="Answer" id="7710" description="Node to client: a response, a session event or an output.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="status" id="2" type="AnswerStatus"/>
@@ -379,6 +385,14 @@
     <field name="clientSequence" id="4" type="int64"/>
     <field name="sequence" id="5" type="int64" description="The sequence number of the record that contains the operation."/>
     <data name="payload" id="10" type="bytes"/>
+  </sbe:message>
+
+  <sbe:message name="AnswerBatch" id="7967" sinceVersion="6" description="Node to client: the responses to consecutive operations, each as in an Answer with the status OK.">
+    <field name="nodeId" id="1" type="int32"/>
+    <field name="sessionId" id="2" type="int64"/>
+    <field name="clientSequence" id="3" type="int64" description="The first operation's number within the session."/>
+    <field name="sequence" id="4" type="int64" description="The sequence number of the first operation's record."/>
+    <data name="entries" id="10" type="bytes" description="For each response: its length (uint16), its record's distance from the first record (uint16), and its bytes."/>
   </sbe:message>
 
   <sbe:message name="Relayed" id="10280" sinceVersion="5" description="Hot standby to primary, on the catch-up stream: a client's message that the primary has not received.">

@@ -101,6 +101,11 @@ public final class MediaDriverLauncher implements AutoCloseable {
     return turn();
   }
 
+  /** Returns whether the driver sends and receives only while it is being invoked. */
+  public boolean isInvoked() {
+    return driverInvoker != null;
+  }
+
   private int turn() {
     int work = driverInvoker == null ? 0 : driverInvoker.invoke();
     if (isClientInvoked) {

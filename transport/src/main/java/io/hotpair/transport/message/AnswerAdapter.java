@@ -4,8 +4,10 @@ import io.aeron.logbuffer.Header;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.sbe.AnswerBatchDecoder;
 import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -15,6 +17,7 @@ import org.agrona.DirectBuffer;
 public final class AnswerAdapter extends MessageAdapter {
   private final AnswerHandler handler;
   private final AnswerDecoder answer = new AnswerDecoder();
+  private final AnswerBatchDecoder batch = new AnswerBatchDecoder();
   private Header current;
 
   public AnswerAdapter(AnswerHandler handler, FrameRejections rejections, ClusterId cluster) {
@@ -41,6 +44,9 @@ public final class AnswerAdapter extends MessageAdapter {
         && (!cluster.isKnown()
             || (length > statusOffset
                 && length <= buffer.capacity() - offset
+                && BatchFrame.uint16(
+                        buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset())
+                    == AnswerDecoder.TEMPLATE_ID
                 && buffer.getByte(offset + statusOffset) == AnswerStatus.SESSION_OPENED.value()));
   }
 
@@ -57,10 +63,41 @@ public final class AnswerAdapter extends MessageAdapter {
   /** Validates and decodes one complete frame. */
   public void onFrame(DirectBuffer buffer, int offset, int length) {
     int templateId = check.templateOf(buffer, offset, length);
-    if (templateId != AnswerDecoder.TEMPLATE_ID) {
+    if (templateId == AnswerBatchDecoder.TEMPLATE_ID) {
+      onBatch(buffer, offset, length);
+    } else if (templateId == AnswerDecoder.TEMPLATE_ID) {
+      onAnswer(buffer, offset, length);
+    } else {
       check.unknownTemplate(templateId);
+    }
+  }
+
+  private void onBatch(DirectBuffer buffer, int offset, int length) {
+    if (!check.blockAndData(buffer, offset, length, AnswerBatchDecoder.BLOCK_LENGTH)) {
       return;
     }
+    batch.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    int nodeId = batch.nodeId();
+    int at = check.dataOffset(offset);
+    int end = at + check.dataLength(buffer, offset);
+    if (!check.node(nodeId)
+        || !check.field(
+            BatchFrame.isWellFormed(buffer, at, end, BatchFrame.ANSWER_HEADER_LENGTH))) {
+      return;
+    }
+    long sessionId = batch.sessionId();
+    long firstSequence = batch.sequence();
+    for (long number = batch.clientSequence(); at < end; number++) {
+      int answerLength = BatchFrame.uint16(buffer, at);
+      long sequence = firstSequence + BatchFrame.uint16(buffer, at + Short.BYTES);
+      at += BatchFrame.ANSWER_HEADER_LENGTH;
+      handler.onAnswer(
+          nodeId, AnswerStatus.OK, sessionId, number, sequence, buffer, at, answerLength);
+      at += answerLength;
+    }
+  }
+
+  private void onAnswer(DirectBuffer buffer, int offset, int length) {
     if (!check.blockAndData(buffer, offset, length, AnswerDecoder.BLOCK_LENGTH)) {
       return;
     }

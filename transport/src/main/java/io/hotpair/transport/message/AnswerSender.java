@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface AnswerSender extends AutoCloseable {
   /**
-   * Sends one answer.
+   * Sends one answer. With the status OK, it may wait in a batch until {@link #flush} is called.
    *
    * @param clientSequence the client sequence of the answered operation, or 0 if the answer is
    *     about the session itself.
@@ -25,6 +25,9 @@ public interface AnswerSender extends AutoCloseable {
       DirectBuffer payload,
       int offset,
       int length);
+
+  /** Sends the answers that wait in a batch. They keep waiting unless the result is SENT. */
+  SendResult flush();
 
   @Override
   void close();

@@ -3,6 +3,7 @@ package io.hotpair.transport.message;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.sbe.AnswerBatchEncoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
@@ -18,11 +19,18 @@ public final class AnswerWriter implements AnswerSender {
           + AnswerEncoder.BLOCK_LENGTH
           + AnswerEncoder.payloadHeaderLength();
 
+  private static final int MAX_DISTANCE = 0xFFFF;
+
   private final int nodeId;
   private final FrameSink sink;
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[PREFIX_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final AnswerEncoder answer = new AnswerEncoder();
+  private final AnswerBatchEncoder answerBatch = new AnswerBatchEncoder();
+  private final BatchingSessions sessions;
+  private final BatchFrame batch;
+  private boolean isBatching;
+  private long firstSequence;
 
   /**
    * Creates a writer.
@@ -30,9 +38,12 @@ public final class AnswerWriter implements AnswerSender {
    * @param nodeId the node that sends the answers.
    * @param sink the client's answer stream. Closing the writer closes the sink.
    */
-  public AnswerWriter(int nodeId, FrameSink sink) {
+  public AnswerWriter(int nodeId, FrameSink sink, BatchingSessions sessions) {
     this.nodeId = nodeId;
     this.sink = sink;
+    this.sessions = sessions;
+    batch = new BatchFrame(sink, AnswerBatchEncoder.BLOCK_LENGTH, BatchFrame.ANSWER_HEADER_LENGTH);
+    answerBatch.wrapAndApplyHeader(batch.buffer(), 0, header).nodeId(nodeId);
   }
 
   @Override
@@ -44,6 +55,16 @@ public final class AnswerWriter implements AnswerSender {
       DirectBuffer payload,
       int offset,
       int length) {
+    if (status == AnswerStatus.OK && length <= BatchFrame.MAX_PAYLOAD_LENGTH) {
+      isBatching = isBatching || sessions.contains(sessionId);
+      if (isBatching) {
+        return addToBatch(sessionId, clientSequence, sequence, payload, offset, length);
+      }
+    }
+    SendResult result = flush();
+    if (result != SendResult.SENT) {
+      return result;
+    }
     answer
         .wrapAndApplyHeader(prefix, 0, header)
         .nodeId(nodeId)
@@ -53,6 +74,32 @@ public final class AnswerWriter implements AnswerSender {
         .sequence(sequence);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
     return sink.offer(prefix, PREFIX_LENGTH, payload, offset, length);
+  }
+
+  private SendResult addToBatch(
+      long sessionId,
+      long clientSequence,
+      long sequence,
+      DirectBuffer payload,
+      int offset,
+      int length) {
+    if (!batch.isContinuedBy(sessionId, clientSequence, length)
+        || sequence - firstSequence > MAX_DISTANCE) {
+      SendResult result = flush();
+      if (result != SendResult.SENT) {
+        return result;
+      }
+      answerBatch.sessionId(sessionId).clientSequence(clientSequence).sequence(sequence);
+      firstSequence = sequence;
+    }
+    int entry = batch.add(sessionId, clientSequence, payload, offset, length);
+    batch.putUint16(entry + Short.BYTES, (int) (sequence - firstSequence));
+    return SendResult.SENT;
+  }
+
+  @Override
+  public SendResult flush() {
+    return batch.flush();
   }
 
   @Override

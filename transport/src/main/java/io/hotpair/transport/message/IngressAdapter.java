@@ -12,6 +12,7 @@ import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.sbe.AnsweredDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
+import io.hotpair.transport.sbe.OfferBatchDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
 import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.SessionCheckDecoder;
@@ -46,6 +47,7 @@ public final class IngressAdapter extends MessageAdapter {
   private static final KnownClient NOBODY = new KnownClient("", List.of(), List.of());
 
   private final IngressHandler handler;
+  private final OfferBatches batches;
 
   /** Null unless clients have their own keys. */
   private final Speakers speakers;
@@ -78,6 +80,11 @@ public final class IngressAdapter extends MessageAdapter {
     super(rejections, cluster);
     this.handler = handler;
     this.speakers = speakers;
+    batches = new OfferBatches(handler, check);
+  }
+
+  public BatchingSessions batchingSessions() {
+    return batches.sessions();
   }
 
   @Override
@@ -151,6 +158,7 @@ public final class IngressAdapter extends MessageAdapter {
     int templateId = check.templateOf(buffer, offset, length);
     boolean taken =
         switch (templateId) {
+          case OfferBatchDecoder.TEMPLATE_ID -> batches.onFrame(buffer, offset, length);
           case OfferDecoder.TEMPLATE_ID -> onOffer(buffer, offset, length);
           case QueryDecoder.TEMPLATE_ID -> onQuery(buffer, offset, length);
           case AnsweredDecoder.TEMPLATE_ID -> onAnswered(buffer, offset, length);

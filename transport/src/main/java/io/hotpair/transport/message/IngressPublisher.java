@@ -8,6 +8,7 @@ import io.hotpair.transport.sbe.AnsweredEncoder;
 import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionCheckEncoder;
@@ -33,6 +34,8 @@ public final class IngressPublisher implements AutoCloseable {
           + QueryEncoder.queryHeaderLength();
 
   private final FrameSink sink;
+  private final BatchFrame batch;
+  private final OfferBatchEncoder offerBatch = new OfferBatchEncoder();
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[OFFER_PREFIX_LENGTH]);
   private final UnsafeBuffer queryPrefix = new UnsafeBuffer(new byte[QUERY_PREFIX_LENGTH]);
   private final QueryEncoder queryEncoder = new QueryEncoder();
@@ -50,6 +53,8 @@ public final class IngressPublisher implements AutoCloseable {
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public IngressPublisher(FrameSink sink) {
     this.sink = sink;
+    batch = new BatchFrame(sink, OfferBatchEncoder.BLOCK_LENGTH, BatchFrame.OFFER_HEADER_LENGTH);
+    offerBatch.wrapAndApplyHeader(batch.buffer(), 0, header);
   }
 
   /**
@@ -106,7 +111,32 @@ public final class IngressPublisher implements AutoCloseable {
     FrameCheck.requirePayload(length);
     offer.wrapAndApplyHeader(prefix, 0, header).sessionId(sessionId).clientSequence(clientSequence);
     FrameCheck.putDataLength(prefix, OFFER_PREFIX_LENGTH, length);
-    return sink.offer(prefix, OFFER_PREFIX_LENGTH, operation, offset, length);
+    return send(prefix, operation, offset, length);
+  }
+
+  /**
+   * Like {@link #offer}, but the operation may wait in a batch until {@link #flush} is called or
+   * another message is sent. Nodes of wire version 5 drop batches.
+   */
+  public SendResult offerInBatch(
+      long sessionId, long clientSequence, DirectBuffer operation, int offset, int length) {
+    if (length < 0 || length > BatchFrame.MAX_PAYLOAD_LENGTH) {
+      return offer(sessionId, clientSequence, operation, offset, length);
+    }
+    if (!batch.isContinuedBy(sessionId, clientSequence, length)) {
+      SendResult result = flush();
+      if (result != SendResult.SENT) {
+        return result;
+      }
+      offerBatch.sessionId(sessionId).clientSequence(clientSequence);
+    }
+    batch.add(sessionId, clientSequence, operation, offset, length);
+    return SendResult.SENT;
+  }
+
+  /** Sends the operations that wait in a batch. They keep waiting unless the result is SENT. */
+  public SendResult flush() {
+    return batch.flush();
   }
 
   /**
@@ -131,12 +161,12 @@ public final class IngressPublisher implements AutoCloseable {
         .atLeast(atLeast)
         .again((short) (isAgain ? 1 : 0));
     FrameCheck.putDataLength(queryPrefix, QUERY_PREFIX_LENGTH, length);
-    return sink.offer(queryPrefix, QUERY_PREFIX_LENGTH, query, 0, length);
+    return send(queryPrefix, query, 0, length);
   }
 
   /** Returns the stream's position, which is the number of bytes sent including headers. */
   public long position() {
-    return sink.position();
+    return sink.position() + batch.length();
   }
 
   /**
@@ -212,6 +242,16 @@ public final class IngressPublisher implements AutoCloseable {
   }
 
   private SendResult send(int bodyLength) {
-    return sink.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength);
+    SendResult result = flush();
+    return result == SendResult.SENT
+        ? sink.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength)
+        : result;
+  }
+
+  private SendResult send(DirectBuffer head, DirectBuffer payload, int offset, int length) {
+    SendResult result = flush();
+    return result == SendResult.SENT
+        ? sink.offer(head, head.capacity(), payload, offset, length)
+        : result;
   }
 }

@@ -13,10 +13,12 @@ import org.agrona.DirectBuffer;
  * an adapter only on the polling thread.
  */
 public abstract class MessageAdapter implements ControlledFragmentHandler {
+
   final FrameRejections rejections;
   final ClusterId cluster;
   final FrameCheck check;
   private final Reassembly reassembly;
+  private long bytesLeft = Long.MAX_VALUE;
 
   MessageAdapter(FrameRejections rejections, ClusterId cluster) {
     this.rejections = rejections;
@@ -25,10 +27,23 @@ public abstract class MessageAdapter implements ControlledFragmentHandler {
     reassembly = new Reassembly(rejections, this::onMessage);
   }
 
+  /**
+   * Postpones further fragments once this many bytes were read. A limit on the number of fragments
+   * does not bound a poll's time, because a batch holds many operations.
+   */
+  public final void limitBytes(int bytes) {
+    bytesLeft = bytes;
+  }
+
   @Override
   public Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
+    if (bytesLeft <= 0) {
+      return Action.ABORT;
+    }
     if (cluster.isOwn(header) || acceptsForeign(buffer, offset, length, header)) {
-      return reassembly.onFragment(buffer, offset, length, header);
+      Action action = reassembly.onFragment(buffer, offset, length, header);
+      bytesLeft -= action == Action.ABORT ? 0 : length;
+      return action;
     }
     cluster.drop(header, rejections);
     return Action.CONTINUE;

@@ -15,6 +15,7 @@ import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.message.AnswerWriter;
+import io.hotpair.transport.message.BatchingSessions;
 import io.hotpair.transport.sbe.AnswerStatus;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,7 @@ public final class AnswerPublisher implements AnswerSender {
   private final Aeron aeron;
   private final ClusterId cluster;
   private final int nodeId;
+  private final BatchingSessions sessions;
 
   /** Null if the driver's memory is not limited. */
   private final StreamBudget budget;
@@ -57,6 +59,10 @@ public final class AnswerPublisher implements AnswerSender {
   private ChannelSpec spec;
   private long registrationId;
   private boolean isReopened;
+
+  /** Until the current stream has connected, no answer may wait in a batch and count as sent. */
+  private boolean hasConnected;
+
   private ExclusivePublication publication;
   private AnswerWriter writer;
   private String failure;
@@ -65,7 +71,13 @@ public final class AnswerPublisher implements AnswerSender {
   private boolean closed;
 
   AnswerPublisher(
-      Aeron aeron, int nodeId, ChannelSpec spec, ClusterId cluster, StreamBudget budget) {
+      Aeron aeron,
+      int nodeId,
+      ChannelSpec spec,
+      ClusterId cluster,
+      StreamBudget budget,
+      BatchingSessions sessions) {
+    this.sessions = sessions;
     this.aeron = aeron;
     this.cluster = cluster;
     this.nodeId = nodeId;
@@ -76,6 +88,7 @@ public final class AnswerPublisher implements AnswerSender {
 
   private AnswerPublisher(int nodeId, String failure) {
     this.aeron = null;
+    this.sessions = null;
     this.cluster = null;
     this.nodeId = nodeId;
     this.spec = null;
@@ -131,17 +144,24 @@ public final class AnswerPublisher implements AnswerSender {
       int length) {
     FrameCheck.requirePayload(length);
 
-    if (publication == null || isReopened) {
+    if (!hasConnected || closed) {
       State state = state();
       if (state != State.OPEN) {
         return state == State.CONNECTING ? notYet() : SendResult.CLOSED;
       }
       isReopened = false;
+      hasConnected = true;
     }
     if (AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()) {
-      return openForLong(sessionId, length);
+      SendResult result = flush();
+      return result == SendResult.SENT ? openForLong(sessionId, length) : result;
     }
     return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
+  }
+
+  @Override
+  public SendResult flush() {
+    return publication == null ? SendResult.SENT : writer.flush();
   }
 
   @Override
@@ -170,6 +190,7 @@ public final class AnswerPublisher implements AnswerSender {
       publication.close();
       publication = null;
       isReopened = true;
+      hasConnected = false;
       return SendResult.BACK_PRESSURED;
     }
     if (isRetryDue) {
@@ -236,7 +257,7 @@ public final class AnswerPublisher implements AnswerSender {
     try {
       publication = aeron.getExclusivePublication(registrationId);
       if (publication != null) {
-        writer = new AnswerWriter(nodeId, new PublicationSink(publication, cluster));
+        writer = new AnswerWriter(nodeId, new PublicationSink(publication, cluster), sessions);
       }
     } catch (RegistrationException e) {
       releaseMemory();

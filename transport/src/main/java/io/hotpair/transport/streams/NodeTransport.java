@@ -28,6 +28,9 @@ import io.hotpair.transport.message.RecordPublisher;
  * same thread.
  */
 public final class NodeTransport implements NodeStreams, AutoCloseable {
+  /** The bytes of operations that one poll reads, which are about a thousand orders in batches. */
+  private static final int POLL_BYTES = 32 << 10;
+
   private final Aeron aeron;
   private final int nodeId;
   private final int ingressPort;
@@ -153,7 +156,8 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
           nodeId,
           channels.answerPublication(responseChannel, responseStreamId),
           cluster,
-          budget);
+          budget,
+          ingressAdapter.batchingSessions());
     } catch (TransportException e) {
       return AnswerPublisher.failed(nodeId, e.getMessage());
     }
@@ -175,6 +179,7 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    */
   @Override
   public int pollRecords(int limitEach) {
+    recordAdapter.limitBytes(2 * POLL_BYTES);
     return recordFeeds.controlledPoll(recordAdapter, limitEach);
   }
 
@@ -228,6 +233,7 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
    *     channel and the remedy.
    */
   public int pollIngress(int limit) {
+    ingressAdapter.limitBytes(POLL_BYTES);
     return ingress.controlledPoll(ingressAdapter, limit);
   }
 

@@ -147,7 +147,8 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Tries to send an operation, without blocking.
+   * Tries to send an operation, without blocking. The operation leaves with the next {@link #poll}
+   * at the latest, unless the network is congested.
    *
    * @param buffer the buffer that contains the operation. The bytes are copied.
    * @param offset the index at which the operation starts.
@@ -162,7 +163,12 @@ public final class HotpairClient implements AutoCloseable {
       return CLOSED;
     }
     try {
-      return session.offer(buffer, offset, length);
+      long result = session.offer(buffer, offset, length);
+      // An invoked driver sends nothing before the next poll anyway (T1).
+      if (!driver().isInvoked() && !PollPace.isBacklog(session.requests().operationsInFlight())) {
+        wire.flush();
+      }
+      return result;
     } finally {
       guard.exit();
     }
@@ -233,6 +239,7 @@ public final class HotpairClient implements AutoCloseable {
       return 0;
     }
     try {
+      flush();
       int work = deliveries.redeliver(POLL_LIMIT) + invokeDriver();
       if (deliveries.isClear()) {
         work += wire.poll(POLL_LIMIT);
@@ -240,10 +247,17 @@ public final class HotpairClient implements AutoCloseable {
         session.onListenerBlocked();
       }
       session.onTime();
+      flush();
       deliveries.throwFailure();
       return work;
     } finally {
       guard.exit();
+    }
+  }
+
+  private void flush() {
+    if (session.isOpen()) {
+      wire.flush();
     }
   }
 

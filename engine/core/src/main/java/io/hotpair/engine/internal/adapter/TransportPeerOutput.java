@@ -182,8 +182,18 @@ public final class TransportPeerOutput implements PeerOutput {
         DirectBuffer buffer,
         int offset,
         int length) {
-      return switch (publisher.publish(
-          wireStatus(status), sessionId, clientSequence, sequence, buffer, offset, length)) {
+      return resultOf(
+          publisher.publish(
+              wireStatus(status), sessionId, clientSequence, sequence, buffer, offset, length));
+    }
+
+    @Override
+    public Result flush() {
+      return resultOf(publisher.flush());
+    }
+
+    private static Result resultOf(SendResult result) {
+      return switch (result) {
         case SENT -> Result.SENT;
         case BACK_PRESSURED -> Result.BACK_PRESSURED;
         case NOT_CONNECTED -> Result.NOT_CONNECTED;

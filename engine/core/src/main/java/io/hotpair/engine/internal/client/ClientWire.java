@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
@@ -29,6 +30,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   private final String clusterName;
   private final ClientStreams streams;
   private IngressPublisher observer;
+  private boolean isBatching;
 
   /**
    * Opens the streams.
@@ -73,6 +75,11 @@ public final class ClientWire implements SessionPort, AutoCloseable {
     return streams.poll(limit);
   }
 
+  /** Sends the operations that wait in a batch, unless there is back pressure. */
+  public void flush() {
+    streams.ingress().flush();
+  }
+
   /** Makes later messages reach every cluster again. */
   public void unbind() {
     cluster.forget();
@@ -114,7 +121,9 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   }
 
   @Override
-  public void prepare(int maxOperationLength, int observerId) {
+  public void prepare(SessionConfig config, int observerId) {
+    int maxOperationLength = config.maxOperationLength();
+    isBatching = config.acceptsBatches();
     streams.carryOperations(maxOperationLength);
     if (observerId != SessionOptions.NO_OBSERVER) {
       observer = streams.toObserver(observerId, maxOperationLength);
@@ -155,7 +164,12 @@ public final class ClientWire implements SessionPort, AutoCloseable {
 
   @Override
   public boolean offer(long id, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    return streams.ingress().offer(id, clientSequence, buffer, offset, length) == SendResult.SENT;
+    IngressPublisher ingress = streams.ingress();
+    SendResult result =
+        isBatching
+            ? ingress.offerInBatch(id, clientSequence, buffer, offset, length)
+            : ingress.offer(id, clientSequence, buffer, offset, length);
+    return result == SendResult.SENT;
   }
 
   @Override

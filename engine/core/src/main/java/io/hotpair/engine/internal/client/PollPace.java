@@ -27,9 +27,13 @@ public final class PollPace {
     lastNs = nowNs - INTERVAL_NS;
   }
 
+  public static boolean isBacklog(long unanswered) {
+    return unanswered >= MANY;
+  }
+
   /** Returns whether to poll now. If so, the poll is recorded as done. */
   public boolean isDue(long unanswered, long nowNs) {
-    if (unanswered >= MANY && nowNs - lastNs < INTERVAL_NS) {
+    if (isBacklog(unanswered) && nowNs - lastNs < INTERVAL_NS) {
       return false;
     }
     lastNs = nowNs;

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.operator.RulesRequests;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -53,6 +54,9 @@ public final class Upkeep {
 
   public int doWork() {
     checkDiskSpace();
+    if (node.rulesInForce().hotpair() >= ReplicatedState.OPERATIONS_ARE_BATCHED) {
+      journal.allowBatches();
+    }
     health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);
     rulesRequests.serve(this::raiseRules, log);
     return 0;

@@ -131,6 +131,7 @@ final class NodeWarmUp implements AutoCloseable {
                 .blockBytes(BLOCK_BYTES)
                 .segmentMaxRecords(OPERATIONS));
     resources.push(journal);
+    journal.allowBatches();
     Node node =
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),

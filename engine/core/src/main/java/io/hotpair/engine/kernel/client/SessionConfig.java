@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
@@ -34,6 +35,11 @@ public record SessionConfig(
         TimeUnit.MILLISECONDS.toNanos(timeoutMs),
         TimeUnit.MICROSECONDS.toNanos(secondAnswerUs),
         length < 5 * Integer.BYTES ? 0 : buffer.getInt(offset + 4 * Integer.BYTES));
+  }
+
+  /** Returns whether every node reads batches of operations. */
+  public boolean acceptsBatches() {
+    return rules >= ReplicatedState.OPERATIONS_ARE_BATCHED;
   }
 
   /**

@@ -9,10 +9,10 @@ import org.agrona.DirectBuffer;
  */
 public interface SessionPort extends ClusterPort {
   /**
-   * Prepares the streams for requests of the given length, including the stream to an observer, if
+   * Prepares the streams for the cluster's configuration, including the stream to an observer, if
    * any.
    */
-  void prepare(int maxOperationLength, int observerId);
+  void prepare(SessionConfig config, int observerId);
 
   void openSession(long sessionId);
 

@@ -58,7 +58,7 @@ public final class SessionRequests {
   void start(long sessionId, SessionConfig config) {
     this.sessionId = sessionId;
     maxOperationLength = config.maxOperationLength();
-    port.prepare(maxOperationLength, options.observerId());
+    port.prepare(config, options.observerId());
     outbox = newOutbox(config.window());
     answered = new AnswerAckPolicy(options.isOneAnswerEnough() ? config.secondAnswerNs() : 0);
     if (options.observerId() != SessionOptions.NO_OBSERVER) {

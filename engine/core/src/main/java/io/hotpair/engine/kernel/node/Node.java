@@ -526,7 +526,7 @@ public final class Node implements AutoCloseable {
     return sessions;
   }
 
-  /** Returns the rules version in effect at the end of the journal. */
+  /** Returns the rules version in effect at the end of the journal. Thread-safe. */
   public RuleVersions rulesInForce() {
     return pipeline.rules().inForce();
   }

@@ -65,6 +65,11 @@ public interface AnswerChannel extends AutoCloseable {
       int offset,
       int length);
 
+  /** Sends the answers that wait in a batch. Only answers with the status OK ever wait. */
+  default Result flush() {
+    return Result.SENT;
+  }
+
   @Override
   void close();
 }

@@ -14,24 +14,24 @@ import io.hotpair.journal.Journal;
  * sequencing thread.
  */
 final class CommitStage {
+  /** Bounds the time of a duty cycle with a very large ring. */
+  private static final int MAX_PER_CYCLE = 4096;
+
   private final SequencedState sequenced;
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final Journal journal;
   private final StageObserver observer;
-  private final CycleBudget turn;
+
   private long position;
 
   CommitStage(
-      OperationRing ring,
-      ReplicaProtocol protocol,
-      SequencedState sequenced,
-      CycleBudget turn,
-      NodePorts ports) {
+      OperationRing ring, ReplicaProtocol protocol, SequencedState sequenced, NodePorts ports) {
+
     this.ring = ring;
     this.protocol = protocol;
     this.sequenced = sequenced;
-    this.turn = turn;
+
     journal = ports.journal();
     observer = ports.events().stages();
     position = ring.committed().get();
@@ -39,19 +39,19 @@ final class CommitStage {
 
   /** Advances the ring's commit position past all slots that may be applied. */
   int poll() {
-    long journaled = ring.journaled().get();
+    long journaled = Math.min(ring.journaled().get(), position + MAX_PER_CYCLE);
     long committed = protocol.committed();
     long first = position;
-    while (position < journaled && (position == first || !turn.isOver())) {
+    while (position < journaled) {
       RingSlot slot = ring.slot(position + 1);
       if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
         break;
       }
-      observer.on(
-          StageObserver.Stage.COMMITTED, slot.sessionId(), slot.clientSequence(), slot.sequence());
+
       position++;
     }
     if (position != first) {
+      ring.report(observer, StageObserver.Stage.COMMITTED, first, position);
       ring.committed().set(position);
     }
     return (int) (position - first);

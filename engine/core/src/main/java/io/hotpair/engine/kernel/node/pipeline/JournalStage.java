@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -18,8 +19,8 @@ import io.hotpair.journal.sbe.RecordKind;
 /**
  * The first pipeline stage. On the primary, this stage assigns each slot an epoch, a sequence and a
  * timestamp, in ring order. On every node, it appends each record to the journal before any other
- * stage sees the record (P4). Unsequenced slots that this node may not sequence are dropped. Runs
- * on the sequencing thread.
+ * stage sees the record (P4). The operations that are waiting share one journal entry (T1).
+ * Unsequenced slots that this node may not sequence are dropped. Runs on the sequencing thread.
  */
 final class JournalStage {
   private final SequencedState sequenced;
@@ -30,6 +31,7 @@ final class JournalStage {
   private final StageObserver observer;
   private final CycleBudget turn;
   private final RecordWriter writer = new RecordWriter();
+  private final BatchWriter batch = new BatchWriter();
   private final AdmitDecoder admit = new AdmitDecoder();
   private long position;
   private boolean isBehind;
@@ -83,9 +85,11 @@ final class JournalStage {
     }
     int count = (int) (position - first);
     if (count > 0) {
+      appendBatch();
       if (durability.isForceDue(protocol.view(), protocol.role() == NodeRole.PRIMARY)) {
         journal.force();
       }
+      ring.report(observer, StageObserver.Stage.JOURNALED, first, position);
       ring.journaled().set(position);
       protocol.onJournaled();
     }
@@ -133,13 +137,10 @@ final class JournalStage {
       return;
     }
     Invariants.check(protocol.role() == NodeRole.PRIMARY, "only the primary sequences");
-    long sequence = journal.lastSequence() + 1;
+    long sequence = journal.lastSequence() + batch.count() + 1;
     long timestampNs = Math.max(sequenced.clock().time(), slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
-    writer
-        .wrap(slot.buffer(), 0, slot.recordLength())
-        .stamp(protocol.view().epoch(), sequence, timestampNs)
-        .seal();
+
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
     append(slot);
     protocol.onTaken(slot.epoch(), sequence);
@@ -147,12 +148,26 @@ final class JournalStage {
 
   private void append(RingSlot slot) {
     assert slot.sequence() > protocol.committed() : "a committed record is never written again";
-    journal.append(slot.buffer(), 0, slot.recordLength());
+    if (!sequenced.rules().isBatched(slot)) {
+      appendBatch();
+      writer.complete(slot.buffer(), slot);
+      journal.append(slot.buffer(), 0, slot.recordLength());
+    } else if (!batch.add(slot)) {
+      appendBatch();
+      batch.add(slot);
+    }
     slot.state(SlotState.JOURNALED);
     slot.possibleRepeat(areAllRepeats || slot.epoch() != protocol.view().epoch());
-    observer.on(
-        StageObserver.Stage.JOURNALED, slot.sessionId(), slot.clientSequence(), slot.sequence());
+
     onJournaled(slot);
+  }
+
+  /** Every poll ends with this call, so the batch is empty whenever another stage runs. */
+  private void appendBatch() {
+    if (!batch.isEmpty()) {
+      journal.append(batch);
+      batch.clear();
+    }
   }
 
   private void onJournaled(RingSlot slot) {

@@ -64,7 +64,9 @@ public final class Pipeline {
     records = new RecordFeed(ring, protocol, events.stages());
     journalStage =
         new JournalStage(ring, protocol, sequenced, settings.durability(), budget, ports);
-    replicateStage = new ReplicateStage(ring, protocol, waits.sendPatienceNs(), budget, ports);
+    replicateStage =
+        new ReplicateStage(
+            ring, protocol, sequenced.rules(), waits.sendPatienceNs(), budget, ports);
     acks =
         new AckSender(
             journal,
@@ -73,7 +75,7 @@ public final class Pipeline {
             events.stages(),
             records::inProcessSequence,
             waits.ackHoldNs());
-    commitStage = new CommitStage(ring, protocol, sequenced, budget, ports);
+    commitStage = new CommitStage(ring, protocol, sequenced, ports);
     // Two requests can be in flight, and live records need room in the ring, too.
     maxCatchUpRecords = settings.ringSize() / 4;
   }
@@ -98,8 +100,9 @@ public final class Pipeline {
   }
 
   /**
-   * Takes a record from the live stream, or returns false if the caller must retry. No record is
-   * taken while earlier ones wait to be journaled, because later messages may depend on those.
+   * Takes a record or a batch from the live stream, or returns false if the caller must retry. No
+   * record is taken while earlier ones wait to be journaled, because later messages may depend on
+   * those.
    */
   public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
     return !replay.isDone() || (!journalStage.isBehind() && records.onLive(buffer, offset, length));
@@ -136,7 +139,6 @@ public final class Pipeline {
     if (hasValidAppendPosition()) {
       acks.onDuty(nowNs);
     }
-    budget.begin();
     work += commitStage.poll();
     assert ring.applied().get() <= ring.committed().get() : "only committed slots are applied";
     assert ring.committed().get() <= ring.journaled().get() : "only journaled slots commit";

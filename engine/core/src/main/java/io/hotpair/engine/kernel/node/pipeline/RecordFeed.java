@@ -4,7 +4,10 @@ import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.journal.record.BatchReader;
+import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -24,6 +27,7 @@ final class RecordFeed {
   private final StageObserver observer;
   private final RecordFlyweight record = new RecordFlyweight();
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
+  private final BatchReader batch = new BatchReader();
   private long inProcessSequence;
 
   RecordFeed(OperationRing ring, ReplicaProtocol protocol, StageObserver observer) {
@@ -34,16 +38,30 @@ final class RecordFeed {
   }
 
   /**
-   * Handles a record from the live stream. The buffer is valid only during the call. Returns false
-   * if the ring is full, in which case the caller must retry with the same record.
+   * Handles a record or a batch from the live stream. The buffer is valid only during the call.
+   * Returns false if the ring is full, in which case the caller must retry with the same bytes.
    */
   boolean onLive(DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
       return false;
     }
+    if (PackLayout.isPack(buffer, offset, length)) {
+      return onBatch(buffer, offset, length);
+    }
     if (isValid(buffer, offset, length)
         && protocol.judge(record.epoch(), record.sequence(), previousEpoch())) {
-      take();
+      return take(record);
+    }
+    return true;
+  }
+
+  /** A full ring can split a batch. In the retry, the first part counts as duplicates. */
+  private boolean onBatch(DirectBuffer buffer, int offset, int length) {
+    batch.load(buffer, offset, length);
+    while (batch.next() && batch.payloadLength() <= ring.maxPayloadLength()) {
+      if (protocol.judge(batch.epoch(), batch.sequence(), NOT_AN_EPOCH_START) && !take(batch)) {
+        return false;
+      }
     }
     return true;
   }
@@ -58,7 +76,7 @@ final class RecordFeed {
     }
     if (isValid(buffer, offset, length)
         && protocol.judgeCatchUp(viewEpoch, record.epoch(), record.sequence(), previousEpoch())) {
-      take();
+      return take(record);
     }
     return true;
   }
@@ -87,20 +105,20 @@ final class RecordFeed {
         .previousEpoch();
   }
 
-  private void take() {
-    // The ring had room a moment ago, but an in-process client may have claimed the last slot
-    // since. The record is then treated as lost, and catch-up fetches it again.
-    if (publisher.record(record, false)) {
-      observer.on(
-          StageObserver.Stage.RECEIVED,
-          record.sessionId(),
-          record.clientSequence(),
-          record.sequence());
-      protocol.onTaken(record.epoch(), record.sequence());
-      if (record.sessionId() < 0) {
-        inProcessSequence = record.sequence();
-      }
+  /**
+   * Returns false if the ring is full. An in-process client can claim the last slot at any time.
+   */
+  private boolean take(RecordFields next) {
+    if (!publisher.record(next, false)) {
+      return false;
     }
+    observer.on(
+        StageObserver.Stage.RECEIVED, next.sessionId(), next.clientSequence(), next.sequence());
+    protocol.onTaken(next.epoch(), next.sequence());
+    if (next.sessionId() < 0) {
+      inProcessSequence = next.sequence();
+    }
+    return true;
   }
 
   /**

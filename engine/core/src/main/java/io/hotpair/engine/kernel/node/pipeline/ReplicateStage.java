@@ -7,6 +7,8 @@ import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.journal.record.BatchWriter;
+import io.hotpair.journal.record.RecordWriter;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -27,6 +29,9 @@ final class ReplicateStage {
   private final StageObserver observer;
   private final long skipAfterNs;
   private final CycleBudget turn;
+  private final RulesVersionTracker rules;
+  private final BatchWriter batch = new BatchWriter();
+  private final RecordWriter writer = new RecordWriter();
   private long position;
   private boolean isStalled;
   private long stalledSinceNs;
@@ -35,6 +40,7 @@ final class ReplicateStage {
   ReplicateStage(
       OperationRing ring,
       ReplicaProtocol protocol,
+      RulesVersionTracker rules,
       long skipAfterNs,
       CycleBudget turn,
       NodePorts ports) {
@@ -42,6 +48,7 @@ final class ReplicateStage {
     this.protocol = protocol;
     this.skipAfterNs = skipAfterNs;
     this.turn = turn;
+    this.rules = rules;
     output = ports.network();
     clock = ports.clocks().monotonic();
     observer = ports.events().stages();
@@ -64,29 +71,52 @@ final class ReplicateStage {
   private int poll(boolean isUnlimited) {
     long journaled = ring.journaled().get();
     long first = position;
-    boolean hasListener = protocol.hasListener();
+    if (position < journaled && !protocol.hasListener()) {
+      position = journaled;
+      isStalled = false;
+    }
     while (position < journaled && (isUnlimited || position == first || !turn.isOver())) {
       RingSlot slot = ring.slot(position + 1);
-      boolean isToBeSent =
-          hasListener
-              && slot.state() == SlotState.JOURNALED
-              && slot.epoch() == protocol.view().epoch();
-      if (isToBeSent) {
+      int count = 1;
+      if (isToBeSent(slot)) {
         assert protocol.isSequencing() : "only the primary replicates";
-        if (output.record(slot.buffer(), 0, slot.recordLength())) {
-          observer.on(
-              StageObserver.Stage.SENT, slot.sessionId(), slot.clientSequence(), slot.sequence());
+        fillBatch(journaled);
+        count = Math.max(1, batch.count());
+        if (batch.isEmpty() ? send(slot) : output.record(batch.seal(), 0, batch.length())) {
+          ring.report(observer, StageObserver.Stage.SENT, position, position + count);
         } else if (!isSkipDue()) {
           break;
         }
       }
       isStalled = false;
-      position++;
+      position += count;
     }
     if (position != first) {
       ring.replicated().set(position);
     }
     return (int) (position - first);
+  }
+
+  private boolean isToBeSent(RingSlot slot) {
+    return slot.state() == SlotState.JOURNALED && slot.epoch() == protocol.view().epoch();
+  }
+
+  /**
+   * Collects the operations that are waiting (T1). The batch stays empty if another record is next.
+   */
+  private void fillBatch(long journaled) {
+    batch.clear();
+    for (long at = position + 1; at <= journaled; at++) {
+      RingSlot slot = ring.slot(at);
+      if (slot.state() != SlotState.JOURNALED || !rules.isBatched(slot) || !batch.add(slot)) {
+        return;
+      }
+    }
+  }
+
+  private boolean send(RingSlot slot) {
+    writer.complete(slot.buffer(), slot);
+    return output.record(slot.buffer(), 0, slot.recordLength());
   }
 
   private boolean isSkipDue() {

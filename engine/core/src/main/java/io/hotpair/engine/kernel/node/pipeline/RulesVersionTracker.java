@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.RulesRecord;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.record.BatchWriter;
 
 /**
  * Tracks and upgrades the rules version under which records are applied. Used on the sequencing
@@ -29,7 +30,7 @@ public final class RulesVersionTracker {
   private final UpgradeRule upgrade;
   private final NodeEvents events;
   private BlockedUpgrade awaited = BlockedUpgrade.NOTHING;
-  private RuleVersions journaled = RuleVersions.FIRST;
+  private volatile RuleVersions journaled = RuleVersions.FIRST;
   private RuleVersions underWay = RuleVersions.FIRST;
   private long underWayInEpoch;
 
@@ -117,6 +118,12 @@ public final class RulesVersionTracker {
 
   public RuleVersions inForce() {
     return journaled;
+  }
+
+  /** Returns whether a record goes into a batch, in the journal and on the network (T3). */
+  boolean isBatched(RingSlot slot) {
+    return journaled.hotpair() >= ReplicatedState.OPERATIONS_ARE_BATCHED
+        && BatchWriter.accepts(slot);
   }
 
   /** Returns whether the current version supports links. */

@@ -15,8 +15,8 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
   boolean ack(long epoch, long held, long committed);
 
   /**
-   * Sends a record to all standbys. Returns false on back pressure, and true if the record was sent
-   * or no standby is connected.
+   * Sends a record or a batch to all standbys. Returns false on back pressure, and true if the
+   * record was sent or no standby is connected.
    */
   boolean record(DirectBuffer buffer, int offset, int length);
 

@@ -4,6 +4,7 @@ import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.YieldingWaitStrategy;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.journal.record.RecordLayout;
 import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
@@ -138,6 +139,16 @@ public final class OperationRing {
       slot.buffer().wrap(allocate(Math.min(length, maxRecordLength)));
     }
     return slot;
+  }
+
+  /** Reports that the records after one position, up to another, have passed a stage. */
+  public void report(StageObserver observer, StageObserver.Stage stage, long after, long last) {
+    for (long at = after + 1; at <= last && observer != StageObserver.NONE; at++) {
+      RingSlot slot = ring.get(at);
+      if (slot.state() == SlotState.JOURNALED) {
+        observer.on(stage, slot.sessionId(), slot.clientSequence(), slot.sequence());
+      }
+    }
   }
 
   public void publish(long position) {

@@ -2,17 +2,18 @@ package io.hotpair.engine.kernel.node.ring;
 
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.service.Operation;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One slot of the ring. A slot holds an encoded record, and a copy of the fields that the stages
- * read. The producer owns the slot until publishing it. The sequencing thread then owns the slot
- * until the record is committed. After that, the slot is read-only.
+ * One slot of the ring. A slot holds a record's fields and payload. Its header is encoded only if
+ * the record cannot be part of a batch. The producer owns the slot until publishing it. The
+ * sequencing thread then owns the slot until the record is committed. After that, the slot is
+ * read-only.
  */
-public final class RingSlot implements Operation {
+public final class RingSlot implements Operation, RecordFields {
   private final UnsafeBuffer buffer;
   private SlotState state = SlotState.DROPPED;
   private RecordKind kind = RecordKind.NULL_VAL;
@@ -21,7 +22,7 @@ public final class RingSlot implements Operation {
   private long timestampNs;
   private long sessionId;
   private long clientSequence;
-  private int length;
+  private int payloadLength;
   private boolean isPossibleRepeat;
 
   RingSlot(UnsafeBuffer buffer) {
@@ -32,7 +33,7 @@ public final class RingSlot implements Operation {
    * Prepares the slot for a record that the primary will sequence. The caller writes the payload at
    * {@link #offset}.
    */
-  void unsequenced(RecordKind recordKind, long session, long clientNumber, int recordLength) {
+  void unsequenced(RecordKind recordKind, long session, long clientNumber, int length) {
     state = SlotState.UNSEQUENCED;
     kind = recordKind;
     epoch = 0;
@@ -40,7 +41,7 @@ public final class RingSlot implements Operation {
     timestampNs = 0;
     sessionId = session;
     clientSequence = clientNumber;
-    length = recordLength;
+    payloadLength = length;
     isPossibleRepeat = false;
   }
 
@@ -50,7 +51,7 @@ public final class RingSlot implements Operation {
   }
 
   /** Copies a sequenced record into the slot. */
-  void record(RecordFlyweight record, boolean isReplayed) {
+  void record(RecordFields record, boolean isReplayed) {
     state = isReplayed ? SlotState.REPLAYED : SlotState.SEQUENCED;
     kind = record.kind();
     epoch = record.epoch();
@@ -58,9 +59,10 @@ public final class RingSlot implements Operation {
     timestampNs = record.timestampNs();
     sessionId = record.sessionId();
     clientSequence = record.clientSequence();
-    length = record.length();
+    payloadLength = record.payloadLength();
     isPossibleRepeat = isReplayed;
-    buffer.putBytes(0, record.buffer(), record.offset(), length);
+    buffer.putBytes(
+        RecordLayout.PAYLOAD_OFFSET, record.buffer(), record.payloadOffset(), payloadLength);
   }
 
   /** Makes the slot a local request to resend an operation's answer. */
@@ -102,16 +104,28 @@ public final class RingSlot implements Operation {
     return state;
   }
 
+  @Override
   public RecordKind kind() {
     return kind;
   }
 
+  @Override
   public long epoch() {
     return epoch;
   }
 
   public int recordLength() {
-    return length;
+    return RecordLayout.recordLength(payloadLength);
+  }
+
+  @Override
+  public int payloadOffset() {
+    return RecordLayout.PAYLOAD_OFFSET;
+  }
+
+  @Override
+  public int payloadLength() {
+    return payloadLength;
   }
 
   @Override
@@ -139,7 +153,7 @@ public final class RingSlot implements Operation {
     return isPossibleRepeat;
   }
 
-  /** Returns the buffer that holds the entire record, starting at index 0. */
+  /** Returns the buffer that holds the payload, after room for the record's header. */
   @Override
   public UnsafeBuffer buffer() {
     return buffer;
@@ -152,7 +166,7 @@ public final class RingSlot implements Operation {
 
   @Override
   public int length() {
-    int payloadLength = length - RecordLayout.PAYLOAD_OFFSET;
+
     return kind == RecordKind.OPERATION
         ? LinkSession.operationLength(sessionId, payloadLength)
         : payloadLength;

@@ -4,9 +4,8 @@ import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordLayout;
-import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.AdmitEncoder;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.QueryEncoder;
@@ -21,7 +20,7 @@ import org.agrona.DirectBuffer;
  */
 public final class SlotPublisher {
   private final OperationRing ring;
-  private final RecordWriter writer = new RecordWriter();
+
   private final EpochStartEncoder epochStart = new EpochStartEncoder();
   private final AdmitEncoder admit = new AdmitEncoder();
   private final RulesEncoder rules = new RulesEncoder();
@@ -192,12 +191,13 @@ public final class SlotPublisher {
    * Publishes a record that is already sequenced, either received from the primary or replayed from
    * the journal.
    */
-  public boolean record(RecordFlyweight record, boolean isReplayed) {
+  public boolean record(RecordFields record, boolean isReplayed) {
     long position = ring.tryClaimForRecord();
     if (position == OperationRing.FULL) {
       return false;
     }
-    ring.slot(position, record.length()).record(record, isReplayed);
+    ring.slot(position, RecordLayout.recordLength(record.payloadLength()))
+        .record(record, isReplayed);
     ring.publish(position);
     return true;
   }
@@ -268,13 +268,12 @@ public final class SlotPublisher {
   }
 
   /**
-   * Writes the header of an unsequenced record into a claimed slot. The payload is left untouched.
+   * Writes the fields of an unsequenced record into a claimed slot. The payload is left untouched.
    */
   public RingSlot claimed(
       long position, RecordKind kind, long sessionId, long clientSequence, int payloadLength) {
     RingSlot slot = ring.slot(position, RecordLayout.recordLength(payloadLength));
-    int length = writer.encode(slot.buffer(), 0, kind, sessionId, clientSequence, payloadLength);
-    slot.unsequenced(kind, sessionId, clientSequence, length);
+    slot.unsequenced(kind, sessionId, clientSequence, payloadLength);
     return slot;
   }
 }

@@ -11,6 +11,8 @@ import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.journal.record.OutputRecord;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -27,6 +29,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
   private final IntakePauseNotifier pauseNotifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
+  private final Queue<SessionEgress> unflushed = new ArrayDeque<>();
   private final InProcessClients inProcess;
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
@@ -115,7 +118,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     SessionEgress egress = egresses.get(session.id());
     if (egress == null && session.id() > 0) {
       AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
-      egress = new SessionEgress(session, channel, configuration);
+      egress = new SessionEgress(session, channel, configuration, unflushed);
       egresses.put(session.id(), egress);
     }
     return egress;
@@ -330,15 +333,30 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   /** Sends pending messages, including answers that were back-pressured earlier. */
   public int poll() {
     boolean isSending = isAnswering();
+    hasBacklog |= delayedAnswers.poll();
+    int count = (hasBacklog ? sendBacklogs() : 0) + flush();
     if (outputs != null) {
       outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
     }
     pauseNotifier.poll(egresses.values());
     refused.poll();
-    hasBacklog |= delayedAnswers.poll();
-    if (!hasBacklog) {
-      return 0;
+    return count;
+  }
+
+  private int flush() {
+    int count = 0;
+    for (int left = unflushed.size(); left > 0; left--) {
+      SessionEgress egress = unflushed.remove();
+      if (egress.flush()) {
+        count++;
+      } else {
+        unflushed.add(egress);
+      }
     }
+    return count;
+  }
+
+  private int sendBacklogs() {
     hasBacklog = false;
     int count = 0;
     for (SessionEgress egress : egresses.values()) {

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.charset.StandardCharsets;
+import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -23,6 +24,11 @@ final class SessionEgress {
   private final Session session;
   private final AnswerChannel channel;
   private final DirectBuffer terms;
+
+  /** The egresses that need a {@link #flush}. */
+  private final Queue<SessionEgress> unflushed;
+
+  private boolean isUnflushed;
   private boolean isOpenedDue;
   private boolean isEverConnected;
 
@@ -47,7 +53,9 @@ final class SessionEgress {
   private boolean isWaiting;
   private boolean prefersOtherNode;
 
-  SessionEgress(Session session, AnswerChannel channel, DirectBuffer terms) {
+  SessionEgress(
+      Session session, AnswerChannel channel, DirectBuffer terms, Queue<SessionEgress> unflushed) {
+    this.unflushed = unflushed;
     this.session = session;
     this.channel = channel;
     this.terms = terms;
@@ -211,7 +219,17 @@ final class SessionEgress {
    * loss is harmless, such as one that will be requested or sent again.
    */
   Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    if (status == Status.OK && !isUnflushed) {
+      isUnflushed = true;
+      unflushed.add(this);
+    }
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
+  }
+
+  /** Sends the answers that wait in the channel's batch. Returns false if the caller must retry. */
+  boolean flush() {
+    isUnflushed = isUnflushed && channel.flush() == Result.BACK_PRESSURED;
+    return !isUnflushed;
   }
 
   /**
@@ -226,6 +244,7 @@ final class SessionEgress {
   }
 
   void close() {
+    isUnflushed = false;
     firstUnsent = 0;
     channel.close();
   }

@@ -19,6 +19,7 @@ import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerAdapter;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
+import io.hotpair.transport.sbe.OfferBatchDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
 import io.hotpair.transport.sbe.SessionNameDecoder;
 import java.util.ArrayDeque;
@@ -33,6 +34,9 @@ import java.util.function.Consumer;
  * that outlive their session.
  */
 public final class ClientProcess implements SimClientStreams.Network {
+  /** The chance that a step sends the waiting operations. The other steps let batches grow. */
+  private static final double FLUSH = 0.5;
+
   private static final long MS = 1_000_000;
   private static final ClientTimings TIMINGS =
       new ClientTimings(RunParameters.DISCOVERY_NS, 10 * MS, 10 * MS, 40 * MS, 25 * MS);
@@ -98,6 +102,9 @@ public final class ClientProcess implements SimClientStreams.Network {
     session.onTime();
     if (session.isOpen()) {
       workload.submit(session, isStopped);
+      if (random.happens(FLUSH)) {
+        wire.flush();
+      }
     }
   }
 
@@ -174,7 +181,7 @@ public final class ClientProcess implements SimClientStreams.Network {
       crash(random.about(TIMINGS.openNs()));
       return SendResult.SENT;
     }
-    if (frame.is(OfferDecoder.TEMPLATE_ID)) {
+    if (frame.is(OfferDecoder.TEMPLATE_ID) || frame.is(OfferBatchDecoder.TEMPLATE_ID)) {
       if (random.happens(BACK_PRESSURE)) {
         return SendResult.BACK_PRESSURED;
       }

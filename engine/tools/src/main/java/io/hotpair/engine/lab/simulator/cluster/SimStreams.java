@@ -41,6 +41,7 @@ public final class SimStreams implements NodeStreams {
   private final CatchUpPublisher catchUps;
   private final Map<StreamType, FrameReceiver> receivers = new EnumMap<>(StreamType.class);
   private final Predicate<Frame> receiver = this::receive;
+  private final IngressAdapter ingress;
   private boolean isReceivingClients = true;
 
   SimStreams(SimRun sim, SimNode node, ClusterId cluster, NodeHandlers handlers) {
@@ -62,9 +63,8 @@ public final class SimStreams implements NodeStreams {
     receivers.put(
         StreamType.CATCH_UP,
         new FrameReceiver(new CatchUpAdapter(handlers.catchUp(), rejections, cluster)));
-    receivers.put(
-        StreamType.INGRESS,
-        new FrameReceiver(new IngressAdapter(handlers.ingress(), rejections, cluster)));
+    ingress = new IngressAdapter(handlers.ingress(), rejections, cluster);
+    receivers.put(StreamType.INGRESS, new FrameReceiver(ingress));
   }
 
   /** Delivers at most {@code limit} frames that have arrived, and returns how many. */
@@ -146,7 +146,10 @@ public final class SimStreams implements NodeStreams {
     private final ClientProcess client;
     private final long connectedNs = sim.nowNs() + CONNECT_NS;
     private final AnswerWriter writer =
-        new AnswerWriter(node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send));
+        new AnswerWriter(
+            node.id(),
+            new SimSink(StreamType.ANSWERS, cluster, this::send),
+            ingress.batchingSessions());
 
     Answers(String channel) {
       this.channel = channel;
@@ -181,6 +184,15 @@ public final class SimStreams implements NodeStreams {
         return SendResult.BACK_PRESSURED;
       }
       return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
+    }
+
+    @Override
+    public SendResult flush() {
+      node.points().pass();
+      if (sim.checks().isAbandoned(node)) {
+        return SendResult.NOT_CONNECTED;
+      }
+      return sim.faults().isBackPressured(node.id()) ? SendResult.BACK_PRESSURED : writer.flush();
     }
 
     private SendResult send(Frame original) {

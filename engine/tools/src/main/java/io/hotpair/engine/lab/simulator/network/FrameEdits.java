@@ -181,7 +181,7 @@ public final class FrameEdits {
    */
   public static Frame record(Frame frame, Consumer<UnsafeBuffer> edit) {
     if (frame.stream() == StreamType.RECORDS) {
-      return payload(frame, 0, edit);
+      return PackLayout.isPack(frame.buffer(), 0, frame.length()) ? frame : payload(frame, 0, edit);
     }
     int offset = BODY + CatchUpDecoder.BLOCK_LENGTH + CatchUpDecoder.recordHeaderLength();
     return frame.is(CatchUpDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;

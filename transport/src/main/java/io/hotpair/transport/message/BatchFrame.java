@@ -1,0 +1,110 @@
+package io.hotpair.transport.message;
+
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.frame.FrameCheck;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.SendResult;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Collects the entries of an OfferBatch or an AnswerBatch, which belong to consecutive operations
+ * of one session. Each entry has a header that begins with the length of its payload. Not
+ * thread-safe.
+ */
+final class BatchFrame {
+  static final int OFFER_HEADER_LENGTH = Short.BYTES;
+  static final int ANSWER_HEADER_LENGTH = 2 * Short.BYTES;
+
+  /** A longer operation or answer gets its own frame. */
+  static final int MAX_PAYLOAD_LENGTH = 1024;
+
+  /** A frame of this length fills one datagram at the default MTU. */
+  private static final int MAX_LENGTH =
+      DriverSettings.MTU_LENGTH - DataHeaderFlyweight.HEADER_LENGTH;
+
+  private final byte[] bytes = new byte[MAX_LENGTH];
+  private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+  private final FrameSink sink;
+  private final int prefixLength;
+  private final int headerLength;
+  private int length;
+  private long sessionId;
+  private long lastClientSequence;
+
+  BatchFrame(FrameSink sink, int blockLength, int headerLength) {
+    this.sink = sink;
+    this.headerLength = headerLength;
+    prefixLength = FrameCheck.HEADER_LENGTH + blockLength + Integer.BYTES;
+  }
+
+  /**
+   * Returns whether received entries fill their field exactly, and are no longer than a sender's.
+   */
+  static boolean isWellFormed(DirectBuffer frame, int offset, int end, int headerLength) {
+    if (end - offset > MAX_LENGTH) {
+      return false;
+    }
+    int at = offset;
+    while (at + headerLength <= end) {
+      at += headerLength + uint16(frame, at);
+    }
+    return at == end;
+  }
+
+  static int uint16(DirectBuffer frame, int index) {
+    return frame.getShort(index, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
+  }
+
+  /** Returns the frame, in which the caller encodes the message's block. */
+  MutableDirectBuffer buffer() {
+    return buffer;
+  }
+
+  /**
+   * Returns whether an entry can join those that are waiting. If not, call {@link #flush} first.
+   */
+  boolean isContinuedBy(long session, long clientSequence, int payloadLength) {
+    return length > 0
+        && session == sessionId
+        && clientSequence == lastClientSequence + 1
+        && length + headerLength + payloadLength <= MAX_LENGTH;
+  }
+
+  /** Adds an entry, and returns the index of its header. */
+  int add(long session, long clientSequence, DirectBuffer payload, int offset, int payloadLength) {
+    int at = length == 0 ? prefixLength : length;
+    payload.getBytes(offset, bytes, at + headerLength, payloadLength);
+    putUint16(at, payloadLength);
+    length = at + headerLength + payloadLength;
+    sessionId = session;
+    lastClientSequence = clientSequence;
+    return at;
+  }
+
+  void putUint16(int index, int value) {
+    bytes[index] = (byte) value;
+    bytes[index + 1] = (byte) (value >>> Byte.SIZE);
+  }
+
+  /** Sends the waiting entries, if there are any. They keep waiting unless the result is SENT. */
+  SendResult flush() {
+    if (length == 0) {
+      return SendResult.SENT;
+    }
+    FrameCheck.putDataLength(buffer, prefixLength, length - prefixLength);
+    SendResult result = sink.offer(buffer, 0, length);
+    if (result == SendResult.SENT) {
+      length = 0;
+    }
+    return result;
+  }
+
+  /** Returns the number of bytes that are waiting. */
+  int length() {
+    return length;
+  }
+}

@@ -1,0 +1,63 @@
+package io.hotpair.transport.message;
+
+import io.hotpair.transport.frame.FrameCheck;
+import io.hotpair.transport.sbe.OfferBatchDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+
+/** Passes the operations of an OfferBatch to a handler, one at a time. Not thread-safe. */
+final class OfferBatches {
+  private static final int MAX_SPLIT = 4096;
+  private static final long NONE = 0;
+
+  private final OfferBatchDecoder batch = new OfferBatchDecoder();
+  private final BatchingSessions sessions = new BatchingSessions();
+  private final IngressHandler handler;
+  private final FrameCheck check;
+
+  /**
+   * For each session whose batch met back pressure, the operation at which to continue. The node
+   * would take the earlier operations for retransmissions, and answer them again.
+   */
+  private final Long2LongHashMap split = new Long2LongHashMap(NONE);
+
+  OfferBatches(IngressHandler handler, FrameCheck check) {
+    this.handler = handler;
+    this.check = check;
+  }
+
+  BatchingSessions sessions() {
+    return sessions;
+  }
+
+  /** Handles a frame whose header was just checked. Returns false to receive the frame again. */
+  boolean onFrame(DirectBuffer buffer, int offset, int length) {
+    if (!check.blockAndData(buffer, offset, length, OfferBatchDecoder.BLOCK_LENGTH)) {
+      return true;
+    }
+    batch.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    long sessionId = batch.sessionId();
+    long number = batch.clientSequence();
+    int at = check.dataOffset(offset);
+    int end = at + check.dataLength(buffer, offset);
+    if (!check.field(
+        number > 0 && BatchFrame.isWellFormed(buffer, at, end, BatchFrame.OFFER_HEADER_LENGTH))) {
+      return true;
+    }
+    sessions.add(sessionId);
+    long first = split.isEmpty() ? NONE : split.remove(sessionId);
+    for (; at < end; number++) {
+      int operationLength = BatchFrame.uint16(buffer, at);
+      at += BatchFrame.OFFER_HEADER_LENGTH;
+      if (number >= first && !handler.onOffer(sessionId, number, buffer, at, operationLength)) {
+        if (split.size() == MAX_SPLIT) {
+          split.clear(); // a stream that ends inside a batch leaves its entry behind
+        }
+        split.put(sessionId, number);
+        return false;
+      }
+      at += operationLength;
+    }
+    return true;
+  }
+}
