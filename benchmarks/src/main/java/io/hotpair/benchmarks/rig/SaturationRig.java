@@ -24,6 +24,7 @@ import org.agrona.concurrent.SystemNanoClock;
 public record SaturationRig(LoadOptions options, List<Integer> sessions, int inFlight)
     implements Rig {
   private static final int MAX_SESSIONS = 64;
+  private static final long WARM_TIMEOUT_S = 300;
   private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** The warm-up alternates load and rest, because saturated cores starve the JIT compilers. */
@@ -50,6 +51,10 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     try (Scratch scratch = Scratch.create(options.parent(), kind.name());
         RunningSystem system = kind.start(scratch);
         ClosedLoop loop = new ClosedLoop(options.operations())) {
+      if (options.warmUpSeconds() > 0) {
+        RunningSystem.await(
+            "the end of the nodes' warm-up", WARM_TIMEOUT_S, system::isWarm, () -> Tasks.pause(10));
+      }
       loop.connect(
           sink ->
               outputs.isPresent()

@@ -13,6 +13,9 @@ public final class OutputRecord {
   /** The offset of an output's payload in its encoded record. */
   public static final int PAYLOAD_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
 
+  /** The number of values that {@link #saveFields} writes. */
+  public static final int FIELDS = 9;
+
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   long stream;
@@ -28,9 +31,8 @@ public final class OutputRecord {
   int offset;
   int length;
 
-  // These are created on first use, because a cache holds thousands of outputs.
-  private UnsafeBuffer view;
-  private OutputCodec codec;
+  private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+  private final OutputCodec codec = new OutputCodec();
 
   public OutputRecord at(long stream, long number, long position) {
     this.stream = stream;
@@ -62,36 +64,44 @@ public final class OutputRecord {
     return this;
   }
 
-  /** Takes the fields of another output, and shares its payload. */
-  public OutputRecord set(OutputRecord other) {
-    stream = other.stream;
-    number = other.number;
-    position = other.position;
-    epoch = other.epoch;
-    timestampNs = other.timestampNs;
-    madeBy = other.madeBy;
-    previousEpoch = other.previousEpoch;
-    previous = other.previous;
-    mark = other.mark;
-    return payload(other.bytes, other.offset, other.length);
+  public void saveFields(long[] to, int at) {
+    to[at] = stream;
+    to[at + 1] = number;
+    to[at + 2] = position;
+    to[at + 3] = epoch;
+    to[at + 4] = timestampNs;
+    to[at + 5] = madeBy;
+    to[at + 6] = previousEpoch;
+    to[at + 7] = previous;
+    to[at + 8] = mark;
   }
 
-  /** Copies the payload to another array, and refers to the copy from now on. */
-  public void movePayload(byte[] storage, int at) {
-    System.arraycopy(bytes, offset, storage, at, length);
-    bytes = storage;
-    offset = at;
+  public OutputRecord loadFields(long[] from, int at) {
+    stream = from[at];
+    number = from[at + 1];
+    position = from[at + 2];
+    epoch = from[at + 3];
+    timestampNs = from[at + 4];
+    madeBy = from[at + 5];
+    previousEpoch = from[at + 6];
+    previous = from[at + 7];
+    mark = from[at + 8];
+    return this;
+  }
+
+  public void savePayload(byte[] to, int at) {
+    System.arraycopy(bytes, offset, to, at, length);
   }
 
   /** Decodes an intact record of the output log. */
   public OutputRecord wrap(DirectBuffer buffer, int at, int recordLength) {
-    codec().decode(buffer, at, recordLength, this);
+    codec.decode(buffer, at, recordLength, this);
     return this;
   }
 
   /** Decodes a record from the network. Returns false unless it is an intact output. */
   public boolean tryWrap(DirectBuffer buffer, int at, int recordLength) {
-    boolean isValid = codec().isValid(buffer, at, recordLength);
+    boolean isValid = codec.isValid(buffer, at, recordLength);
     if (isValid) {
       wrap(buffer, at, recordLength);
     }
@@ -100,14 +110,7 @@ public final class OutputRecord {
 
   /** Returns a buffer with the sealed record at index 0, which is valid until the next call. */
   public DirectBuffer encode() {
-    return codec().encode(this);
-  }
-
-  private OutputCodec codec() {
-    if (codec == null) {
-      codec = new OutputCodec();
-    }
-    return codec;
+    return codec.encode(this);
   }
 
   /** Returns the length of the {@linkplain #encode encoded} record. */
@@ -182,9 +185,7 @@ public final class OutputRecord {
    * Returns the buffer that holds the output's bytes, at {@link #offset()} with {@link #length()}.
    */
   public DirectBuffer buffer() {
-    if (view == null) {
-      view = new UnsafeBuffer(bytes);
-    } else if (view.byteArray() != bytes) {
+    if (view.byteArray() != bytes) {
       view.wrap(bytes);
     }
     return view;

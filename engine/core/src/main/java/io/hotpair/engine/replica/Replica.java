@@ -280,7 +280,12 @@ public final class Replica implements AutoCloseable {
             new DataPathWarmUp(
                 context.plan, wiring, stage, context.warmUpGenerator, () -> hasIngress));
     return new WarmUpAgent(
-        stage, wiring.epochClock(), node.sharedRole(), log, settings.warmUp, dataPath::run);
+        stage,
+        wiring.epochClock(),
+        new WarmUpAgent.RealNode(node.sharedRole(), node::applied),
+        log,
+        settings.warmUp,
+        dataPath::run);
   }
 
   private RoleAgent newRoleAgent() {

@@ -34,6 +34,9 @@ public final class SnapshotManager {
    */
   private static final long PIECE_RECORDS = 1 << 16;
 
+  /** A snapshot is overdue once the journal has grown by this many intervals since its start. */
+  private static final int OVERDUE_INTERVALS = 2;
+
   private final SnapshotStore store;
   private final Snapshotter snapshotter;
   private final JournalSource source;
@@ -172,8 +175,8 @@ public final class SnapshotManager {
       if (!now.isRequested()) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
-      boolean isUrgent = now.isUrgent() || isUrgent();
-      if (snapshotter.follow(now.sequence(), PIECE_RECORDS, isUrgent) < now.sequence()) {
+
+      if (snapshotter.follow(now.sequence(), PIECE_RECORDS, urgencyOf(now)) < now.sequence()) {
         goal = now;
         return;
       }
@@ -195,6 +198,15 @@ public final class SnapshotManager {
     if (now.isRequested() || isRequestStuck) {
       deleteRequest();
     }
+  }
+
+  /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */
+  private Snapshotter.Urgency urgencyOf(Goal now) {
+    long bytes = source.journal().appendedBytes() - lastBytes;
+    if (schedule.isDue(target() - lastSequence, bytes, 0, OVERDUE_INTERVALS * factor.getAsInt())) {
+      return Snapshotter.Urgency.OVERDUE;
+    }
+    return now.isUrgent() || isUrgent() ? Snapshotter.Urgency.DUE : Snapshotter.Urgency.OPTIONAL;
   }
 
   private void onFailure(Goal failed, String why) {

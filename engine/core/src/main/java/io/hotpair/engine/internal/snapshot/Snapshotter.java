@@ -20,6 +20,7 @@ public final class Snapshotter {
   private final Pacer pacer;
   private final Pacer guarded;
   private final Pacer leisurely;
+  private final Pacer unlimited;
   private final HeapGuard heap;
 
   /**
@@ -31,6 +32,16 @@ public final class Snapshotter {
   private volatile CorruptSnapshotException corruption;
   private long replayed;
   private long replayNs;
+
+  /** How much of a core the replay for a snapshot may use. */
+  public enum Urgency {
+    /** A part of the pacer's share. */
+    OPTIONAL,
+    /** The pacer's share. */
+    DUE,
+    /** As much as it can get, because the journal grows faster than that share can follow. */
+    OVERDUE
+  }
 
   /**
    * Describes a completed snapshot.
@@ -66,6 +77,7 @@ public final class Snapshotter {
     this.heap = heap;
     guarded = pacer.checking(heap::check);
     leisurely = guarded.leisurely();
+    unlimited = Pacer.none().checking(heap::check);
   }
 
   /**
@@ -84,15 +96,20 @@ public final class Snapshotter {
   /**
    * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
    *
-   * @param isUrgent whether to use the pacer's full share of a core
    * @return the sequence number reached
    * @throws SnapshotDivergenceException if the second instance's state differs from the live state
    * @throws SnapshotException if the journal ends too early; the next call starts over
    * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
-  public long follow(long sequence, long most, boolean isUrgent) {
+  public long follow(long sequence, long most, Urgency urgency) {
+    Pacer pace =
+        switch (urgency) {
+          case OPTIONAL -> leisurely;
+          case DUE -> guarded;
+          case OVERDUE -> unlimited;
+        };
     try {
-      return advance(sequence, most, isUrgent ? guarded : leisurely).sequence();
+      return advance(sequence, most, pace).sequence();
     } catch (Throwable e) {
       onFailure(e);
       throw e;

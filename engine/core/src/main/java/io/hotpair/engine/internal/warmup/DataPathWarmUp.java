@@ -51,7 +51,7 @@ public final class DataPathWarmUp implements AutoCloseable {
   private static final long MIN_MEMORY_BYTES = 500 << 20;
 
   /** The heap that a scratch cluster needs apart from its services. */
-  private static final long HEAP_BYTES = 7 << 20;
+  private static final long HEAP_BYTES = 9 << 20;
 
   private final ReplicaPlan plan;
   private final Node node;

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.Agent;
@@ -31,21 +33,26 @@ public final class WarmUpAgent implements Agent {
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final SharedRole sharedRole;
+  private final LongSupplier applied;
   private final EventLog log;
   private final WarmUpMode mode;
   private final Supplier<DataPathWarmUp.Result> dataPath;
+
+  /** What the warm-up observes of the node that serves. */
+  public record RealNode(SharedRole role, LongSupplier applied) {}
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
   public WarmUpAgent(
       Path directory,
       EpochNanoClock epochClock,
-      SharedRole sharedRole,
+      RealNode node,
       EventLog log,
       WarmUpMode mode,
       Supplier<DataPathWarmUp.Result> dataPath) {
     this.directory = directory;
     this.epochClock = epochClock;
-    this.sharedRole = sharedRole;
+    sharedRole = node.role();
+    applied = node.applied();
     this.log = log;
     this.mode = mode;
     this.dataPath = dataPath;
@@ -107,8 +114,10 @@ public final class WarmUpAgent implements Agent {
       LoggedNodeEvents events =
           new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
       Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
+      WarmUpPauses pauses = new WarmUpPauses(applied, SystemNanoClock.INSTANCE);
       try (NodeWarmUp rehearsal =
-          new NodeWarmUp(directory.resolve("nodes"), epochClock, events, () -> pace(pacer))) {
+          new NodeWarmUp(
+              directory.resolve("nodes"), epochClock, events, () -> pace(pacer, pauses))) {
         long answered = rehearsal.rehearse();
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         log.event("rehearsed", "operations", answered, "tookMs", tookMs);
@@ -118,7 +127,10 @@ public final class WarmUpAgent implements Agent {
     }
   }
 
-  private void pace(Pacer pacer) {
+  private void pace(Pacer pacer, WarmUpPauses pauses) {
+    while (pauses.mustPause() && !sharedRole.isStopped()) {
+      LockSupport.parkNanos(WarmUpPauses.SAMPLE_NS);
+    }
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up
     }

@@ -237,7 +237,7 @@ final class LaggingFeed {
       isRecordWaiting = false;
       feed.position(output.position());
     }
-    return log.end() - feed.position() < RecentOutputs.CAPACITY / 8;
+    return log.end() - feed.position() < RecentOutputs.CAPACITY / 32;
   }
 
   void close() {

@@ -1,53 +1,59 @@
 package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.journal.record.OutputRecord;
-import java.util.Arrays;
 
 /**
  * Caches the latest outputs, so that subscribers that are caught up, or nearly so, need no reads
- * from the log. The payloads share one circular array. Used only on the apply thread.
+ * from the log. The cache consists of two circular arrays. Used only on the apply thread.
  */
 final class RecentOutputs {
-  static final int CAPACITY = 4096;
+  /** Holds the outputs of a whole session window of orders, which can arrive in one burst. */
+  static final int CAPACITY = 16_384;
 
   private static final int BYTES = 1 << 20;
 
-  private final OutputRecord[] outputs = new OutputRecord[CAPACITY];
+  /** An entry has the value of {@link #written} before its payload, its length, and its fields. */
+  private static final int ENTRY_LENGTH = 2 + OutputRecord.FIELDS;
 
-  /** The value of {@link #written} at the start of each payload. */
-  private final long[] starts = new long[CAPACITY];
+  private final OutputRecord found = new OutputRecord();
 
-  /** Encodes the outputs that cannot be packed, so that no entry keeps a buffer for that. */
-  private final OutputRecord longOutput = new OutputRecord();
-
-  /** Null until there is a subscriber. */
+  // Both arrays are null until there is a subscriber.
+  private long[] entries;
   private byte[] payloads;
 
   private long written;
 
   void put(OutputRecord output) {
-    if (payloads == null) {
+    if (entries == null) {
+      entries = new long[CAPACITY * ENTRY_LENGTH];
       payloads = new byte[BYTES];
-      Arrays.setAll(outputs, index -> new OutputRecord());
     }
     int at = (int) written & (BYTES - 1);
     if (at + output.length() > BYTES) {
       written += BYTES - at;
       at = 0;
     }
-    int index = (int) output.position() & (CAPACITY - 1);
-    outputs[index].set(output).movePayload(payloads, at);
-    starts[index] = written;
+    int entry = entryOf(output.position());
+    entries[entry] = written;
+    entries[entry + 1] = output.length();
+    output.saveFields(entries, entry + 2);
+    output.savePayload(payloads, at);
     written += output.length();
   }
 
-  /** Returns an output that is valid until the next call, or null if it is no longer cached. */
+  /** Returns an output that is valid until the next call, or null if it is not cached. */
   OutputRecord get(long position) {
-    int index = (int) position & (CAPACITY - 1);
-    OutputRecord output = outputs[index];
-    if (output == null || output.position() != position || written - starts[index] > BYTES) {
+    int entry = entryOf(position);
+    if (entries == null || written - entries[entry] > BYTES) {
       return null;
     }
-    return output.isPackable() ? output : longOutput.set(output);
+    found
+        .loadFields(entries, entry + 2)
+        .payload(payloads, (int) entries[entry] & (BYTES - 1), (int) entries[entry + 1]);
+    return found.position() == position ? found : null;
+  }
+
+  private static int entryOf(long position) {
+    return ((int) position & (CAPACITY - 1)) * ENTRY_LENGTH;
   }
 }

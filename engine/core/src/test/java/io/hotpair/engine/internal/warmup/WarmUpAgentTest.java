@@ -76,7 +76,7 @@ class WarmUpAgentTest {
     return new WarmUpAgent(
         at,
         new HostClocks(0),
-        sharedRole,
+        new WarmUpAgent.RealNode(sharedRole, () -> 0),
         log,
         WarmUpMode.FAILOVER,
         () -> fail("the data path was warmed up"));

@@ -78,12 +78,18 @@ public final class ClientRelay {
    */
   private long cursor;
 
-  /** The time at which {@link #cursor} last moved. */
+  /** The start of the current half of the wait, which begins when {@link #cursor} moves. */
   private long cursorSinceNs;
 
   /**
-   * The end position of the pending queue at {@link #cursorSinceNs}, or 0 if no message was waiting
-   * then.
+   * The primary must be alive after each half of the wait. After a stall of the primary, its first
+   * heartbeat can overtake the records.
+   */
+  private boolean isSecondHalf;
+
+  /**
+   * The end position of the pending queue when the cursor last moved, or 0 if no message was
+   * waiting then.
    */
   private long waitingEnd;
 
@@ -119,13 +125,16 @@ public final class ClientRelay {
     if (nowNs - nextSweepNs >= 0) {
       sweep();
     }
-    if (waitingEnd != 0 && isPrimaryAliveAfter(cursorSinceNs + DELAY_NS)) {
-      overdueEnd = waitingEnd;
+    if (waitingEnd != 0 && isPrimaryAliveAfter(cursorSinceNs + DELAY_NS / 2)) {
+      overdueEnd = isSecondHalf ? waitingEnd : overdueEnd;
+      isSecondHalf = true;
+      cursorSinceNs = nowNs;
     }
     long next = pending.scan(cursor, SCAN_LIMIT, visitor);
     // A busy primary is late, but it moves the cursor. Relaying would only add to its load.
     if (next != cursor || waitingEnd == 0) {
       cursor = next;
+      isSecondHalf = false;
       cursorSinceNs = nowNs;
       waitingEnd = next < pending.end() ? pending.end() : 0;
     }
