@@ -29,6 +29,7 @@ import org.agrona.concurrent.NoOpLock;
 public final class AeronClusterNode {
   private static final String UDP = "aeron:udp?endpoint=";
   private static final int TERM_LENGTH = 16 << 20;
+  private static final int MAX_SESSIONS = 128;
   private static final long WATCH_MS = 2;
   private static final long ACTIVE_TIMEOUT_S = 40;
   private static final long ACTIVE_WAIT_MS = 250;
@@ -205,6 +206,7 @@ public final class AeronClusterNode {
             .build();
     return new ConsensusModule.Context()
         .clusterMemberId(nodeId)
+        .maxConcurrentSessions(MAX_SESSIONS)
         .clusterMembers(ports.members())
         .clusterDir(home.resolve("cluster").toFile())
         .ingressChannel("aeron:udp?term-length=16m")

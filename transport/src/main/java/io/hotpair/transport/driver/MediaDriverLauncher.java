@@ -194,23 +194,23 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @throws TransportException if the driver is gone.
    */
   public int invokeInARow() {
-    return invokeInARow(ROW_LIMIT);
+    return invokeInARow(ROW_LIMIT, ROW_NS);
   }
 
   /**
-   * Runs up to {@code limit} duty cycles in a row, for as long as there is work. Use this method
-   * when a stream has a backlog.
+   * Runs up to {@code limit} duty cycles in a row, for as long as there is work and time. Use this
+   * method when a stream has a backlog.
    *
    * @return the work count of the last cycle, which is 0 if no work is left.
    * @throws TransportException if the driver is gone.
    */
-  public int invokeInARow(int limit) {
+  public int invokeInARow(int limit, long limitNs) {
     long beginNs = System.nanoTime();
     if (sockets != null) {
       sockets.pollIfStale(beginNs);
     }
     int work = turn();
-    for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < ROW_NS; i++) {
+    for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < limitNs; i++) {
       work = turn();
     }
     return work;

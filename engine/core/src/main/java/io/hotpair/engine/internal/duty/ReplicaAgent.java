@@ -17,11 +17,7 @@ import org.agrona.concurrent.Agent;
 public final class ReplicaAgent implements Agent {
   private static final int CONTROL_LIMIT = 32;
 
-  /**
-   * The maximum number of operations or records per duty cycle, which is at most half a millisecond
-   * of work. On shared cores a node gets only a few thousand cycles per second, so this limit also
-   * bounds its throughput.
-   */
+  /** The maximum number of frames with operations or records per duty cycle. */
   private static final int TURN_LIMIT = 512;
 
   /**
@@ -31,11 +27,17 @@ public final class ReplicaAgent implements Agent {
   private static final int CATCH_UP_LIMIT = 2 * TURN_LIMIT;
 
   /**
-   * The number of media driver cycles per duty cycle during catch-up, on both the sender and the
-   * receiver. A driver cycle moves only one or two datagrams, and on shared cores this thread gets
-   * few duty cycles.
+   * The number of media driver cycles per duty cycle during catch-up or under a heavy load. A
+   * driver cycle moves only one or two datagrams, and on shared cores this thread gets few duty
+   * cycles.
    */
-  private static final int CATCH_UP_ROW = 96;
+  private static final int LONG_ROW = 96;
+
+  /** Sending the answers and outputs of a stage can take longer than the stage itself. */
+  private static final int STAGES_IN_LONG_ROW = 5;
+
+  /** The load is heavy if this many records are applied between two duty cycles. */
+  private static final int MANY_RECORDS = 64;
 
   private static final long COUNTER_INTERVAL_NS = 1_000_000;
 
@@ -53,6 +55,7 @@ public final class ReplicaAgent implements Agent {
   private final FailureLatch failure;
   private boolean isReceivingClients = true;
   private long nextCountNs;
+  private long applied;
 
   public ReplicaAgent(
       MediaDriverLauncher driver,
@@ -85,7 +88,7 @@ public final class ReplicaAgent implements Agent {
   @Override
   public int doWork() {
     failure.check();
-    int work = isCatchingUp() ? driver.invokeInARow(CATCH_UP_ROW) : driver.invokeInARow();
+    int work = invokeDriver();
     work += transport.pollControl(CONTROL_LIMIT);
     // Poll catch-up records first, because they precede the live records.
     work += transport.pollCatchUp(CATCH_UP_LIMIT);
@@ -120,6 +123,14 @@ public final class ReplicaAgent implements Agent {
     }
     count(nowNs);
     return work;
+  }
+
+  private int invokeDriver() {
+    long before = applied;
+    applied = node.applied();
+    return applied - before >= MANY_RECORDS || isCatchingUp()
+        ? driver.invokeInARow(LONG_ROW, STAGES_IN_LONG_ROW * node.stageNs())
+        : driver.invokeInARow();
   }
 
   /** Returns whether this node is catching up, or is helping another node to catch up. */

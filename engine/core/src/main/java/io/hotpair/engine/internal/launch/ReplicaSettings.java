@@ -28,6 +28,9 @@ public final class ReplicaSettings {
    */
   private static final int STAGES_IN_HEARTBEAT = 2;
 
+  /** A duty cycle with a backlog then takes about a tenth of the failure-detection timeout. */
+  private static final int STAGES_IN_TIMEOUT = 64;
+
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
@@ -117,7 +120,16 @@ public final class ReplicaSettings {
             SEND_TIMEOUT_NS,
             all.getDuration(Setting.ACK_HOLD_US).toNanos(),
             all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
-            Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT)));
+            stageNs(all)));
+  }
+
+  /** Returns the time limit of a stage. Short stages split a backlog into small batches. */
+  static long stageNs(Settings all) {
+    long ns = HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT;
+    if (!all.isGiven(Setting.HEARTBEAT_INTERVAL_US)) {
+      ns = Math.max(ns, all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos() / STAGES_IN_TIMEOUT);
+    }
+    return Math.min(LONGEST_STAGE_NS, ns);
   }
 
   /**

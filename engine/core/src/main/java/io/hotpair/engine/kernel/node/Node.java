@@ -227,8 +227,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Runs one duty cycle of the sequencing thread. A cycle is limited to a few hundred microseconds.
-   * Returns 0 if the caller may idle.
+   * Runs one duty cycle of the sequencing thread. Each stage has a time limit. Returns 0 if the
+   * caller may idle.
    */
   public int onDuty(long nowNs) {
     ingress.onTime(nowNs);
@@ -519,6 +519,11 @@ public final class Node implements AutoCloseable {
   /** Returns the node's protocol state, for inspection. */
   public ReplicaProtocol protocol() {
     return protocol;
+  }
+
+  /** Returns the time limit of an ordinary stage of the duty cycle. */
+  public long stageNs() {
+    return settings.waits().turnNs();
   }
 
   /** Returns the number of remote sessions. The count is updated once a second. */

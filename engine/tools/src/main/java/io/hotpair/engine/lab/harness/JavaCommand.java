@@ -34,6 +34,8 @@ public final class JavaCommand {
    *       failover code.
    *   <li>{@code TypeProfileLevel} prevents a side effect of the previous option: Java 17 would
    *       allocate an iterator for each loop over a list.
+   *   <li>{@code FreqInlineSize} keeps the compiler from compiling the same long methods into each
+   *       of their callers.
    *   <li>Without {@code UseDynamicNumberOfCompilerThreads}, all compiler threads exist when the
    *       process sets their priority.
    * </ul>
@@ -47,6 +49,7 @@ public final class JavaCommand {
           "-XX:-UsePerfData",
           "-XX:PerMethodTrapLimit=0",
           "-XX:TypeProfileLevel=121",
+          "-XX:FreqInlineSize=110",
           "-XX:-UseDynamicNumberOfCompilerThreads");
 
   private JavaCommand() {}

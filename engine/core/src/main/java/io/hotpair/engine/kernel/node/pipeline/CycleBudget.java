@@ -14,6 +14,7 @@ import org.agrona.concurrent.NanoClock;
 public final class CycleBudget {
   private static final int WORK_SHARES = 2;
   private static final int BACKLOG_SHARES = 20;
+  private static final long MAX_STAGE_NS = 2_000_000;
 
   /**
    * The maximum number of work items between two clock reads. The limit is low because any item may
@@ -53,7 +54,7 @@ public final class CycleBudget {
   }
 
   private void begin(int shares) {
-    stageNs = shares * shareNs;
+    stageNs = Math.min(shares * shareNs, MAX_STAGE_NS);
     checkInterval = 0;
     left = 1;
   }
