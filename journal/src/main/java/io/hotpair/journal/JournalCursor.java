@@ -1,5 +1,7 @@
 package io.hotpair.journal;
 
+import io.hotpair.journal.record.RecordFields;
+import io.hotpair.journal.record.RecordFlyweight;
 import org.agrona.DirectBuffer;
 
 /**
@@ -38,6 +40,13 @@ public interface JournalCursor extends AutoCloseable {
    * valid until the cursor moves or is closed.
    */
   DirectBuffer buffer();
+
+  /**
+   * Returns the current record, until the cursor moves. This can be cheaper than {@link #buffer}.
+   */
+  default RecordFields fields() {
+    return new RecordFlyweight().wrap(buffer(), offset(), length());
+  }
 
   /** Returns the offset of the current record in {@link #buffer()}. */
   int offset();

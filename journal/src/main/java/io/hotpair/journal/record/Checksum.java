@@ -8,7 +8,9 @@ public final class Checksum {
   private static final int SCRATCH_LENGTH = 4096;
 
   private final CRC32C crc = new CRC32C();
-  private final byte[] scratch = new byte[SCRATCH_LENGTH];
+
+  /** Null until the first off-heap buffer. */
+  private byte[] scratch;
 
   public int of(byte[] bytes, int offset, int length) {
     crc.reset();
@@ -24,6 +26,7 @@ public final class Checksum {
     }
     // java.util.zip accepts off-heap memory only as a ByteBuffer. A ByteBuffer's position is shared
     // state, and a buffer that wraps a raw address has none. A copy works for every buffer.
+    scratch = scratch == null ? new byte[SCRATCH_LENGTH] : scratch;
     crc.reset();
     for (int done = 0; done < length; done += SCRATCH_LENGTH) {
       int chunk = Math.min(length - done, SCRATCH_LENGTH);

@@ -3,6 +3,7 @@ package io.hotpair.journal.scan;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
 import java.io.IOException;
@@ -59,6 +60,11 @@ public abstract class JournalScan implements JournalCursor {
    * closed.
    */
   public abstract RecordFlyweight record();
+
+  @Override
+  public RecordFields fields() {
+    return record();
+  }
 
   /** Returns the name of the node's cluster. */
   public abstract String clusterName();

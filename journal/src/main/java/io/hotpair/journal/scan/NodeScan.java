@@ -4,6 +4,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeIdentity;
 import io.hotpair.journal.directory.SkipFile;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.segment.SegmentId;
@@ -169,6 +170,11 @@ final class NodeScan extends JournalScan {
   @Override
   public RecordFlyweight record() {
     return walk.record();
+  }
+
+  @Override
+  public RecordFields fields() {
+    return walk.fields();
   }
 
   @Override

@@ -3,10 +3,8 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordCheck;
-import io.hotpair.journal.record.RecordFlyweight;
-import io.hotpair.journal.record.RecordLayout;
+import io.hotpair.journal.record.RecordFields;
 import java.nio.file.Path;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads the records of a segment that are known to be fsynced. These records are complete, so
@@ -17,8 +15,6 @@ final class ForcedPart implements AutoCloseable {
   private final Path segment;
   private final SegmentTailer tailer;
   private final long first;
-  private final UnsafeBuffer frame = new UnsafeBuffer(new byte[RecordLayout.PAYLOAD_OFFSET]);
-  private final RecordFlyweight record = new RecordFlyweight();
 
   ForcedPart(Path segment, long firstSequence) {
     this.segment = segment;
@@ -49,16 +45,15 @@ final class ForcedPart implements AutoCloseable {
     return at(sequence).epoch();
   }
 
-  private RecordFlyweight at(long sequence) {
-    int length = tailer.seek(sequence) ? tailer.read(frame) : -1;
+  private RecordFields at(long sequence) {
     boolean isThere =
-        length >= 0
-            && record.wrap(frame, 0, length).verify() == RecordCheck.OK
-            && record.sequence() == sequence;
+        tailer.seek(sequence)
+            && tailer.next() == RecordCheck.OK
+            && tailer.current().fields().sequence() == sequence;
     if (!isThere) {
       throw JournalException.ofDamage(sequence, segment, "the segment ends before it", null);
     }
-    return record;
+    return tailer.current().fields();
   }
 
   /** Returns the position in the data file of the entry that holds a record. */

@@ -1,9 +1,6 @@
 package io.hotpair.journal.segment;
 
-import io.hotpair.journal.record.PackLayout;
-import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
-import io.hotpair.journal.record.RecordFlyweight;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.wire.DocumentContext;
@@ -25,7 +22,7 @@ final class PackedEntries {
   private final long firstSequence;
   private final int maxRecordLength;
   private final UnsafeBuffer source = new UnsafeBuffer(0, 0);
-  private final RecordFlyweight record = new RecordFlyweight();
+  private final EntryReader peeked = new EntryReader();
 
   /**
    * The first position in each of the entries that were last scanned, which start at entry {@link
@@ -34,8 +31,6 @@ final class PackedEntries {
   private final LongArrayList scanned = new LongArrayList();
 
   private long scannedFrom;
-  private int peekedCount;
-  private PackReader pack;
 
   PackedEntries(ExcerptTailer tailer, long firstSequence, int maxRecordLength) {
     this.tailer = tailer;
@@ -61,7 +56,7 @@ final class PackedEntries {
       return moveTo(scannedFrom);
     }
     long entry = scannedFrom + at;
-    return moveTo(entry) && (peek() + peekedCount > sequence || moveTo(entry + 1));
+    return moveTo(entry) && (peek() + peeked.remaining() > sequence || moveTo(entry + 1));
   }
 
   /** Returns the last entry in Chronicle's index that starts at or before a record. */
@@ -104,7 +99,7 @@ final class PackedEntries {
 
   private long look(boolean isStaying) {
     try (DocumentContext entry = tailer.readingDocument()) {
-      peekedCount = 0;
+      peeked.clear();
       if (!entry.isPresent()) {
         return END;
       }
@@ -117,19 +112,8 @@ final class PackedEntries {
       }
       int length = (int) bytes.readRemaining();
       source.wrap(bytes.addressForRead(bytes.readPosition()), length);
-      return firstSequenceIn(length);
+      // A torn write after the segment's end must not mislead a search.
+      return peeked.load(source, 0, length) == RecordCheck.OK ? peeked.firstSequence() : UNKNOWN;
     }
-  }
-
-  /** Verifies the entry, because a torn write after the segment's end must not mislead a search. */
-  private long firstSequenceIn(int length) {
-    if (PackLayout.isPack(source, 0, length)) {
-      pack = PackReader.suiting(source, 0, pack);
-      RecordCheck check = pack.load(source, 0, length);
-      peekedCount = pack.remaining();
-      return check == RecordCheck.OK ? pack.sequence() + 1 : UNKNOWN;
-    }
-    peekedCount = 1;
-    return record.wrap(source, 0, length).verify() == RecordCheck.OK ? record.sequence() : UNKNOWN;
   }
 }

@@ -3,21 +3,18 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.RecordCheck;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import java.util.function.ObjLongConsumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A cursor over a journal's segments. Use it on a single thread, which need not be the owner
  * thread.
  */
 public final class SegmentCursor implements JournalCursor {
-  private static final int INITIAL_FRAME_BYTES = 4096;
 
   private final SegmentView view;
-  private final RecordFlyweight record = new RecordFlyweight();
-  private final UnsafeBuffer frame = new UnsafeBuffer(new byte[INITIAL_FRAME_BYTES]);
+
   private final ObjLongConsumer<JournalException> onCorruption;
   private SegmentMap map;
   private SegmentId segment;
@@ -25,7 +22,7 @@ public final class SegmentCursor implements JournalCursor {
   private SegmentTailer tailer;
   private long nextSequence;
   private long sequence;
-  private int length;
+  private EntryReader current = new EntryReader();
 
   public SegmentCursor(SegmentView view, long fromSequence) {
     this(view, fromSequence, (corruption, sequence) -> {});
@@ -77,20 +74,20 @@ public final class SegmentCursor implements JournalCursor {
     if (nextSequence > last) {
       return false;
     }
-    int read = read();
-    if (read < 0) {
+    RecordCheck check = read();
+    if (check == null) {
       if (view.segments() != map || view.lastSequence() < nextSequence) {
         return false; // the journal was truncated during this call
       }
       throw damaged("it is not there", null);
     }
-    RecordCheck check = record.wrap(frame, 0, read).verify();
-    if (check != RecordCheck.OK || record.sequence() != nextSequence) {
-      throw damaged(
-          check != RecordCheck.OK ? check.toString() : "found " + record.sequence() + " instead",
-          null);
+    if (check != RecordCheck.OK) {
+      throw damaged(check.toString(), null);
     }
-    length = read;
+    current = tailer.current();
+    if (fields().sequence() != nextSequence) {
+      throw damaged("found " + fields().sequence() + " instead", null);
+    }
     sequence = nextSequence++;
     return true;
   }
@@ -137,21 +134,22 @@ public final class SegmentCursor implements JournalCursor {
     closeTailer();
   }
 
-  private int read() {
+  /** Returns the result of verifying the next record, or null if there is none. */
+  private RecordCheck read() {
     try {
       if (tailer == null || nextSequence > segmentEnd) {
         openSegment();
         if (!tailer.seek(nextSequence)) {
           closeTailer();
-          return -1;
+          return null;
         }
       }
-      return tailer.read(frame);
+      return tailer.next();
     } catch (Exception | AssertionError | InternalError e) {
       // Chronicle throws checked exceptions without declaring them.
       if (view.segments() != map) {
         closeTailer();
-        return -1; // the segment was removed while it was being opened
+        return null; // the segment was removed while it was being opened
       }
       if (e instanceof JournalException known && !view.isGone(segment)) {
         throw known;
@@ -195,7 +193,12 @@ public final class SegmentCursor implements JournalCursor {
 
   @Override
   public DirectBuffer buffer() {
-    return frame;
+    return current.record().buffer();
+  }
+
+  @Override
+  public RecordFields fields() {
+    return current.fields();
   }
 
   @Override
@@ -205,7 +208,7 @@ public final class SegmentCursor implements JournalCursor {
 
   @Override
   public int length() {
-    return length;
+    return current.record().length();
   }
 
   @Override

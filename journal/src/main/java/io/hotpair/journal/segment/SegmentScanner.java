@@ -3,8 +3,8 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.PackLayout;
-import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class SegmentScanner implements AutoCloseable {
 
   private final Path segment;
   private final FileChannel file;
-  private final RecordFlyweight record = new RecordFlyweight();
+  private final RecordFlyweight candidate = new RecordFlyweight();
   private UnsafeBuffer window = new UnsafeBuffer(new byte[WINDOW_BYTES]);
   private long windowPosition;
   private int windowLength;
@@ -40,8 +40,7 @@ public final class SegmentScanner implements AutoCloseable {
   private RecordCheck check = RecordCheck.OK;
   private boolean isRecordAfterHole;
 
-  /** The pack that is being read. Null until the first pack. */
-  private PackReader pack;
+  private final EntryReader entry = new EntryReader();
 
   /** The file position after the entry that is being read. */
   private long entryEnd;
@@ -86,12 +85,17 @@ public final class SegmentScanner implements AutoCloseable {
 
   private boolean step(EpochTable epochs) throws IOException {
     check = RecordCheck.OK;
-    if (!(isInPack() ? readPacked() : readEntry())) {
+    if (entry.remaining() == 0 && !readEntry()) {
       return false;
     }
+    if (!entry.next()) {
+      check = RecordCheck.WRONG_LENGTH;
+      return false;
+    }
+    RecordFields record = entry.fields();
     if (record.sequence() != nextSequence || record.epoch() < epochs.lastEpoch()) {
       check = RecordCheck.WRONG_SCHEMA;
-      leavePack();
+      entry.clear();
       return false;
     }
     try {
@@ -102,21 +106,11 @@ public final class SegmentScanner implements AutoCloseable {
     }
     nextSequence++;
     isStarting = false;
-    position = isInPack() ? position : entryEnd;
+    position = entry.remaining() > 0 ? position : entryEnd;
     return true;
   }
 
-  private boolean isInPack() {
-    return pack != null && pack.hasNext();
-  }
-
-  private void leavePack() {
-    if (pack != null) {
-      pack.clear();
-    }
-  }
-
-  /** Reads the first record of the next entry. Returns false if there is no intact entry. */
+  /** Loads the next entry. Returns false if there is no intact entry. */
   private boolean readEntry() throws IOException {
     while (load(position, HEADER_BYTES)) {
       int header = window.getInt(at(position));
@@ -127,26 +121,14 @@ public final class SegmentScanner implements AutoCloseable {
       entryEnd = BitUtil.align(position + HEADER_BYTES + length, HEADER_BYTES);
       if (!Wires.isReadyMetaData(header)) {
         check = verify(position, length);
-        if (check != RecordCheck.OK || !isInPack()) {
-          return check == RecordCheck.OK;
-        }
         if (isStarting) {
-          pack.skipTo(nextSequence);
+          entry.skipTo(nextSequence);
         }
-        return readPacked();
+        return check == RecordCheck.OK;
       }
       position = entryEnd;
     }
     return false;
-  }
-
-  private boolean readPacked() {
-    if (!pack.next()) {
-      check = RecordCheck.WRONG_LENGTH;
-      return false;
-    }
-    record.wrap(pack.record(), 0, pack.recordLength());
-    return true;
   }
 
   /**
@@ -201,12 +183,8 @@ public final class SegmentScanner implements AutoCloseable {
         !Wires.isNotComplete(header)
             && (looksLikePack(at, length) || looksLikeRecord(at, length))
             && verify(at, length) == RecordCheck.OK;
-    if (isIntact && isInPack()) {
-      isIntact = pack.next();
-      record.wrap(pack.record(), 0, pack.recordLength());
-      leavePack();
-    }
-    return isIntact && record.sequence() > nextSequence;
+    entry.clear();
+    return isIntact && entry.firstSequence() > nextSequence;
   }
 
   /**
@@ -231,23 +209,19 @@ public final class SegmentScanner implements AutoCloseable {
   }
 
   private boolean looksLikeRecord(long at, int length) {
-    record.wrap(window, at(at) + HEADER_BYTES, RecordLayout.PAYLOAD_OFFSET);
+    candidate.wrap(window, at(at) + HEADER_BYTES, RecordLayout.PAYLOAD_OFFSET);
     return length >= RecordLayout.PAYLOAD_OFFSET
-        && record.payloadLength() == length - RecordLayout.PAYLOAD_OFFSET;
+        && candidate.payloadLength() == length - RecordLayout.PAYLOAD_OFFSET;
   }
 
-  /** Verifies an entry, and loads it into {@link #record} or {@link #pack}. */
+  /** Verifies an entry, and loads it into {@link #entry}. */
   private RecordCheck verify(long at, int length) throws IOException {
     int needed = HEADER_BYTES + length;
     // Check the length against the file size before allocating, because the length may be corrupt.
     if (!isLoaded(at, needed) && (at + needed > file.size() || !load(at, needed))) {
       return RecordCheck.WRONG_LENGTH;
     }
-    if (looksLikePack(at, length)) {
-      pack = PackReader.suiting(window, at(at) + HEADER_BYTES, pack);
-      return pack.load(window, at(at) + HEADER_BYTES, length);
-    }
-    return record.wrap(window, at(at) + HEADER_BYTES, length).verify();
+    return entry.load(window, at(at) + HEADER_BYTES, length);
   }
 
   private int at(long filePosition) {
@@ -280,7 +254,11 @@ public final class SegmentScanner implements AutoCloseable {
 
   /** Returns the current record, which is valid until the scanner moves. */
   RecordFlyweight record() {
-    return record;
+    return entry.record();
+  }
+
+  RecordFields fields() {
+    return entry.fields();
   }
 
   /** Returns why the scan stopped. OK means that it reached the end of the data. */

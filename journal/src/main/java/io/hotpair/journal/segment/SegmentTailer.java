@@ -2,8 +2,6 @@ package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.PageReleaser;
-import io.hotpair.journal.record.PackLayout;
-import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * can unmap the memory that it reads. Not thread-safe.
  */
 public final class SegmentTailer implements AutoCloseable {
+  private static final int INITIAL_FRAME_BYTES = 4096;
+
   private final Path segment;
   private final int maxRecordLength;
   private final ChronicleQueue queue;
@@ -29,8 +29,9 @@ public final class SegmentTailer implements AutoCloseable {
   private final long firstSequence;
   private final PackedEntries entries;
 
-  /** The pack that is being read. Null until the first pack. */
-  private PackReader pack;
+  private final UnsafeBuffer frame = new UnsafeBuffer(new byte[INITIAL_FRAME_BYTES]);
+  private final EntryReader records = new EntryReader();
+  private boolean hasPacks;
 
   /** The record of the last seek. A pack may have earlier records, which are then skipped. */
   private long wanted;
@@ -59,12 +60,10 @@ public final class SegmentTailer implements AutoCloseable {
    */
   boolean seek(long sequence) {
     wanted = sequence;
-    if (pack != null) {
-      pack.clear();
-    }
+    records.clear();
     boolean isThere = false;
     try {
-      isThere = pack != null ? entries.seek(sequence) : seekUnlessPacked(sequence);
+      isThere = hasPacks ? entries.seek(sequence) : seekUnlessPacked(sequence);
       return isThere;
     } finally {
       if (!isThere) {
@@ -91,38 +90,29 @@ public final class SegmentTailer implements AutoCloseable {
     }
   }
 
-  /**
-   * Copies the next record to the start of a buffer. Returns the record's length, or -1 if there is
-   * no record.
-   */
-  int read(UnsafeBuffer frame) {
-    if (pack == null || !pack.hasNext()) {
-      int length = readEntry(frame);
-      if (!PackLayout.isPack(frame, 0, length)) {
-        return length;
+  /** Moves to the next record. Returns the result of verifying it, or null if there is none. */
+  RecordCheck next() {
+    if (records.remaining() == 0) {
+      int length = readEntry();
+      if (length < 0) {
+        return null;
       }
-      pack = PackReader.suiting(frame, 0, pack);
-      RecordCheck check = pack.load(frame, 0, length);
+      RecordCheck check = records.load(frame, 0, length);
       if (check != RecordCheck.OK) {
-        throw new IllegalStateException(check + " in the pack at byte " + position);
+        return check;
       }
-      pack.skipTo(wanted);
+      hasPacks |= records.remaining() > 1;
+      records.skipTo(wanted);
     }
-    if (!pack.next()) {
-      throw new IllegalStateException("the pack at byte " + position + " is malformed");
-    }
-    ensureCapacity(frame, pack.recordLength());
-    frame.putBytes(0, pack.record(), 0, pack.recordLength());
-    return pack.recordLength();
+    return records.next() ? RecordCheck.OK : RecordCheck.WRONG_LENGTH;
   }
 
-  private static void ensureCapacity(UnsafeBuffer frame, int length) {
-    if (length > frame.capacity()) {
-      frame.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
-    }
+  /** Returns the reader of the current record, which stays valid after {@link #close}. */
+  EntryReader current() {
+    return records;
   }
 
-  private int readEntry(UnsafeBuffer frame) {
+  private int readEntry() {
     try (DocumentContext entry = tailer.readingDocument()) {
       if (!entry.isPresent()) {
         return -1;
@@ -135,7 +125,9 @@ public final class SegmentTailer implements AutoCloseable {
         throw new IllegalStateException(
             "the entry at byte " + position + " states a length of " + length + " bytes");
       }
-      ensureCapacity(frame, length);
+      if (length > frame.capacity()) {
+        frame.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
+      }
       source.wrap(bytes.addressForRead(bytes.readPosition()), length);
       source.getBytes(0, frame.byteArray(), 0, length);
       pageReleaser.leave(bytes.bytesStore(), bytes.readPosition());

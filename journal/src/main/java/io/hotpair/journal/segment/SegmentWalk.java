@@ -3,6 +3,7 @@ package io.hotpair.journal.segment;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -113,6 +114,10 @@ public final class SegmentWalk implements AutoCloseable {
 
   public RecordFlyweight record() {
     return scanner.record();
+  }
+
+  public RecordFields fields() {
+    return scanner.fields();
   }
 
   public SegmentId segment() {

@@ -9,7 +9,7 @@ import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +33,11 @@ public final class JournalReplay implements AutoCloseable {
   private final Context context;
   private final ReplaySource scan;
   private final ReplicatedState state;
-  private final RecordFlyweight record = new RecordFlyweight();
-  private final RecordPlayer player = new RecordPlayer(record);
+
+  private final RecordPlayer player = new RecordPlayer();
   private final ReplayPacer pacer;
   private final Long2ObjectHashMap<Path> snapshots = new Long2ObjectHashMap<>();
+  private RecordFields record;
   private boolean isPending;
   private long sequence;
   private long epoch;
@@ -100,7 +101,7 @@ public final class JournalReplay implements AutoCloseable {
     if (!isPending && (sequence >= context.toSequence || !scan.next())) {
       return false;
     }
-    RecordFlyweight next = scan.record();
+    RecordFields next = scan.record();
     long recordedNs = next.timestampNs();
     if (recordedNs > context.untilNs) {
       isPending = true;
@@ -115,8 +116,9 @@ public final class JournalReplay implements AutoCloseable {
     return true;
   }
 
-  private void apply(RecordFlyweight next) {
-    record.wrap(next.buffer(), next.offset(), next.length());
+  private void apply(RecordFields next) {
+    record = next;
+    player.at(next);
     long ignored = state.ignored();
     SnapshotFile replacement = snapshotInsteadOfRecord();
     if (replacement == null) {

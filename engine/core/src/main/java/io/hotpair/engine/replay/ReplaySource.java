@@ -1,7 +1,7 @@
 package io.hotpair.engine.replay;
 
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.scan.JournalScan;
 import io.hotpair.journal.writer.SegmentArchive;
@@ -61,7 +61,7 @@ final class ReplaySource implements AutoCloseable {
       return false;
     }
     next++;
-    lastEpoch = scan.record().epoch();
+    lastEpoch = scan.fields().epoch();
     return true;
   }
 
@@ -106,8 +106,8 @@ final class ReplaySource implements AutoCloseable {
     isInArchive = !source.equals(directory);
   }
 
-  RecordFlyweight record() {
-    return scan.record();
+  RecordFields record() {
+    return scan.fields();
   }
 
   long bytesRead() {

@@ -9,7 +9,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import java.util.function.LongConsumer;
 
 /**
@@ -18,8 +18,8 @@ import java.util.function.LongConsumer;
  */
 final class ShadowState {
   private final ReplicatedState state;
-  private final RecordFlyweight record = new RecordFlyweight();
-  private final RecordPlayer player = new RecordPlayer(record);
+
+  private final RecordPlayer player = new RecordPlayer();
   private EpochTable epochs = new EpochTable();
   private long sequence;
   private long timestampNs;
@@ -60,8 +60,8 @@ final class ShadowState {
                   + toSequence
                   + " was applied");
         }
-        record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        player.apply(state);
+        RecordFields record = cursor.fields();
+        player.at(record).apply(state);
         timestampNs = record.timestampNs();
         epochs.onRecord(record.epoch(), record.sequence());
         sequence = record.sequence();

@@ -1,7 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.service.Operation;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
@@ -9,7 +9,7 @@ import io.hotpair.journal.sbe.RecordKind;
  * is used for replays, snapshots and reference runs. Not thread-safe.
  */
 public final class RecordPlayer {
-  private final RecordFlyweight record;
+  private RecordFields record;
 
   /**
    * The reusable operation that is passed to the service. It is marked as a possible repeat,
@@ -21,8 +21,16 @@ public final class RecordPlayer {
    * Creates a player. The caller points {@code record} at each record before calling {@link
    * #apply}.
    */
-  public RecordPlayer(RecordFlyweight record) {
+  public RecordPlayer(RecordFields record) {
     this.record = record;
+  }
+
+  /** Creates a player whose caller passes each record to {@link #at}. */
+  public RecordPlayer() {}
+
+  public RecordPlayer at(RecordFields next) {
+    record = next;
+    return this;
   }
 
   /** Applies the current record. */

@@ -4,7 +4,7 @@ import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordFields;
 
 /**
  * Feeds records from the node's own journal into the ring. Each record is applied once it is known
@@ -15,7 +15,7 @@ final class ReplayFeed {
   private final Journal journal;
   private final CycleBudget turn;
   private final SlotPublisher publisher;
-  private final RecordFlyweight record = new RecordFlyweight();
+
   private JournalCursor cursor;
   private boolean isRecordWaiting;
   private long next;
@@ -65,7 +65,7 @@ final class ReplayFeed {
     }
     int count = 0;
     while (next <= end && (count == 0 || !turn.isOver()) && advance()) {
-      record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+      RecordFields record = cursor.fields();
       assert record.sequence() == next : "a replay has no gaps";
       if (!publisher.record(record, true)) {
         break;
