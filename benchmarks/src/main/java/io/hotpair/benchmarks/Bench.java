@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       RateCommand.Durability.class,
       RigCommand.Throughput.class,
       RigCommand.Saturation.class,
+      RigCommand.Replay.class,
       RateCommand.Embedded.class,
       RateCommand.Futures.class,
       RigCommand.Failover.class,

@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.IdleRig;
+import io.hotpair.benchmarks.rig.ReplayRig;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.OtherBuild;
@@ -28,7 +29,8 @@ final class CompareCommand extends RateCommand {
     FAILOVER,
     COST,
     BURST,
-    IDLE
+    IDLE,
+    REPLAY
   }
 
   /** The systems that Hotpair is compared with. */
@@ -74,6 +76,9 @@ final class CompareCommand extends RateCommand {
       throw new CommandException(
           "network faults work only with Hotpair: use bench failover --blow cut or link");
     }
+    if (measure == Measure.REPLAY && other.peer != null) {
+      throw new CommandException("only Hotpair's journals can be replayed. Omit --peer");
+    }
     List<BenchSystem> systems = systems();
     int count = systems.size();
     switch (measure) {
@@ -81,6 +86,7 @@ final class CompareCommand extends RateCommand {
       case THROUGHPUT -> measure(systems, search.rig(load, count));
       case SATURATION -> measure(systems, saturation.rig(load, count));
       case FAILOVER -> measure(systems, failover.rig(load, count, rates.get(0)));
+      case REPLAY -> measure(systems, new ReplayRig(load.options(count), rates.get(0)));
       case BURST -> measure(systems, burst.rig(load, count, rates.get(0)));
       case IDLE -> measure(systems, new IdleRig(load.options(2 * count), rates.get(0)));
     }

@@ -8,6 +8,7 @@ import io.hotpair.benchmarks.system.CorePlacement;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RatisSystem;
 import io.hotpair.benchmarks.system.TradingDay;
+import io.hotpair.engine.config.DurabilityMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.transport.channel.DriverSettings;
 import java.nio.file.Path;
@@ -211,12 +212,18 @@ final class LoadArguments {
   /** Returns Hotpair, followed by the systems to compare it with. */
   List<BenchSystem> hotpairAnd(Peer peer) {
     int both = mtu == null ? DriverSettings.MTU_LENGTH : mtu;
+    boolean isFsyncing =
+        hotpair().pair().getEnum(Setting.DURABILITY, DurabilityMode.class) == DurabilityMode.FORCED;
     return switch (peer) {
       case AERON_CLUSTER ->
           List.of(
               hotpair(both),
               new AeronClusterSystem(
-                  size, peerTimeoutMs, new AeronClusterTuning(peerIdle, peerThreads), both, cores));
+                  size,
+                  peerTimeoutMs,
+                  new AeronClusterTuning(peerIdle, peerThreads, isFsyncing),
+                  both,
+                  cores));
       case RATIS -> List.of(hotpair(), new RatisSystem(size));
       case FLOOR -> List.of(hotpair(), hotpair().floor(3), hotpair().floor(4));
     };

@@ -57,7 +57,7 @@ final class ResultsCommand implements Callable<Integer> {
   @Option(
       names = "--profile",
       description =
-          "'full' takes hours. 'short' does one run of each benchmark in about a quarter of an"
+          "'full' takes hours. 'short' takes about an"
               + " hour. 'smoke' only tests the commands. Default: ${DEFAULT-VALUE}.",
       defaultValue = "full")
   private Profile profile;

@@ -6,6 +6,7 @@ import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.result.Terminal;
 import io.hotpair.benchmarks.rig.CrowdRig;
 import io.hotpair.benchmarks.rig.IdleRig;
+import io.hotpair.benchmarks.rig.ReplayRig;
 import io.hotpair.benchmarks.rig.ResultCollector;
 import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.system.BenchSystem;
@@ -105,6 +106,16 @@ abstract class RigCommand implements Runnable {
     @Override
     public void run() {
       measure(List.of(load.hotpair()), saturation.rig(load, 1));
+    }
+  }
+
+  @Command(
+      name = "replay",
+      description = "Measures how fast a journal of --rate times --seconds operations is replayed.")
+  static final class Replay extends AtOneRate implements Headline {
+    @Override
+    public void run() {
+      measure(List.of(load.hotpair()), new ReplayRig(load.options(1), rate));
     }
   }
 

@@ -74,6 +74,9 @@ final class SmallerCommands {
     LOADS.put("bench report", "");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
+    LOADS.put(
+        "bench saturation",
+        "--runs 1 --seconds 0.2 --warm-up 0 --sessions 1,2 --in-flight 16 --set hotpair.patience.floor.us=3000000");
     LOADS.put("bench results", "--profile smoke --only idle");
     // A backup gets only idle time, and on a single core, polling nodes would leave it none.
     LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500 --set hotpair.idle=wait");

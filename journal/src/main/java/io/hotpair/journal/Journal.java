@@ -7,8 +7,8 @@ import io.hotpair.journal.record.SkipTable;
 import org.agrona.DirectBuffer;
 
 /**
- * A node's ordered log of records. Sequence numbers start at 1 and have no gaps. Each record is
- * stored in the encoding in which it was replicated (see {@code record.xml}).
+ * A node's ordered log of records. Sequence numbers start at 1 and have no gaps. Cursors return
+ * each record in the encoding of {@code record.xml}, even if it is stored in a pack.
  *
  * <p>One thread, called the owner thread, appends, truncates, fsyncs and closes. Cursors may be
  * used on other threads, but each cursor on only one thread.

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Profile {
   /** Several long runs of each system. */
   FULL,
-  /** One short run of each system. */
+  /** Short runs: three for each of the README's figures, and otherwise one. */
   SHORT,
   /** The smallest run that exercises a section. Its results mean nothing. */
   SMOKE;

@@ -35,6 +35,16 @@ final class ReadmeResults {
               SectionLayout.P50,
               "µs"),
           new Line(
+              "p90 round trip just after a cold start, at RATE",
+              Section.COLD,
+              SectionLayout.P90,
+              "µs"),
+          new Line(
+              "Median round trip with fsync, at RATE", Section.FORCED, SectionLayout.P50, "µs"),
+          new Line("Replay of a journal", Section.REPLAY, SectionLayout.REPLAY_RATE, "per second"),
+          new Line(
+              "Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "per second"),
+          new Line(
               "Highest rate with p99 latency below 20 ms",
               Section.THROUGHPUT,
               SectionLayout.HIGHEST_RATE,

@@ -58,7 +58,7 @@ final class ResultsPage {
     paragraph(
         """
         All processes ran on one machine, shared its cores, and communicated without leaving it.
-        **Nothing here was measured on a real network.** The load is open-loop, and latency counts from each operation's intended
+        **Nothing here was measured on a real network.** A load with a rate is open-loop, and latency counts from each operation's intended
         send time. The systems in one table ran in turn. Compare values only within one table. Where there are several runs, a value
         is their median, followed by the range.
 
@@ -113,7 +113,7 @@ final class ResultsPage {
           case COLD -> plots.overTime("", "the first operation");
           case BURST -> plots.overTime(BURST, "the start of the burst");
           case KILLED, STOPPED -> plots.aroundFirstFault();
-          case THROUGHPUT, IDLE, FAULTS -> Optional.empty();
+          case SATURATION, FORCED, REPLAY, THROUGHPUT, IDLE, FAULTS -> Optional.empty();
         };
     plot.ifPresent(
         image -> {

@@ -12,15 +12,30 @@ public enum Section {
   HEADLINE(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure cost",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 1 --warm-up 45 --seconds 6",
+      "--rate 10000 --runs 3 --warm-up 15 --seconds 5",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  SATURATION(
+      "bench compare --peer aeron-cluster OLDER WORKLOAD --measure saturation",
+      "--runs 5 --warm-up 40 --seconds 10",
+      "--runs 3 --warm-up 16 --seconds 5",
+      "--runs 1 --warm-up 0 --seconds 0.2 --sessions 1,2 --in-flight 16"),
   THROUGHPUT(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure throughput",
       "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
-      "--start 40000 --precision 15 --runs 1 --warm-up 20 --seconds 2",
+      "--start 40000 --precision 15 --runs 3 --warm-up 8 --seconds 2",
       "--start 1 --p99-us 0.001 --runs 1 --warm-up 0 --seconds 1"),
+  FORCED(
+      "bench compare --peer aeron-cluster WORKLOAD --set hotpair.durability=forced",
+      "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
+      "--rate 10000 --runs 3 --warm-up 12 --seconds 4 --set hotpair.warm.up=failover",
+      "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  REPLAY(
+      "bench replay WORKLOAD",
+      "--rate 100000 --runs 3 --seconds 100",
+      "--rate 100000 --runs 1 --seconds 30",
+      "--rate 500 --runs 1 --seconds 1"),
   COLD(
-      "bench compare --peer aeron-cluster WORKLOAD --warm-up 0",
+      "bench compare --peer aeron-cluster OLDER WORKLOAD --warm-up 0",
       "--rate 5000 --runs 5 --seconds 5",
       "--rate 5000 --runs 3 --seconds 5",
       "--rate 500 --runs 1 --seconds 0.2"),
@@ -47,7 +62,7 @@ public enum Section {
   STOPPED(
       "bench failover --blow stop WORKLOAD",
       "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 3 --repeat 2 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 1 --warm-up 3 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   FAULTS(
       "matrix",
@@ -69,8 +84,8 @@ public enum Section {
 
   /** Returns the arguments of {@code hotpair}. The command must also accept {@code --json}. */
   List<String> arguments(Profile profile, Inputs inputs) {
-    boolean isCompared = this == IDLE && inputs.olderBuild().isPresent();
-    String words = isCompared ? "bench compare OLDER WORKLOAD --measure idle" : command;
+    boolean isCompared = (this == IDLE || this == REPLAY) && inputs.olderBuild().isPresent();
+    String words = isCompared ? "bench compare OLDER WORKLOAD --measure " + this : command;
     List<String> arguments = new ArrayList<>();
     for (String word : (words + " " + size(profile)).split(" ", -1)) {
       switch (word) {

@@ -8,9 +8,12 @@ record SectionLayout(String title, String method, List<Row> rows) {
   static final Row P99 = Row.of("Latency p99, µs", "p99 µs");
   static final Row HIGHEST_RATE =
       Row.of("Highest rate, operations per second", "highest sustained/s");
+  static final Row SATURATED_RATE =
+      Row.of("Answers per second, one session", "answers/s").at("1 session");
+  static final Row REPLAY_RATE = Row.of("Operations per second", "replayed/s");
   static final Row GAP = Row.millis("Gap between answers, ms", "gap µs");
 
-  private static final Row P90 = Row.of("Latency p90, µs", "p90 µs");
+  static final Row P90 = Row.of("Latency p90, µs", "p90 µs");
   private static final Row RUN_QUEUE = Row.count("Run-queue delay p99, µs", "run queue p99 µs");
   private static final Row STALLED = Row.count("Machine stalls, ms", "machine stood still ms");
   private static final Row NETWORK = Row.of("Network bytes per operation", "wire bytes/op");
@@ -31,6 +34,9 @@ record SectionLayout(String title, String method, List<Row> rows) {
     return switch (section) {
       case HEADLINE -> headline();
       case THROUGHPUT -> throughput();
+      case SATURATION -> saturation();
+      case FORCED -> forced();
+      case REPLAY -> replay();
       case COLD -> cold();
       case BURST -> burst();
       case IDLE -> idle();
@@ -63,6 +69,42 @@ record SectionLayout(String title, String method, List<Row> rows) {
             RUN_QUEUE,
             STALLED,
             Row.count("Warm-up load, s", "warm-up s")));
+  }
+
+  private static SectionLayout saturation() {
+    return new SectionLayout(
+        "Saturated rate",
+        """
+        A closed loop keeps 4,096 orders of the headline workload in flight. The time runs until the subscriber has its last
+        output. Orders from several sessions overtake each other, so the order book then rejects some, and fills others differently.
+        """,
+        List.of(
+            SATURATED_RATE,
+            NETWORK.at("1 session"),
+            Row.of("Disk bytes per operation", "disk bytes/op").at("1 session"),
+            Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions"),
+            Row.count("Received outputs per operation, 16 sessions", "outputs/op")
+                .at("16 sessions")));
+  }
+
+  private static SectionLayout forced() {
+    return new SectionLayout(
+        "With fsync",
+        """
+        Both systems fsync an order before they answer it. Hotpair runs with `hotpair.durability = forced`, and Aeron Cluster
+        with file sync level 1. All nodes share one disk.
+        """,
+        List.of(P50, P90, P99, UNANSWERED, STALLED));
+  }
+
+  private static SectionLayout replay() {
+    return new SectionLayout(
+        "Replay",
+        """
+        Each build journals the headline workload, and then replays it three times with `hotpair journal replay`. Each replay
+        has a new JVM, so its rate includes compilation.
+        """,
+        List.of(REPLAY_RATE));
   }
 
   private static SectionLayout throughput() {

@@ -17,6 +17,8 @@ import java.util.StringJoiner;
  * Not thread-safe.
  */
 public final class ResultCollector {
+  private static final int MAX_REPEATS = 2;
+
   private final PrintStream out;
   private final List<RunResult> results = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
@@ -34,9 +36,22 @@ public final class ResultCollector {
     List<BenchSystem> order = new ArrayList<>(systems);
     for (int run = 1; run <= runs; run++) {
       for (BenchSystem system : order) {
-        rig.run(system, run, this);
+        runUndisturbed(rig, system, run, runs > 1 ? MAX_REPEATS : 0);
       }
       Collections.reverse(order);
+    }
+  }
+
+  /** Repeats a run during which the machine stalled. The last attempt is kept, with its stalls. */
+  private void runUndisturbed(Rig rig, BenchSystem system, int run, int repeats) {
+    int before = results.size();
+    rig.run(system, run, this);
+    List<RunResult> added = results.subList(before, results.size());
+    if (repeats > 0
+        && added.stream().anyMatch(it -> it.figures().getOrDefault(Measurement.STALLED, 0.0) > 0)) {
+      added.clear();
+      note(system.name() + " run " + run + " is discarded and repeated: the machine stalled");
+      runUndisturbed(rig, system, run, repeats - 1);
     }
   }
 

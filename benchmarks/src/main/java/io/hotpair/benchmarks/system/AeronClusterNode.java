@@ -41,7 +41,7 @@ public final class AeronClusterNode {
    *
    * @param arguments the node id, base port, data directory, shared-memory directory, service,
    *     heartbeat timeout in ms (0 for the default), idle strategy, MTU, core (negative for any
-   *     core) and threading mode
+   *     core), threading mode, and whether to fsync
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -87,20 +87,27 @@ public final class AeronClusterNode {
     AeronClusterTuning tuning =
         new AeronClusterTuning(
             AeronClusterTuning.Idle.valueOf(arguments[6]),
-            AeronClusterTuning.Threads.valueOf(arguments[9]));
+            AeronClusterTuning.Threads.valueOf(arguments[9]),
+            Boolean.parseBoolean(arguments[10]));
     Supplier<IdleStrategy> idle = tuning.idle()::newStrategy;
     Path home = directory.resolve("node-" + nodeId);
     // Threads started after this call inherit the affinity.
     PinnedAgent.pin(Integer.parseInt(arguments[8]));
     try (PeerEvents events = new PeerEvents(directory, nodeId)) {
       AeronArchive.Context archive = archiveClient(aeron);
-      ConsensusModule.Context consensus = consensus(nodeId, ports, home, idle, archive.clone());
+      ConsensusModule.Context consensus =
+          consensus(nodeId, ports, home, idle, archive.clone())
+              .fileSyncLevel(tuning.fileSyncLevel());
       if (heartbeatTimeoutMs != AeronClusterSystem.DEFAULT_TIMEOUT) {
         new AeronClusterTimeouts(heartbeatTimeoutMs).apply(consensus);
       }
       try (MediaDriver driver =
               MediaDriver.launch(driver(aeron, tuning, Integer.parseInt(arguments[7])));
-          Archive recorder = Archive.launch(archive(driver, ports.archive(nodeId), home, idle));
+          Archive recorder =
+              Archive.launch(
+                  archive(driver, ports.archive(nodeId), home, idle)
+                      .fileSyncLevel(tuning.fileSyncLevel())
+                      .catalogFileSyncLevel(tuning.fileSyncLevel()));
           AgentRunner invoker = invokeIfNeeded(recorder, idle.get());
           ConsensusModule module = ConsensusModule.launch(consensus.aeronDirectoryName(aeron));
           ClusteredServiceContainer container =
@@ -153,7 +160,6 @@ public final class AeronClusterNode {
         .recordingEventsEnabled(false)
         .threadingMode(invoker == null ? ArchiveThreadingMode.SHARED : ArchiveThreadingMode.INVOKER)
         .idleStrategySupplier(idle)
-        .fileSyncLevel(0)
         .errorHandler(errors("archive"));
   }
 
@@ -215,7 +221,6 @@ public final class AeronClusterNode {
         .replicationChannel(UDP + "127.0.0.1:0")
         .archiveContext(archive)
         .idleStrategySupplier(idle)
-        .fileSyncLevel(0)
         .errorHandler(errors("consensus module"));
   }
 

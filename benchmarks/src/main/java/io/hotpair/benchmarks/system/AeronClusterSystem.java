@@ -47,7 +47,7 @@ public record AeronClusterSystem(
     shown.put("threads", tuning.describeThreads());
     shown.put("channels", "udp on loopback, log by multi-destination-cast");
     shown.put("mtu", Integer.toString(mtuLength));
-    shown.put("file sync level", "0");
+    shown.put("file sync level", Integer.toString(tuning.fileSyncLevel()));
     shown.put(
         "time-outs",
         heartbeatTimeoutMs == DEFAULT_TIMEOUT
@@ -72,7 +72,8 @@ public record AeronClusterSystem(
                 tuning.idle().name(),
                 mtuLength,
                 cores.coreOf(nodeId),
-                tuning.threads().name());
+                tuning.threads().name(),
+                tuning.isFsyncing());
     Function<LoadTarget.AnswerSink, AeronClusterTarget> connector =
         sink -> new AeronClusterTarget(ports, scratch.memory(), mtuLength, sink);
     return new RaftProcesses(scratch, commands, connector::apply) {

@@ -10,7 +10,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /** The settings that determine Aeron Cluster's performance on a machine. */
-public record AeronClusterTuning(Idle idle, Threads threads) {
+public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing) {
   /** The idle strategy of all threads of a node. */
   public enum Idle {
     /** Busy-spins, which needs a core for each thread. */
@@ -61,6 +61,11 @@ public record AeronClusterTuning(Idle idle, Threads threads) {
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Returns the level at which the archive fsyncs the log's data before it counts as appended. */
+  int fileSyncLevel() {
+    return isFsyncing ? 1 : 0;
   }
 
   /** Describes the threads, for the report. */

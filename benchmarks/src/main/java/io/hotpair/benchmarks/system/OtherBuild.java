@@ -55,7 +55,7 @@ public record OtherBuild(HotpairSystem cluster, Path launcher) implements BenchS
   }
 
   /** Converts one of this build's Java command lines into a call of the other launcher. */
-  List<String> command(List<String> own) {
+  public List<String> command(List<String> own) {
     List<String> command =
         new ArrayList<>(
             List.of(

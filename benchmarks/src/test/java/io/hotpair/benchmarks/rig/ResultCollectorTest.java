@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,27 @@ class ResultCollectorTest {
     List<BenchSystem> systems = List.of(new BarePart("a", null), new BarePart("b", null));
     findings.gather((system, run, found) -> order.add(system.name() + run), systems, 3);
     assertEquals(List.of("a1", "b1", "b2", "a2", "a3", "b3"), order);
+  }
+
+  @Test
+  void shouldRepeatADisturbedRunAtMostTwice() {
+    Iterator<Double> stalls = List.of(40.0, 0.0, 50.0, 60.0, 70.0).iterator();
+    Rig rig =
+        (system, run, found) ->
+            found.add(
+                new RunResult(
+                    "a",
+                    "1/s",
+                    run,
+                    Map.of(Measurement.STALLED, stalls.next()),
+                    List.of(),
+                    List.of()));
+
+    findings.gather(rig, List.of(new BarePart("a", null)), 2);
+
+    assertEquals(
+        List.of(0.0, 70.0),
+        findings.results().stream().map(it -> it.figures().get(Measurement.STALLED)).toList());
   }
 
   @Test

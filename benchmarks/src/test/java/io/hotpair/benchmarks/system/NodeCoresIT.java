@@ -52,7 +52,7 @@ class NodeCoresIT {
             SIZE,
             AeronClusterSystem.DEFAULT_TIMEOUT,
             new AeronClusterTuning(
-                AeronClusterTuning.Idle.BACKOFF, AeronClusterTuning.Threads.SHARED),
+                AeronClusterTuning.Idle.BACKOFF, AeronClusterTuning.Threads.SHARED, false),
             MTU,
             CorePlacement.SPREAD);
     assertEquals(List.of(core(0), core(1), core(2)), coresOf(peer, 3, PEER_THREAD));

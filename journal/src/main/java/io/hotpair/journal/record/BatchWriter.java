@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class BatchWriter extends PackWriter {
-  /** A batch of this length fills one datagram at the default MTU. */
-  private static final int MAX_LENGTH = 1376;
+  /** A batch of this length fills one datagram at the default MTU, with a signature. */
+  private static final int MAX_LENGTH = 1344;
 
   // The fields of the last operation in the batch.
   private long timestampNs;

@@ -1,7 +1,5 @@
 package io.hotpair.transport.message;
 
-import io.aeron.protocol.DataHeaderFlyweight;
-import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
@@ -22,9 +20,8 @@ final class BatchFrame {
   /** A longer operation or answer gets its own frame. */
   static final int MAX_PAYLOAD_LENGTH = 1024;
 
-  /** A frame of this length fills one datagram at the default MTU. */
-  private static final int MAX_LENGTH =
-      DriverSettings.MTU_LENGTH - DataHeaderFlyweight.HEADER_LENGTH;
+  /** A frame of this length fills one datagram at the default MTU, with a signature. */
+  private static final int MAX_LENGTH = 1344;
 
   private final byte[] bytes = new byte[MAX_LENGTH];
   private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);

@@ -212,8 +212,9 @@ public enum Setting {
       "Interval between a node's heartbeats. Use the same value on the nodes and the"
           + " watchdog. The interval must not exceed a quarter of"
           + " `hotpair.patience.floor.us`. If you do not set the interval, Hotpair lowers"
-          + " the default to meet this limit.",
-      "the watchdog has a `hotpair.patience.floor.us` below 800, but the nodes do not. "
+          + " the default to meet this limit, and a node with a backlog may delay a heartbeat by"
+          + " about a sixth of that timeout.",
+      "the watchdog has a lower `hotpair.patience.floor.us` than the nodes. "
           + "The nodes cannot know that limit, so set their interval to at most a quarter of "
           + "the watchdog's value"),
   DURABILITY(
@@ -466,8 +467,8 @@ public enum Setting {
       "hotpair.snapshot.cpu.percent",
       whole(1, 100),
       "25",
-      "Percentage of one core that taking a snapshot may use. It must be enough to"
-          + " keep up with the journal. Snapshots that are due only because of"
+      "Percentage of one core that taking a snapshot may use. The limit is lifted"
+          + " while a snapshot is two intervals of records or bytes behind. Snapshots that are due only because of"
           + " `hotpair.snapshot.replay.records` get two fifths of this percentage."),
   SNAPSHOT_KEEP(
       Task.EXPERT,

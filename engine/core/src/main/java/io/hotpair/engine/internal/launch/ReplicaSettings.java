@@ -28,7 +28,7 @@ public final class ReplicaSettings {
    */
   private static final int STAGES_IN_HEARTBEAT = 2;
 
-  /** A duty cycle with a backlog then takes about a tenth of the failure-detection timeout. */
+  /** A duty cycle with a backlog then takes about a sixth of the failure-detection timeout. */
   private static final int STAGES_IN_TIMEOUT = 64;
 
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -124,7 +124,7 @@ public final class ReplicaSettings {
   }
 
   /** Returns the time limit of a stage. Short stages split a backlog into small batches. */
-  static long stageNs(Settings all) {
+  private static long stageNs(Settings all) {
     long ns = HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT;
     if (!all.isGiven(Setting.HEARTBEAT_INTERVAL_US)) {
       ns = Math.max(ns, all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos() / STAGES_IN_TIMEOUT);

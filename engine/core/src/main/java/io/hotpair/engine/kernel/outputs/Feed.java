@@ -15,8 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
-  /** A pack of this length fills one datagram at the default MTU. */
-  private static final int MAX_PACK_LENGTH = 1335;
+  /** A pack of this length fills one datagram at the default MTU, with a signature. */
+  private static final int MAX_PACK_LENGTH = 1303;
 
   private final FollowRequest request;
   private final long streamId;
