@@ -43,8 +43,6 @@ public final class OutputLogCheck implements AutoCloseable {
 
   /**
    * Checks whether the node's output log contains an output that the reference run has published.
-   *
-   * @param record the output, encoded as an output log record
    */
   Finding find(OutputRecord output) {
     long position = output.position();
