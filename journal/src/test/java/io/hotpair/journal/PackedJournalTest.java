@@ -9,6 +9,7 @@ import io.hotpair.journal.record.OutputPackTest;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.PackLayout;
+import io.hotpair.journal.record.PackWriter;
 import io.hotpair.journal.scan.JournalScan;
 import io.hotpair.journal.scan.JournalSegments;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests an output log whose entries are a mix of records and packs. */
 @Tag("slow")
 class PackedJournalTest {
-  private static final long SECOND_EPOCH_FROM = 30_003;
+  static final long SECOND_EPOCH_FROM = 30_003;
 
-  @TempDir private Path directory;
-  private final OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
+  @TempDir Path directory;
+
   private final SplittableRandom random = new SplittableRandom(1);
-  private ChronicleJournal journal;
+  ChronicleJournal journal;
 
-  private void open(String name, long segmentRecords) {
+  void open(String name, long segmentRecords) {
     close();
     journal =
         ChronicleJournal.open(
@@ -54,24 +56,28 @@ class PackedJournalTest {
     }
   }
 
-  private static UnsafeBuffer output(long n) {
+  DirectBuffer recordAt(long n) {
     byte[] bytes = Long.toString(n).getBytes(StandardCharsets.US_ASCII);
     return OutputPackTest.output(n, n < SECOND_EPOCH_FROM ? 1 : 2, bytes);
   }
 
   /** Appends one entry: a pack of {@code count} outputs, or a plain record if that is 0. */
-  private void append(int count) {
+  void append(int count) {
     long next = journal.lastSequence() + 1;
     if (count == 0) {
-      journal.append(output(next), 0, output(next).capacity());
+      journal.append(recordAt(next), 0, recordAt(next).capacity());
       return;
     }
-    pack.clear();
+    journal.append(pack(next, count));
+  }
+
+  PackWriter pack(long next, int count) {
+    OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
     for (long n = next; n < next + count; n++) {
-      UnsafeBuffer record = output(n);
+      DirectBuffer record = recordAt(n);
       assertTrue(pack.add(new OutputRecord().wrap(record, 0, record.capacity())));
     }
-    journal.append(pack);
+    return pack;
   }
 
   private void appendMixed(long atLeastTo) {
@@ -80,12 +86,13 @@ class PackedJournalTest {
     }
   }
 
-  private static void assertNext(long n, JournalCursor cursor) {
+  private void assertNext(long n, JournalCursor cursor) {
     assertTrue(cursor.next(), () -> "output " + n);
-    assertEquals(output(n), new UnsafeBuffer(cursor.buffer(), cursor.offset(), cursor.length()));
+    assertEquals(n, cursor.fields().sequence());
+    assertEquals(recordAt(n), new UnsafeBuffer(cursor.buffer(), cursor.offset(), cursor.length()));
   }
 
-  private void assertHolds(String name, long last) {
+  void assertHolds(String name, long last) {
     assertEquals(last, journal.lastSequence());
     try (JournalCursor cursor = journal.cursor(1);
         JournalScan scan = JournalScan.open(directory.resolve(name))) {
@@ -156,7 +163,7 @@ class PackedJournalTest {
   void shouldRefuseAPackThatDoesNotContinueTheLog() {
     open("log", 100);
     append(2);
-    assertThrows(IllegalArgumentException.class, () -> journal.append(pack));
+    assertThrows(IllegalArgumentException.class, () -> journal.append(pack(1, 2)));
     assertHolds("log", 2);
   }
 

@@ -212,13 +212,14 @@ class FrameRefusalTest {
     switch (stream) {
       case "SessionOpen",
           "Offer",
+          "OfferBatch",
           "KeepAlive",
           "Answered",
           "SessionName",
           "SessionClose",
           "SessionCheck" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
-      case "Answer" -> answers.onFrame(buffer, MARGIN, frame.length);
+      case "Answer", "AnswerBatch" -> answers.onFrame(buffer, MARGIN, frame.length);
       case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest" ->
           catchUp.onFrame(buffer, MARGIN, frame.length);
       default -> control.onFrame(buffer, MARGIN, frame.length);

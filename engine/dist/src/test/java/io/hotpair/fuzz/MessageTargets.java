@@ -22,10 +22,13 @@ import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.record.BatchReader;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.PackLayout;
+import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -44,6 +47,7 @@ import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.sbe.AckEncoder;
+import io.hotpair.transport.sbe.AnswerBatchEncoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.AnsweredEncoder;
@@ -55,7 +59,9 @@ import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
@@ -145,6 +151,12 @@ public final class MessageTargets {
                     AnswerEncoder::limit,
                     e -> e.status(AnswerStatus.OK).putPayload(PAYLOAD, 0, 3)),
                 encode(
+                    new AnswerBatchEncoder()::wrapAndApplyHeader,
+                    AnswerBatchEncoder::limit,
+                    e ->
+                        e.clientSequence(1)
+                            .putEntries(new byte[] {1, 0, 0, 0, 7, 0, 0, 1, 0}, 0, 9)),
+                encode(
                     new AnswerEncoder()::wrapAndApplyHeader,
                     AnswerEncoder::limit,
                     e ->
@@ -173,7 +185,9 @@ public final class MessageTargets {
                     SnapshotChunkEncoder::limit,
                     e -> e.totalLength(9).putPiece(PAYLOAD, 0, 3)))),
         new Target("record", MessageTargets::readRecord, List.of(outputRecord())),
-        new Target("output-pack", MessageTargets::readPack, List.of(outputPack())));
+        new Target(
+            "output-pack", input -> readPack(new OutputPackReader(), input), List.of(outputPack())),
+        new Target("record-batch", input -> readPack(new BatchReader(), input), List.of(batch())));
   }
 
   /** Each message must either reach the handler or be counted as rejected, exactly once. */
@@ -183,12 +197,18 @@ public final class MessageTargets {
           Receiver receiver = new Receiver();
           FrameRejections rejections = new FrameRejections();
           delivery.deliver(new UnsafeBuffer(input), receiver, rejections);
-          if (receiver.received + rejections.total() != 1) {
+          int messages = receiver.received > 1 && isBatch(input) ? 1 : receiver.received;
+          if (messages + rejections.total() != 1) {
             throw new AssertionError(receiver.received + " messages received, " + rejections);
           }
-          return receiver.received == 1;
+          return messages == 1;
         };
     return new Target(name, decoder, seeds);
+  }
+
+  private static boolean isBatch(byte[] message) {
+    int template = new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0).templateId();
+    return template == OfferBatchEncoder.TEMPLATE_ID || template == AnswerBatchEncoder.TEMPLATE_ID;
   }
 
   /** Reads the input as it is, and again with a correct checksum. */
@@ -200,7 +220,7 @@ public final class MessageTargets {
     }
     OutputRecord output = new OutputRecord();
     if (output.tryWrap(buffer, 0, input.length)) {
-      buffer.boundsCheck(output.offset(), output.length());
+      output.buffer().boundsCheck(output.offset(), output.length());
     }
     if (record.verify() != RecordCheck.OK) {
       return false;
@@ -210,9 +230,8 @@ public final class MessageTargets {
   }
 
   /** The checksum is corrected first, because no mutation would get past it. */
-  private static boolean readPack(byte[] input) {
+  private static boolean readPack(PackReader pack, byte[] input) {
     UnsafeBuffer buffer = new UnsafeBuffer(input);
-    OutputPackReader pack = new OutputPackReader();
     if (pack.load(buffer, 0, input.length) == RecordCheck.BAD_CHECKSUM) {
       int checked = Short.BYTES + Integer.BYTES;
       CRC32C crc = new CRC32C();
@@ -223,11 +242,28 @@ public final class MessageTargets {
     boolean isAny = false;
     while (pack.next()) {
       isAny = true;
-      if (!new OutputRecord().tryWrap(pack.record(), 0, pack.recordLength())) {
+      boolean isValid =
+          pack instanceof BatchReader
+              ? new RecordFlyweight().wrap(pack.record(), 0, pack.recordLength()).verify()
+                  == RecordCheck.OK
+              : new OutputRecord().tryWrap(pack.record(), 0, pack.recordLength());
+      if (!isValid) {
         throw new AssertionError("a pack yielded an invalid record");
       }
     }
     return isAny;
+  }
+
+  private static byte[] batch() {
+    UnsafeBuffer record = new UnsafeBuffer(new byte[ROOM]);
+    RecordWriter writer = new RecordWriter();
+    BatchWriter batch = new BatchWriter();
+    for (int n = 1; n <= 3; n++) {
+      writer.encode(record, 0, RecordKind.OPERATION, n / 2, n, n);
+      writer.stamp(1, n, n).seal();
+      batch.add(new RecordFlyweight().wrap(record, 0, writer.length()));
+    }
+    return Target.copy(batch.seal(), 0, batch.length());
   }
 
   private static byte[] outputPack() {
@@ -334,6 +370,10 @@ public final class MessageTargets {
             new OfferEncoder()::wrapAndApplyHeader,
             OfferEncoder::limit,
             e -> e.sessionId(1).clientSequence(1).putOperation(PAYLOAD, 0, 3)),
+        encode(
+            new OfferBatchEncoder()::wrapAndApplyHeader,
+            OfferBatchEncoder::limit,
+            e -> e.sessionId(1).clientSequence(1).putEntries(new byte[] {1, 0, 7, 0, 0}, 0, 5)),
         encode(
             new QueryEncoder()::wrapAndApplyHeader,
             QueryEncoder::limit,

@@ -28,6 +28,10 @@ public final class DiskDamage {
     for (SegmentId segment : segments.effective()) {
       last = Math.max(last, Math.min(ForcedMark.read(store.path(segment)), segments.end(segment)));
     }
+    // A snapshot can leave the mark inside a batch, but the whole entry was fsynced.
+    while (continuesBatch(last + 1)) {
+      last++;
+    }
     return last;
   }
 
@@ -82,5 +86,13 @@ public final class DiskDamage {
 
   private RandomAccessFile open(SegmentId segment) throws IOException {
     return new RandomAccessFile(SegmentQueues.dataFile(store.path(segment)).toFile(), "rw");
+  }
+
+  /** Returns whether a record shares its entry with the record before it. */
+  public boolean continuesBatch(long sequence) throws IOException {
+    SegmentId segment = store.list().holding(sequence);
+    // A scanner's position moves only at the end of an entry.
+    return sequence > segment.firstSequence()
+        && endOf(segment, sequence - 1) == endOf(segment, sequence - 2);
   }
 }

@@ -217,8 +217,8 @@ class JournalDamageTest {
     String text = Files.readString(node);
     Files.delete(node);
     assertNames(image, "NODE");
-    Files.writeString(node, "format=2\ncluster=test\nnode=1\n");
-    assertNames(image, "format 2");
+    Files.writeString(node, "format=3\ncluster=test\nnode=1\n");
+    assertNames(image, "format 3");
     Files.writeString(node, text);
     Files.writeString(image.resolve("INCARNATION"), "x");
     assertNames(image, "INCARNATION");

@@ -4,6 +4,7 @@ import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.AdmitRequestEncoder;
 import io.hotpair.transport.sbe.AlignReplyEncoder;
 import io.hotpair.transport.sbe.AlignRequestEncoder;
+import io.hotpair.transport.sbe.AnswerBatchEncoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.AnsweredEncoder;
@@ -13,6 +14,7 @@ import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
@@ -251,6 +253,15 @@ public final class FrameSamples {
     answer.nodeId(1).status(AnswerStatus.OK).sessionId(2).clientSequence(3).sequence(4);
     answer.putPayload(new byte[] {6}, 0, 1);
     keep("Answer", buffer, answer.encodedLength());
+
+    OfferBatchEncoder offers = new OfferBatchEncoder().wrapAndApplyHeader(buffer, 0, header);
+    offers.sessionId(1).clientSequence(2).putEntries(new byte[] {1, 0, 4}, 0, 3);
+    keep("OfferBatch", buffer, offers.encodedLength());
+
+    AnswerBatchEncoder answers = new AnswerBatchEncoder().wrapAndApplyHeader(buffer, 0, header);
+    answers.nodeId(1).sessionId(2).clientSequence(3).sequence(4);
+    answers.putEntries(new byte[] {1, 0, 0, 0, 6}, 0, 5);
+    keep("AnswerBatch", buffer, answers.encodedLength());
   }
 
   private void keep(String name, MutableDirectBuffer buffer, int bodyLength) {

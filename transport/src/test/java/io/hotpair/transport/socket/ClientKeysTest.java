@@ -87,11 +87,12 @@ class ClientKeysTest {
 
         long others = KnownClient.newId(known.equals(RETAIL) ? "market" : "retail");
         group.await("for another", () -> ingress.offer(others, 1, buffer, 0, 1) == SendResult.SENT);
+        ingress.offerInBatch(others, 1, buffer, 0, 1);
         group.await("last", () -> ingress.offer(id, 2, buffer, 0, 1) == SendResult.SENT);
         group.await("the last one came", () -> node.ingress.contains("offer " + id + " 2"));
         assertFalse(node.ingress.contains("offer " + others + " 1"));
       }
-      assertEquals(2, group.rejections.count(Reason.SPEAKER));
+      assertEquals(4, group.rejections.count(Reason.SPEAKER));
       assertEquals(List.of(), group.errors);
     }
   }

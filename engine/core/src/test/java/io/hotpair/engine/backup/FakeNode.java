@@ -1,6 +1,7 @@
 package io.hotpair.engine.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -17,6 +18,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.directory.Membership;
+import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
@@ -60,6 +62,9 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
   private final RecordFlyweight record = new RecordFlyweight();
   private long epoch;
   private long clientSequence;
+
+  /** Null unless operations are being collected. */
+  private BatchWriter batch;
 
   /** Adds up its operations, and publishes each sum. */
   static final class Sum extends LongStateService {
@@ -173,11 +178,27 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
 
   private void append(RecordKind kind, long sessionId, long number, int payloadLength) {
     RecordWriter writer = new RecordWriter();
-    long sequence = journal.lastSequence() + 1;
+    long sequence = journal.lastSequence() + (batch == null ? 0 : batch.count()) + 1;
     int length = writer.encode(buffer, 0, kind, sessionId, number, payloadLength);
     writer.stamp(epoch, sequence, EpochNanos.of(timeOf(sequence))).seal();
-    journal.append(buffer, 0, length);
     record.wrap(buffer, 0, length);
+    if (batch == null) {
+      journal.append(buffer, 0, length);
+    } else {
+      assertTrue(batch.add(record));
+    }
+  }
+
+  /** Stores the operations that {@code work} commits as one journal entry. */
+  void inOneBatch(Runnable work) {
+    journal.allowBatches();
+    journal.maintain();
+    batch = new BatchWriter();
+    work.run();
+    long before = journal.appendedBytes();
+    journal.append(batch);
+    assertEquals(batch.length(), journal.appendedBytes() - before);
+    batch = null;
   }
 
   private void commit(RecordKind kind, long sessionId, long number, int payloadLength) {

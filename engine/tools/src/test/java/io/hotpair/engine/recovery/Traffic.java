@@ -1,5 +1,8 @@
 package io.hotpair.engine.recovery;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.journal.DiskDamage;
 import java.io.IOException;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -71,6 +74,14 @@ final class Traffic implements AutoCloseable {
       cluster.await(
           "node " + replica.id + " stores all " + outputs.size() + " outputs",
           () -> replica.storedOutputs().equals(outputs));
+    }
+  }
+
+  /** Runs bursts until the primary has stored several operations in one journal entry. */
+  void runUntilBatched() throws IOException {
+    DiskDamage journal = new DiskDamage(cluster.settle().primary().directory);
+    for (int bursts = 1; !journal.continuesBatch(run()); bursts++) {
+      assertTrue(bursts < 1_000, "the journal has no batch of several operations");
     }
   }
 

@@ -58,6 +58,7 @@ record Walk(long seed, List<Step> steps) {
       List<Step> begun = new ArrayList<>();
       try {
         procedures.createCluster();
+        traffic.runUntilBatched();
         traffic.check();
         for (Step step : steps) {
           long startNs = System.nanoTime();

@@ -1,5 +1,7 @@
 package io.hotpair.engine.kernel.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.SkipRow;
@@ -18,12 +20,17 @@ import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.record.BatchReader;
+import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,6 +53,11 @@ public final class LonePrimary implements AutoCloseable {
   public static final long SECOND_ANSWER_NS = 2_000_000;
   public static final long INCARNATION = 1;
 
+  /** These stages are reported after their work, so the journal and the network add their time. */
+  private static final Set<StageObserver.Stage> IN_BULK =
+      Set.of(
+          StageObserver.Stage.JOURNALED, StageObserver.Stage.SENT, StageObserver.Stage.COMMITTED);
+
   private static final PipelineSettings SETTINGS =
       new PipelineSettings(
           RING_SIZE,
@@ -64,6 +76,9 @@ public final class LonePrimary implements AutoCloseable {
 
   /** The sequences of the records that were sent on the live stream. */
   public final List<Long> live = new ArrayList<>();
+
+  /** The number of operations in each batch that was sent to the standbys. */
+  public final List<Integer> batches = new ArrayList<>();
 
   /** The names of the {@link NodeEvents} methods that were called. */
   final Set<String> events = new HashSet<>();
@@ -122,7 +137,7 @@ public final class LonePrimary implements AutoCloseable {
             new NodeSettings(0, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
             service,
             new NodePorts(
-                journal,
+                slowJournal(),
                 transfers,
                 Silent.except(PeerOutput.class, this::send),
                 Silent.except(NodeEvents.class, this::onEvent),
@@ -138,7 +153,9 @@ public final class LonePrimary implements AutoCloseable {
     if (event.equals("onDivergence")) {
       throw new IllegalStateException("another state than node " + parts[3]);
     }
-    StageObserver slow = (stage, sessionId, clientSequence, sequence) -> nowNs += stageNs;
+    StageObserver slow =
+        (stage, sessionId, clientSequence, sequence) ->
+            nowNs += IN_BULK.contains(stage) ? 0 : stageNs;
     LongConsumer nobody = ns -> {};
     return event.equals("stages") ? slow : event.equals("waits") ? nobody : null;
   }
@@ -158,9 +175,40 @@ public final class LonePrimary implements AutoCloseable {
       return null;
     }
     if (!isNetworkFull) {
-      live.add(new RecordFlyweight().wrap((DirectBuffer) parts[0], 0, (int) parts[2]).sequence());
+      onLive((DirectBuffer) parts[0], (int) parts[2]);
     }
     return !isNetworkFull;
+  }
+
+  private void onLive(DirectBuffer frame, int length) {
+    nowNs += stageNs;
+    BatchReader batch = new BatchReader();
+    if (batch.load(frame, 0, length) == RecordCheck.OK) {
+      batches.add(batch.remaining());
+      while (batch.next()) {
+        live.add(batch.sequence());
+      }
+    } else {
+      RecordFlyweight record = new RecordFlyweight().wrap(frame, 0, length);
+      assertEquals(RecordCheck.OK, record.verify());
+      live.add(record.sequence());
+    }
+  }
+
+  /** Returns a view of the journal in which each append takes {@link #stageNs}. */
+  private Journal slowJournal() {
+    return (Journal)
+        Proxy.newProxyInstance(
+            Journal.class.getClassLoader(),
+            new Class<?>[] {Journal.class},
+            (proxy, method, arguments) -> {
+              nowNs += method.getName().equals("append") ? stageNs : 0;
+              try {
+                return method.invoke(journal, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
   }
 
   /** Delivers a view from the watchdog. */
@@ -203,7 +251,7 @@ public final class LonePrimary implements AutoCloseable {
   }
 
   /** Delivers the other primary's EpochStart record. */
-  void hearEpochStart() {
+  public void hearEpochStart() {
     UnsafeBuffer payload = new UnsafeBuffer(new byte[EpochStartEncoder.BLOCK_LENGTH]);
     new EpochStartEncoder()
         .wrap(payload, 0)

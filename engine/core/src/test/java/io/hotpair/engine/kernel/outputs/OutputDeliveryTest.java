@@ -200,6 +200,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
   @Test
   void shouldStorePlainRecordsWhileARollbackIsPossible() {
     first.state.onRules(new RuleVersions(ReplicatedState.OUTPUTS_ARE_PACKED - 1, 1));
+    second.state.onRules(new RuleVersions(ReplicatedState.OUTPUTS_ARE_PACKED, 1));
     run(1, 50);
     assertEquals(50 * PLAIN_RECORD_LENGTH, first.journal.appendedBytes());
     assertEquals(first.state.digest(), second.state.digest());

@@ -81,6 +81,21 @@ class SnapshotManagerTest {
   }
 
   @Test
+  void shouldReplayWithoutPausesOnceTheSnapshotIsOverdue() {
+    node.append(2 * OPERATIONS);
+    keeper.work();
+    assertFullShare();
+    rests.clear();
+
+    node.append(2 * OPERATIONS);
+    keeper.work();
+
+    assertEquals(Set.of(), rests);
+    keeper.work();
+    assertEquals(2 * OPERATIONS + 3, node.store.newest().sequence());
+  }
+
+  @Test
   void shouldUseTheFullShareIfTheJournalRequiresASnapshot() {
     node.append(OPERATIONS);
     keeper.work();

@@ -37,7 +37,11 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void shouldPassAndReproduceTheFirstRuns(int nodes) {
-    run(0, QUICK_REPEATED_SEEDS, nodes, true);
+    SimulationReport report = run(0, QUICK_REPEATED_SEEDS, nodes, true);
+
+    for (String batches : List.of("offer batches", "record batches", "answer batches")) {
+      assertTrue(report.count(batches) >= 10 * QUICK_REPEATED_SEEDS, report::summary);
+    }
   }
 
   @ParameterizedTest
@@ -115,8 +119,8 @@ class SimulationTest {
         options(2).with(kind).withSize(Math.max(2, watchdogs), watchdogs));
   }
 
-  private static void run(int offset, int seeds, int nodes, boolean isTwice) {
-    run(new SeedRange(FIRST_SEED + offset, seeds, THREADS, isTwice), options(nodes));
+  private static SimulationReport run(int offset, int seeds, int nodes, boolean isTwice) {
+    return run(new SeedRange(FIRST_SEED + offset, seeds, THREADS, isTwice), options(nodes));
   }
 
   private static SimulationReport run(SeedRange seeds, SimulationOptions options) {

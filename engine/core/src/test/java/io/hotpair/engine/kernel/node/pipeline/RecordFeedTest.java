@@ -2,22 +2,26 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.record.BatchWriter;
+import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which catch-up records a standby accepts. */
+/** Tests which records a standby accepts. */
 class RecordFeedTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
@@ -25,12 +29,13 @@ class RecordFeedTest {
   @TempDir private Path directory;
   private final RecordWriter writer = new RecordWriter();
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
+  private final ScriptedService service = new ScriptedService();
   private LonePrimary node;
   private int held;
 
   @BeforeEach
   void followAnother() {
-    node = new LonePrimary(directory, new ScriptedService());
+    node = new LonePrimary(directory, service);
     node.open(5);
     node.pass(LonePrimary.TURN_NS);
     node.adoptWith(OTHER);
@@ -88,5 +93,37 @@ class RecordFeedTest {
     assertFalse(give(encode(held + taken + 1)));
     node.pass(LonePrimary.TURN_NS);
     assertEquals(held + taken, node.kinds().size());
+  }
+
+  /** Delivers 50 operations of the new epoch, starting at a client sequence. */
+  private boolean giveBatch(int first) {
+    BatchWriter batch = new BatchWriter();
+    for (int n = first; n < first + 50; n++) {
+      int length = encode(held + n);
+      writer.stamp(2, held + n, 0).seal();
+      assertTrue(batch.add(new RecordFlyweight().wrap(record, 0, length)));
+    }
+    return node.node.onLiveRecord(batch.seal(), 0, batch.length());
+  }
+
+  @Test
+  void shouldApplyEachOperationOnceIfAFullRingSplitsABatch() {
+    node.hearEpochStart();
+    node.pass(LonePrimary.TURN_NS);
+    held++;
+    int first = 1;
+    while (first <= LonePrimary.RING_SIZE && giveBatch(first)) {
+      first += 50;
+    }
+    node.pass(LonePrimary.TURN_NS);
+    assertNotEquals(0, (node.kinds().size() - held) % 50, "the last batch is split");
+
+    assertTrue(giveBatch(first));
+    node.pass(LonePrimary.TURN_NS);
+
+    assertEquals(held + first + 49, node.kinds().size());
+    assertEquals(
+        IntStream.range(1, first + 50).mapToObj(n -> "operation 5." + n).toList(),
+        service.told.subList(1, service.told.size()));
   }
 }

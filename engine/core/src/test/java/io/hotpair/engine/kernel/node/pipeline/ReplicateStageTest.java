@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.node.LonePrimary;
 import io.hotpair.engine.kernel.node.ScriptedService;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.protocol.Member;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicateStageTest {
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
@@ -41,6 +45,36 @@ class ReplicateStageTest {
       primary.offer(5, 4, OPERATION);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of(last + 1, last + 2, last + 4), primary.live);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {"6; []", "7; [3, 2]"})
+  void shouldBatchTheOperationsBetweenOtherRecordsFromRulesVersion7(int rules, String batches) {
+    Member other = new Member(1, 3);
+    List<Member> members = List.of(new Member(0, LonePrimary.INCARNATION), other);
+    try (LonePrimary primary =
+        new LonePrimary(directory, new ScriptedService(), SnapshotTransfers.NONE, members)) {
+      primary.node.protocol().peers().expect(List.of(0, 1));
+      for (int i = 0; i < 10; i++) {
+        primary.hear(other, rules);
+        primary.pass(4 * LonePrimary.TURN_NS);
+      }
+      assertEquals(rules, primary.node.rulesInForce().hotpair());
+
+      primary.open(5);
+      for (int n = 1; n <= 3; n++) {
+        primary.offer(5, n, OPERATION);
+      }
+      primary.open(6);
+      primary.offer(6, 1, OPERATION);
+      primary.offer(5, 4, OPERATION);
+      primary.pass(LonePrimary.TURN_NS);
+
+      assertEquals(batches, primary.batches.toString());
+      assertEquals(LongStream.rangeClosed(1, 9).boxed().toList(), primary.live);
     }
   }
 }

@@ -321,6 +321,20 @@ class ClientRelayTest {
   }
 
   @Test
+  void shouldNotRelayIfAHeartbeatOvertakesTheRecordsAfterAStall() {
+    pair.isPrimaryStalled = true;
+    pair.offer(1, 1);
+    pair.pass(5 * DELAY_NS);
+    pair.standby.onAck(0, 1, 1, pair.primary.applied(), 0, pair.nowNs);
+    pair.pass(HOPS_NS);
+    pair.isPrimaryStalled = false;
+    pair.pass(2 * DELAY_NS);
+
+    assertAnswered("OK 1.1");
+    assertEquals(0, pair.relayed);
+  }
+
+  @Test
   void shouldLeaveRoomForDirectClientsDuringAFlood() {
     pair.open(2);
     pair.pass(HOPS_NS);

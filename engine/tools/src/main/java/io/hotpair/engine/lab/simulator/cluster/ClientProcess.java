@@ -185,6 +185,7 @@ public final class ClientProcess implements SimClientStreams.Network {
       if (random.happens(BACK_PRESSURE)) {
         return SendResult.BACK_PRESSURED;
       }
+      sim.countBatch("offer batches", frame);
       lastOffers.add(frame);
       if (lastOffers.size() > RunParameters.SESSION_WINDOW) {
         lastOffers.remove();

@@ -277,6 +277,13 @@ public final class SimRun {
     counts.merge(what, 1L, Long::sum);
   }
 
+  /** Counts a frame only if it is a batch of several entries. */
+  void countBatch(String what, Frame frame) {
+    if (frame.hasSeveralEntries()) {
+      count(what);
+    }
+  }
+
   public Map<String, Long> counts() {
     return Map.copyOf(counts);
   }

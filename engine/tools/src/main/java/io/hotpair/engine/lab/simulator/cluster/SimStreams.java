@@ -105,6 +105,7 @@ public final class SimStreams implements NodeStreams {
     if (sim.faults().isBackPressured(node.id())) {
       return SendResult.BACK_PRESSURED;
     }
+    sim.countBatch("record batches", frame);
     sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
     return SendResult.SENT;
   }
@@ -198,6 +199,7 @@ public final class SimStreams implements NodeStreams {
     private SendResult send(Frame original) {
       Frame frame = sim.injector().leaving(node, original);
       if (frame != null) {
+        sim.countBatch("answer batches", frame);
         sim.network().send(node.nic(), client.endpoint(), frame, node.localNs());
       }
       return SendResult.SENT;

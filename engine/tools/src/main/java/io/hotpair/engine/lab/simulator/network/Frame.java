@@ -1,6 +1,9 @@
 package io.hotpair.engine.lab.simulator.network;
 
+import io.hotpair.journal.record.PackLayout;
+import io.hotpair.transport.sbe.AnswerBatchDecoder;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.OfferBatchDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,6 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
   private static final int NO_TEMPLATE = -1;
+  private static final int PACK_COUNT_OFFSET = 6;
 
   /**
    * Returns the SBE template id. Returns -1 for a frame of the record stream, because such a frame
@@ -27,6 +31,23 @@ public record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
 
   public boolean is(int templateId) {
     return templateId() == templateId;
+  }
+
+  /** Returns whether the frame is a batch with more than one operation or answer. */
+  public boolean hasSeveralEntries() {
+    if (stream == StreamType.RECORDS) {
+      return PackLayout.isPack(buffer, 0, length())
+          && buffer.getShort(PACK_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN) > 1;
+    }
+    return (is(OfferBatchDecoder.TEMPLATE_ID)
+            && hasSecondEntry(OfferBatchDecoder.BLOCK_LENGTH, Short.BYTES))
+        || (is(AnswerBatchDecoder.TEMPLATE_ID)
+            && hasSecondEntry(AnswerBatchDecoder.BLOCK_LENGTH, 2 * Short.BYTES));
+  }
+
+  private boolean hasSecondEntry(int blockLength, int entryHeaderLength) {
+    int first = MessageHeaderDecoder.ENCODED_LENGTH + blockLength + Integer.BYTES;
+    return first + entryHeaderLength + buffer.getShort(first, ByteOrder.LITTLE_ENDIAN) < length();
   }
 
   int length() {
