@@ -12,6 +12,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.storage.SimSnapshot;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.record.PackLayout;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -43,6 +44,9 @@ final class SizeLimits {
    */
   private static final int DEFAULT_LIMIT = 64;
 
+  /** The longest array that an output can point into is the cache of recent outputs. */
+  private static final int RECENT_OUTPUT_BYTES = 1 << 20;
+
   private static final Map<String, Integer> LIMITS =
       Map.of(
           "ClosedSessions.ids",
@@ -52,7 +56,14 @@ final class SizeLimits {
           "EpochTable.epochs",
           SnapshotHeader.MAX_EPOCHS,
           "EpochTable.firstSequences",
-          SnapshotHeader.MAX_EPOCHS);
+          SnapshotHeader.MAX_EPOCHS,
+          // Instances of these classes have arrays of different lengths.
+          "PackWriter.bytes",
+          2 * PackLayout.MAX_LENGTH,
+          "PackReader.bytes",
+          PackLayout.MAX_LENGTH,
+          "OutputRecord.bytes",
+          RECENT_OUTPUT_BYTES);
 
   /**
    * The number of bytes that a snapshot may use for each session. Sessions are a snapshot's largest
