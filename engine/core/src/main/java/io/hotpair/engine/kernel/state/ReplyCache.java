@@ -33,13 +33,22 @@ public final class ReplyCache {
 
   private static final int FIRST_CAPACITY = 64;
 
+  /** Answers up to this length share one array, which is faster than a buffer for each. */
+  private static final int SHORT = 64;
+
+  private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+
   private final int window;
   private int mask;
   private long[] clientSequences;
   private long[] sequences;
   private int[] lengths;
   private boolean[] isRefusal;
+  private byte[] shortAnswers;
+
+  /** The longer answers. An element is null if its answer is short. */
   private UnsafeBuffer[] answers;
+
   private long oldest = 1;
   private long newest;
   private int count;
@@ -61,6 +70,7 @@ public final class ReplyCache {
     lengths = new int[capacity];
     isRefusal = new boolean[capacity];
     answers = new UnsafeBuffer[capacity];
+    shortAnswers = new byte[capacity * SHORT];
   }
 
   /** Rehashes the entries, which must all have different slots at the new capacity. */
@@ -70,6 +80,7 @@ public final class ReplyCache {
     final int[] oldLengths = lengths;
     final boolean[] wasRefusal = isRefusal;
     final UnsafeBuffer[] oldAnswers = answers;
+    final byte[] oldShortAnswers = shortAnswers;
     makeRoom(capacity);
     for (int i = 0; i < oldAnswers.length; i++) {
       int index = (int) oldClientSequences[i] & mask;
@@ -79,6 +90,7 @@ public final class ReplyCache {
         lengths[index] = oldLengths[i];
         isRefusal[index] = wasRefusal[i];
         answers[index] = oldAnswers[i];
+        System.arraycopy(oldShortAnswers, i * SHORT, shortAnswers, index * SHORT, SHORT);
       }
     }
   }
@@ -120,9 +132,13 @@ public final class ReplyCache {
       resize(2 * answers.length);
     }
     int index = (int) clientSequence & mask;
-    UnsafeBuffer entry = buffers.exchange(answers[index], length);
-    answers[index] = entry;
-    entry.putBytes(0, buffer, 0, length);
+    if (length <= SHORT) {
+      releaseBuffer(index, buffers);
+      buffer.getBytes(0, shortAnswers, index * SHORT, length);
+    } else {
+      answers[index] = buffers.exchange(answers[index], length);
+      answers[index].putBytes(0, buffer, 0, length);
+    }
     bytes += length - lengths[index];
     lengths[index] = length;
     isRefusal[index] = isRefused;
@@ -171,6 +187,12 @@ public final class ReplyCache {
       bytes -= lengths[index];
       lengths[index] = 0;
       clientSequences[index] = 0;
+      releaseBuffer(index, buffers);
+    }
+  }
+
+  private void releaseBuffer(int index, AnswerBuffers buffers) {
+    if (answers[index] != null) {
       buffers.release(answers[index]);
       answers[index] = null;
     }
@@ -201,9 +223,14 @@ public final class ReplyCache {
     return sequences[(int) clientSequence & mask];
   }
 
-  /** Returns the buffer that holds a cached answer at index 0. */
+  /** Returns the buffer that holds a cached answer at index 0, until the next call. */
   public DirectBuffer buffer(long clientSequence) {
-    return answers[(int) clientSequence & mask];
+    int index = (int) clientSequence & mask;
+    if (answers[index] != null) {
+      return answers[index];
+    }
+    view.wrap(shortAnswers, index * SHORT, SHORT);
+    return view;
   }
 
   /** Returns the length of a cached answer. */
