@@ -49,7 +49,7 @@ final class BatchFrame {
     while (at + headerLength <= end) {
       at += headerLength + uint16(frame, at);
     }
-    return at == end;
+    return at == end && end > offset;
   }
 
   static int uint16(DirectBuffer frame, int index) {

@@ -147,8 +147,8 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Tries to send an operation, without blocking. The operation leaves with the next {@link #poll}
-   * at the latest, unless the network is congested.
+   * Tries to send an operation, without blocking. The operation may wait in a batch until {@link
+   * #poll} sends it.
    *
    * @param buffer the buffer that contains the operation. The bytes are copied.
    * @param offset the index at which the operation starts.
@@ -235,11 +235,15 @@ public final class HotpairClient implements AutoCloseable {
    *     #close}.
    */
   public int poll() {
-    if (!pace.isDue(session.requests().operationsInFlight(), clock.nanoTime()) || !guard.enter()) {
+    boolean isDue = pace.isDue(session.requests().operationsInFlight(), clock.nanoTime());
+    if ((!isDue && driver().isInvoked()) || !guard.enter()) {
       return 0;
     }
     try {
       flush();
+      if (!isDue) {
+        return 0;
+      }
       int work = deliveries.redeliver(POLL_LIMIT) + invokeDriver();
       if (deliveries.isClear()) {
         work += wire.poll(POLL_LIMIT);

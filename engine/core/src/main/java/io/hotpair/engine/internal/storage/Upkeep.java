@@ -54,7 +54,8 @@ public final class Upkeep {
 
   public int doWork() {
     checkDiskSpace();
-    if (node.rulesInForce().hotpair() >= ReplicatedState.OPERATIONS_ARE_BATCHED) {
+    // Only a committed version ends the possibility of a rollback.
+    if (node.replicated().rules().hotpair() >= ReplicatedState.OPERATIONS_ARE_BATCHED) {
       journal.allowBatches();
     }
     health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);

@@ -531,7 +531,7 @@ public final class Node implements AutoCloseable {
     return sessions;
   }
 
-  /** Returns the rules version in effect at the end of the journal. Thread-safe. */
+  /** Returns the rules version in effect at the end of the journal. */
   public RuleVersions rulesInForce() {
     return pipeline.rules().inForce();
   }

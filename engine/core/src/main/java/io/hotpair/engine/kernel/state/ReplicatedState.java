@@ -76,7 +76,7 @@ public final class ReplicatedState implements ServiceContext {
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private Supplier<SkipTable> skips = () -> SkipTable.NONE;
   private OutputStreams outputs;
-  private RuleVersions rules = RuleVersions.FIRST;
+  private volatile RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
   private long failedAt;
 
@@ -429,7 +429,7 @@ public final class ReplicatedState implements ServiceContext {
     return closed;
   }
 
-  /** Returns the rules version in effect. */
+  /** Returns the rules version in effect. Thread-safe. */
   public RuleVersions rules() {
     return rules;
   }

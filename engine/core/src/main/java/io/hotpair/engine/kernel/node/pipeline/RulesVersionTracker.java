@@ -30,7 +30,7 @@ public final class RulesVersionTracker {
   private final UpgradeRule upgrade;
   private final NodeEvents events;
   private BlockedUpgrade awaited = BlockedUpgrade.NOTHING;
-  private volatile RuleVersions journaled = RuleVersions.FIRST;
+  private RuleVersions journaled = RuleVersions.FIRST;
   private RuleVersions underWay = RuleVersions.FIRST;
   private long underWayInEpoch;
 
