@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.NodeIdentity;
 import io.hotpair.journal.record.BatchTest;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.PackWriter;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.segment.ForcedMark;
+import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +69,31 @@ class BatchedJournalTest extends PackedJournalTest {
     super.open("log", 100);
     assertStores("format=2", 30);
     assertHolds("log", 8);
+  }
+
+  @Test
+  void shouldMarkAnOlderArchiveBeforeItGetsBatches() throws IOException {
+    Path archive = Files.createDirectory(directory.resolve("archive"));
+    new NodeIdentity("test", 0).claim(archive, false);
+    journal =
+        ChronicleJournal.open(
+            new ChronicleJournal.Context()
+                .directory(directory.resolve("log"))
+                .clusterName("test")
+                .nodeId(0)
+                .segmentMaxRecords(5)
+                .archiveDirectory(archive));
+    journal.allowBatches();
+    journal.maintain();
+    append(0);
+    append(4);
+    append(4);
+    journal.maintain();
+
+    journal.prune(5);
+
+    assertEquals(5, JournalReader.open(archive).lastSequence());
+    assertTrue(NodeIdentity.isMarkedForBatches(archive));
   }
 
   @Test

@@ -108,7 +108,8 @@ final class PackedEntries {
       }
       Bytes<?> bytes = entry.wire().bytes();
       if (bytes.readRemaining() > maxRecordLength) {
-        return UNKNOWN;
+        entry.rollbackOnClose(); // a corrupt length hides all later entries
+        return END;
       }
       int length = (int) bytes.readRemaining();
       source.wrap(bytes.addressForRead(bytes.readPosition()), length);
