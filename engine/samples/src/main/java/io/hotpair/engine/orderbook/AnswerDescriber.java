@@ -1,7 +1,5 @@
 package io.hotpair.engine.orderbook;
 
-import static io.hotpair.engine.orderbook.OrderBookCodec.putUnless;
-
 import io.hotpair.engine.orderbook.sbe.BooleanType;
 import io.hotpair.engine.orderbook.sbe.CancelReason;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
@@ -60,8 +58,8 @@ final class AnswerDescriber {
     if (rejectReason != RejectReason.NONE) {
       members.put("reason", rejectReason);
     }
-    putUnless(ReportWriter.NO_SYMBOL, "symbol", report.symbolId(), members);
-    putUnless(0, "id", report.orderId(), members);
+    OrderBookCodec.putUnless(ReportWriter.NO_SYMBOL, "symbol", report.symbolId(), members);
+    OrderBookCodec.putUnless(0, "id", report.orderId(), members);
     if (status == ReportStatus.REPLACED) {
       members.put("originalId", report.originalOrderId());
       members.put("originalRemaining", report.originalRemaining());

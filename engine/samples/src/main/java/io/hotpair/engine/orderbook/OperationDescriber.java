@@ -1,7 +1,5 @@
 package io.hotpair.engine.orderbook;
 
-import static io.hotpair.engine.orderbook.OrderBookCodec.putUnless;
-
 import io.hotpair.engine.orderbook.sbe.CancelOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.HaltSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
@@ -97,7 +95,7 @@ final class OperationDescriber {
       members.put("price", order.price());
     }
     members.put("quantity", order.quantity());
-    putUnless(Orders.NO_OWNER, "owner", owner, members);
+    OrderBookCodec.putUnless(Orders.NO_OWNER, "owner", owner, members);
     return true;
   }
 }

@@ -1,7 +1,5 @@
 package io.hotpair.engine.orderbook;
 
-import static io.hotpair.engine.orderbook.OrderBookCodec.putUnless;
-
 import io.hotpair.engine.orderbook.sbe.BooleanType;
 import io.hotpair.engine.orderbook.sbe.CancelReason;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
@@ -85,7 +83,7 @@ final class OutputDescriber {
     members.put("price", report.price());
     members.put("quantity", report.quantity());
     members.put("remaining", report.remaining());
-    putUnless(0, "other", report.otherOrderId(), members);
+    OrderBookCodec.putUnless(0, "other", report.otherOrderId(), members);
     cancelReason(report.cancelReason(), members);
     return true;
   }
@@ -98,14 +96,14 @@ final class OutputDescriber {
     members.put("status", execution.status());
     members.put("symbol", execution.symbolId());
     members.put("id", execution.orderId());
-    putUnless(0, "originalId", execution.originalOrderId(), members);
-    putUnless(Orders.NO_OWNER, "owner", execution.owner(), members);
+    OrderBookCodec.putUnless(0, "originalId", execution.originalOrderId(), members);
+    OrderBookCodec.putUnless(Orders.NO_OWNER, "owner", execution.owner(), members);
     if (OperationForm.sideOrNull(execution.sideRaw()) != null) {
       members.put("side", execution.side());
     }
     members.put("price", execution.price());
     members.put("remaining", execution.remaining());
-    putUnless(0, "cancelled", execution.cancelled(), members);
+    OrderBookCodec.putUnless(0, "cancelled", execution.cancelled(), members);
     cancelReason(execution.cancelReason(), members);
     fills(execution.fills(), members);
     if (execution.last() == BooleanType.NO) {
@@ -123,7 +121,7 @@ final class OutputDescriber {
       fills.next();
       Map<String, Object> fill = new LinkedHashMap<>();
       fill.put("maker", fills.makerOrderId());
-      putUnless(Orders.NO_OWNER, "makerOwner", fills.makerOwner(), fill);
+      OrderBookCodec.putUnless(Orders.NO_OWNER, "makerOwner", fills.makerOwner(), fill);
       fill.put("price", fills.price());
       fill.put("quantity", fills.quantity());
       fill.put("makerRemaining", fills.makerRemaining());

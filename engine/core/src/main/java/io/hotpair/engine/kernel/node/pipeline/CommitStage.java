@@ -22,16 +22,13 @@ final class CommitStage {
   private final ReplicaProtocol protocol;
   private final Journal journal;
   private final StageObserver observer;
-
   private long position;
 
   CommitStage(
       OperationRing ring, ReplicaProtocol protocol, SequencedState sequenced, NodePorts ports) {
-
     this.ring = ring;
     this.protocol = protocol;
     this.sequenced = sequenced;
-
     journal = ports.journal();
     observer = ports.events().stages();
     position = ring.committed().get();
@@ -47,7 +44,6 @@ final class CommitStage {
       if (slot.state() == SlotState.JOURNALED && slot.sequence() > committed) {
         break;
       }
-
       position++;
     }
     if (position != first) {

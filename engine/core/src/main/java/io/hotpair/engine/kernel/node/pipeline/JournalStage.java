@@ -140,7 +140,6 @@ final class JournalStage {
     long sequence = journal.lastSequence() + batch.count() + 1;
     long timestampNs = Math.max(sequenced.clock().time(), slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
-
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
     append(slot);
     protocol.onTaken(slot.epoch(), sequence);
@@ -158,7 +157,6 @@ final class JournalStage {
     }
     slot.state(SlotState.JOURNALED);
     slot.possibleRepeat(areAllRepeats || slot.epoch() != protocol.view().epoch());
-
     onJournaled(slot);
   }
 

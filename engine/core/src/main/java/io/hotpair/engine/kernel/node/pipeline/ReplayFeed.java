@@ -15,7 +15,6 @@ final class ReplayFeed {
   private final Journal journal;
   private final CycleBudget turn;
   private final SlotPublisher publisher;
-
   private JournalCursor cursor;
   private boolean isRecordWaiting;
   private long next;

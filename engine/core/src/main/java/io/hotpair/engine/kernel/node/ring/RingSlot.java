@@ -166,7 +166,6 @@ public final class RingSlot implements Operation, RecordFields {
 
   @Override
   public int length() {
-
     return kind == RecordKind.OPERATION
         ? LinkSession.operationLength(sessionId, payloadLength)
         : payloadLength;

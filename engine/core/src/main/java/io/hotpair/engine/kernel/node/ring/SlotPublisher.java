@@ -20,7 +20,6 @@ import org.agrona.DirectBuffer;
  */
 public final class SlotPublisher {
   private final OperationRing ring;
-
   private final EpochStartEncoder epochStart = new EpochStartEncoder();
   private final AdmitEncoder admit = new AdmitEncoder();
   private final RulesEncoder rules = new RulesEncoder();
