@@ -39,7 +39,8 @@ final class BatchFrame {
   }
 
   /**
-   * Returns whether received entries fill their field exactly, and are no longer than a sender's.
+   * Returns whether there are entries, and they fill a field of at most {@link #MAX_LENGTH}
+   * exactly.
    */
   static boolean isWellFormed(DirectBuffer frame, int offset, int end, int headerLength) {
     if (end - offset > MAX_LENGTH) {

@@ -28,7 +28,7 @@ import io.hotpair.transport.message.RecordPublisher;
  * same thread.
  */
 public final class NodeTransport implements NodeStreams, AutoCloseable {
-  /** The bytes of operations that one poll reads, which are about a thousand orders in batches. */
+  /** The maximum number of bytes per poll of the clients: about a thousand batched orders. */
   private static final int POLL_BYTES = 32 << 10;
 
   private final Aeron aeron;
