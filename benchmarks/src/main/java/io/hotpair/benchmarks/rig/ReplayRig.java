@@ -38,7 +38,7 @@ public record ReplayRig(LoadOptions options, long rate) implements Rig {
       List<String> own =
           JavaCommand.of(
               JavaCommand.JAVA_HOME,
-              List.of(),
+              List.of("-XX:+UseTransparentHugePages"),
               "journal",
               "replay",
               directory.toString(),
@@ -67,14 +67,15 @@ public record ReplayRig(LoadOptions options, long rate) implements Rig {
     }
   }
 
-  /** The launcher gives the compiler's options only to nodes and watchdogs. */
+  /**
+   * The launcher gives a small young generation and compiler options only to nodes and watchdogs.
+   */
   private static List<String> withoutNodeOptions(List<String> command) {
     return command.stream()
         .filter(
             word ->
-                !word.startsWith("-XX:")
-                    || !word.contains("=")
-                    || !JavaCommand.OF_NODES.contains(word))
+                !(JavaCommand.OF_NODES.contains(word)
+                    && (word.startsWith("-Xmn") || word.contains("="))))
         .toList();
   }
 
