@@ -17,7 +17,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.sbe.PrepareEncoder;
-import java.util.Objects;
+import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
@@ -35,6 +35,8 @@ public final class ViewWriter implements ViewSender {
   private final Int2ObjectHashMap<Member> told = new Int2ObjectHashMap<>();
   private StoredView kept;
   private ClusterMetadata metadata;
+
+  /** A counter, because a hash of the metadata can stay the same when a node restarts. */
   private int edition;
 
   /**
@@ -56,6 +58,8 @@ public final class ViewWriter implements ViewSender {
     this.register = register;
     this.roster = roster;
     this.flush = flush;
+    // A restarted watchdog must not repeat the editions of its predecessor.
+    edition = Hashing.hash(clocks.hostTimeNs());
   }
 
   @Override
@@ -92,9 +96,7 @@ public final class ViewWriter implements ViewSender {
         || metadata != register.metadata()) {
       metadata = register.metadata();
       kept = ViewFrame.fit(register.kept(view), control.maxBodyLength());
-      edition =
-          Objects.hash(kept.former(), kept.registrations(), kept.forcedNodeId(), kept.wireVersion())
-              & Integer.MAX_VALUE;
+      edition = (edition + 1) & Integer.MAX_VALUE;
     }
   }
 
