@@ -34,7 +34,7 @@ public final class ReplyCache {
   private static final int FIRST_CAPACITY = 64;
 
   /** Answers up to this length share one array, which is faster than a buffer for each. */
-  private static final int SHORT = 64;
+  public static final int SHORT = 64;
 
   private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
 

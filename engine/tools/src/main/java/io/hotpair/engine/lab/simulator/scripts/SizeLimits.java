@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.scripts;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.state.ClosedSessions;
+import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.watchdog.status.TableSize;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -10,6 +11,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.SimSink;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.storage.SimSnapshot;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.PackLayout;
@@ -58,6 +60,8 @@ final class SizeLimits {
           "EpochTable.firstSequences",
           SnapshotHeader.MAX_EPOCHS,
           // Instances of these classes have arrays of different lengths.
+          "ReplyCache.shortAnswers",
+          RunParameters.SESSION_WINDOW * ReplyCache.SHORT,
           "PackWriter.bytes",
           2 * PackLayout.MAX_LENGTH,
           "PackReader.bytes",
