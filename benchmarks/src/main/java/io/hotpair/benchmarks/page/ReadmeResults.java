@@ -41,14 +41,21 @@ final class ReadmeResults {
               "µs"),
           new Line(
               "Median round trip with fsync, at RATE", Section.FORCED, SectionLayout.P50, "µs"),
-          new Line("Replay of a journal", Section.REPLAY, SectionLayout.REPLAY_RATE, "per second"),
           new Line(
-              "Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "per second"),
+              "Replay of a journal",
+              Section.REPLAY,
+              SectionLayout.REPLAY_RATE,
+              "orders per second"),
+          new Line(
+              "Saturated rate",
+              Section.SATURATION,
+              SectionLayout.SATURATED_RATE,
+              "orders per second"),
           new Line(
               "Highest rate with p99 latency below 20 ms",
               Section.THROUGHPUT,
               SectionLayout.HIGHEST_RATE,
-              "per second"));
+              "orders per second"));
 
   private ReadmeResults() {}
 

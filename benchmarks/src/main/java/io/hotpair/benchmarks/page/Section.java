@@ -22,7 +22,7 @@ public enum Section {
   THROUGHPUT(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure throughput",
       "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
-      "--start 40000 --precision 15 --runs 3 --warm-up 8 --seconds 2",
+      "--start 40000 --precision 15 --runs 3 --warm-up 30 --seconds 2",
       "--start 1 --p99-us 0.001 --runs 1 --warm-up 0 --seconds 1"),
   FORCED(
       "bench compare --peer aeron-cluster WORKLOAD --set hotpair.durability=forced",

@@ -12,6 +12,7 @@ final class RateSearch {
   private long best;
   private long failed;
   private long next;
+  private boolean isRetrying;
 
   /**
    * Creates a search.
@@ -39,7 +40,12 @@ final class RateSearch {
     return next;
   }
 
+  /** A rate must fail twice, because one stall or compilation would otherwise bound the result. */
   void onResult(boolean isSustained) {
+    isRetrying = !isSustained && !isRetrying;
+    if (isRetrying) {
+      return;
+    }
     if (isSustained) {
       best = next;
     } else {

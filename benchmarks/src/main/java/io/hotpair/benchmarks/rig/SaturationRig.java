@@ -35,7 +35,9 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     if (sessions.stream()
         .anyMatch(count -> count < 1 || count > Math.min(MAX_SESSIONS, inFlight))) {
       throw new IllegalArgumentException(
-          "--sessions must be from 1 to " + MAX_SESSIONS + ", and at most --in-flight");
+          "--sessions (by default 1,16) must be from 1 to "
+              + MAX_SESSIONS
+              + ", and at most --in-flight");
     }
     if (options.clients() != 1) {
       throw new IllegalArgumentException(

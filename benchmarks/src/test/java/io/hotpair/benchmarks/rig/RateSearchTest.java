@@ -42,4 +42,11 @@ final class RateSearchTest {
     assertThrows(IllegalArgumentException.class, () -> new RateSearch(0, 5, 1.05));
     assertThrows(IllegalArgumentException.class, () -> new RateSearch(1, 5, 1));
   }
+
+  @Test
+  void shouldNotLetOneDisturbedLoadBoundTheResult() {
+    RateSearch search = new RateSearch(40_000, 64_000, 1.05);
+    search.onResult(false);
+    assertEquals(64_000, search(search, Long.MAX_VALUE));
+  }
 }
