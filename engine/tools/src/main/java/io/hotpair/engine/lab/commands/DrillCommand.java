@@ -16,7 +16,6 @@ import io.hotpair.engine.lab.drill.RestoreDrill;
 import io.hotpair.engine.lab.drill.TradingSystem;
 import io.hotpair.engine.lab.drill.WarmUpPlan;
 import io.hotpair.engine.lab.harness.SystemLayout;
-import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
@@ -147,7 +146,9 @@ public final class DrillCommand extends Subcommand {
           "A fault to inject instead of --kill, as KIND:TARGET. The process faults are "
               + "'kill', 'stop' and 'storm' (repeated kills). Their target is one or more "
               + "processes, as in kill:client or kill:primary+watchdog. The network faults are "
-              + "'cut', 'loss', 'delay', 'duplicate' and 'reorder'. Their target is a link "
+              + "'cut', 'loss', 'delay', 'duplicate', 'reorder', 'unroute' (no route), "
+              + "'down' (one host's interface), 'reject' (a firewall), 'mtu' (large packets are "
+              + "lost), 'throttle' and 'flap'. Their target is a link "
               + "(cut:primary-hot), one direction of a link (cut:primary>hot), a host (cut:hot) "
               + "or the whole network (cut:all). Network faults need root.")
   private String fault;
@@ -168,9 +169,7 @@ public final class DrillCommand extends Subcommand {
   @Option(
       names = "--at",
       paramLabel = "FRACTION",
-      description =
-          "When to inject the fault, as a fraction of the run, or of each repetition with"
-              + " --repeat.",
+      description = "When to kill, as a fraction of the run, or of each repetition with --repeat.",
       defaultValue = "0.5")
   private double at;
 
@@ -312,11 +311,9 @@ public final class DrillCommand extends Subcommand {
     OptionChecks.requireIn(spec, "--clients", clients, 1, MAX_CLIENTS);
     Optional<Fault> done = Optional.ofNullable(fault).map(Fault::parse);
     KillTarget killed = done.isPresent() ? KillTarget.NONE : target == null ? usual : target;
-    if (done.filter(Fault::isOfLinks).isPresent()) {
-      Optional<String> why = NetworkLab.whyUnavailable();
-      if (why.isPresent()) {
-        throw new CommandException("network namespaces are not available: " + why.get());
-      }
+    Optional<String> why = done.flatMap(Fault::whyUnavailable);
+    if (why.isPresent()) {
+      throw new CommandException("--fault " + fault + " is not available: " + why.get());
     }
     long operations = count == null ? defaultCount(rate, killed) : count;
     OptionChecks.requireIn(spec, "--count", operations, 1, MAX_COUNT);

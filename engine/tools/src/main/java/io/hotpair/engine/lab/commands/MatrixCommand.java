@@ -4,6 +4,7 @@ import io.hotpair.engine.command.OptionChecks;
 import io.hotpair.engine.command.ServiceOptions;
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.lab.drill.matrix.Matrix;
@@ -29,9 +30,7 @@ import picocli.CommandLine.Option;
 public final class MatrixCommand extends Subcommand {
   private static final int MAX_RUNS = 10_000;
   private static final long MAX_RATE = 100_000;
-
-  /** Two faults must fit into the time by which a drill can extend its load. */
-  private static final long MAX_FAULT_MS = 20_000;
+  private static final long MAX_FAULT_MS = 60_000;
 
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
@@ -74,6 +73,9 @@ public final class MatrixCommand extends Subcommand {
       description = "Write the results to this file as JSON.")
   private Path json;
 
+  @Option(names = "--channel", description = "multicast or unicast (hotpair.channel).")
+  private String channel;
+
   @Option(names = "--rate", description = "Operations per second.", defaultValue = "2000")
   private long rate;
 
@@ -93,6 +95,9 @@ public final class MatrixCommand extends Subcommand {
     OptionChecks.requireWritable("--json", json);
     EndSignals.handle(Thread.currentThread()::interrupt);
     Settings settings = service.over(options.settings());
+    if (channel != null) {
+      settings = settings.with(Setting.CHANNEL, channel);
+    }
     Optional<Path> played = operations.fileFor(ServiceKind.of(settings));
     FlowSources.check(ServiceKind.of(settings).flow(), played);
     Path kept = directory == null ? RunDirectory.fresh("matrix-") : directory;

@@ -113,8 +113,8 @@ public final class Drill {
    */
   private RunQueueLatency load() throws IOException, InterruptedException {
     DrillClient first = clients.get(0);
-    BooleanSupplier isMeasured = () -> first.isWarm() && first.load().isCounting();
-    try (RunQueueSampler sampler = RunQueueSampler.start(system.fleet()::pids, isMeasured)) {
+    try (RunQueueSampler sampler =
+        RunQueueSampler.start(system.fleet()::pids, first::isMeasuring)) {
       subscribers.start();
       if (!until(() -> kills.isSettled() && subscribers.isReady(), START_TIMEOUT_S)) {
         throw new CommandException(

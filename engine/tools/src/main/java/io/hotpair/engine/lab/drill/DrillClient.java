@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.drill;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
@@ -103,6 +104,11 @@ final class DrillClient {
     return isWarm() && load.isFlowing();
   }
 
+  /** Returns whether the client is sending the operations whose latency is reported. */
+  boolean isMeasuring() {
+    return isWarm() && load.isCounting();
+  }
+
   /** Returns the number of the first operation after the warm-up. Call this after the load. */
   long firstOfLoad() {
     return sentBefore + 1;
@@ -125,6 +131,16 @@ final class DrillClient {
 
   /** Opens a new source that yields this client's operations from the beginning. */
   OperationSource openSource() {
+    // A user's service may fail on an operation that it does not know.
+    boolean needsLarge =
+        plan.service().flow() != FlowKind.RECORDED
+            && plan.faultKinds().stream().anyMatch(fault -> fault.action() == Fault.Action.MTU);
+    return needsLarge
+        ? new LargeOperations(openFlow(), plan.settings().getInt(Setting.OPERATION_MAX_LENGTH))
+        : openFlow();
+  }
+
+  private OperationSource openFlow() {
     OperationSource flow =
         FlowSources.open(
             plan.service().flow(),

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The parameters of a drill.
@@ -56,7 +57,7 @@ public record DrillPlan(
   /**
    * How long the load may continue beyond the planned number of operations while a kill is still
    * pending. If the drill kills hosts, each kill gets this much time, because a host has many
-   * components to restart. Each kind of fault also gets this much time.
+   * components to restart. Each kind of fault also gets this much time, on top of its duration.
    */
   private static final long GRACE_SECONDS = 60;
 
@@ -69,7 +70,8 @@ public record DrillPlan(
   long mostCount() {
     int disturbances = kills() + faults();
     int graces = target == KillTarget.HOST ? repeat : Math.max(1, faultKinds.size());
-    long grace = Math.min(rate * GRACE_SECONDS * graces, GRACE_COUNT);
+    long faultSeconds = TimeUnit.MILLISECONDS.toSeconds(faults() * faultForMs);
+    long grace = Math.min(rate * (GRACE_SECONDS * graces + faultSeconds), GRACE_COUNT);
     return disturbances == 0 ? count : count + grace;
   }
 

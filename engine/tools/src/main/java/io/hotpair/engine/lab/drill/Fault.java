@@ -1,10 +1,13 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.lab.harness.Testbed;
-import io.hotpair.engine.lab.harness.network.LinkState;
+import io.hotpair.engine.lab.harness.network.HostFaults;
+import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A fault that a drill injects, written as {@code ACTION:TARGET}.
@@ -39,31 +42,43 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     /** Duplicates frames. */
     DUPLICATE,
     /** Reorders frames. */
-    REORDER;
+    REORDER,
+    /** Removes the route, so that sends fail. */
+    UNROUTE,
+    /** Sets a host's interface down. */
+    DOWN,
+    /** Rejects packets in the hosts' firewalls. */
+    REJECT,
+    /** Silently drops large frames. */
+    MTU,
+    /** Limits the rate to less than the load needs. */
+    THROTTLE,
+    /** Cuts and restores links repeatedly. */
+    FLAP;
 
-    /**
-     * Returns the link state that injects this fault, or null if the fault applies to processes.
-     */
-    LinkState linkState() {
-      return switch (this) {
-        case KILL, STOP, STORM -> null;
-        case CUT -> LinkState.CUT;
-        case LOSS -> LinkState.LOSSY;
-        case DELAY -> LinkState.SLOW;
-        case DUPLICATE -> LinkState.DUPLICATING;
-        case REORDER -> LinkState.REORDERING;
-      };
+    private boolean isOfLinks() {
+      return this != KILL && this != STOP && this != STORM;
+    }
+
+    private String word() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /** Returns whether this is a network fault. Network faults need network namespaces. */
   public boolean isOfLinks() {
-    return action.linkState() != null;
+    return action.isOfLinks();
   }
 
   /** Returns whether this fault kills or stops a client process. */
   public boolean isOfClient() {
     return !isOfLinks() && targets.contains(CLIENT);
+  }
+
+  /** Returns why this machine cannot inject the fault, or an empty result if it can. */
+  public Optional<String> whyUnavailable() {
+    Optional<String> why = isOfLinks() ? NetworkLab.whyUnavailable() : Optional.empty();
+    return action == Action.REJECT ? why.or(HostFaults::whyNoFirewall) : why;
   }
 
   public Fault {
@@ -81,10 +96,13 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
       throw refused(text, "must be like kill:primary");
     }
     Action action = action(text, parts[0]);
-    boolean isOfLinks = action.linkState() != null;
+    boolean isOfLinks = action.isOfLinks();
     boolean isOneWay = isOfLinks && parts[1].contains(">");
     String separator = !isOfLinks ? "\\+" : isOneWay ? ">" : "-";
     List<String> targets = List.of(parts[1].split(separator, -1));
+    if (action == Action.DOWN && !ALL.contains(parts[1])) {
+      throw refused(text, "name one host, as in down:hot");
+    }
     if (isOfLinks && parts[1].equals("all")) {
       return new Fault(action, List.of(), false);
     }
@@ -102,13 +120,12 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
 
   private static Action action(String text, String name) {
     for (Action action : Action.values()) {
-      if (action.name().toLowerCase(Locale.ROOT).equals(name)) {
+      if (action.word().equals(name)) {
         return action;
       }
     }
-    throw refused(
-        text,
-        "'" + name + "' is not one of kill, stop, storm, cut, loss, delay, duplicate, reorder");
+    List<String> words = Stream.of(Action.values()).map(Action::word).toList();
+    throw refused(text, "'" + name + "' is not one of " + String.join(", ", words));
   }
 
   private static CommandException refused(String text, String why) {
@@ -119,6 +136,6 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   public String toString() {
     String separator = !isOfLinks() ? "+" : isOneWay ? ">" : "-";
     String names = targets.isEmpty() ? "all" : String.join(separator, targets);
-    return action.name().toLowerCase(Locale.ROOT) + ":" + names;
+    return action.word() + ":" + names;
   }
 }

@@ -33,9 +33,11 @@ final class FaultDriver {
   private final Screen screen;
   private final SplittableRandom random;
   private final Consumer<String> onProblem;
-  private final List<AnswerGap> gaps = new ArrayList<>();
+  private final List<FaultGap> gaps = new ArrayList<>();
   private final List<Saturation.Outage> outages = new ArrayList<>();
   private Fault fault;
+  private NetworkFault network;
+  private long removalsBefore;
   private State state = State.CALM;
   private List<String> names = List.of();
   private long dueNs;
@@ -73,7 +75,7 @@ final class FaultDriver {
   }
 
   /** Returns the client's longest gap between answers for each fault. */
-  List<AnswerGap> gaps() {
+  List<FaultGap> gaps() {
     return gaps;
   }
 
@@ -96,7 +98,7 @@ final class FaultDriver {
     switch (state) {
       case CALM -> {
         // Wait for a first answer, because a gap is measured from the previous answer.
-        boolean isReady = isFlowing && isSettled && answers.answered() > 0;
+        boolean isReady = client.isMeasuring() && isSettled && answers.answered() > 0;
         if (!isReady || (fault.isOfClient() && !killableClients.isFlowing())) {
           return;
         }
@@ -113,7 +115,7 @@ final class FaultDriver {
         boolean isAnswering = !isFlowing || answers.lastAnswerNs() > healedAtNs;
         if (isSettled && isAnswering && nowNs - healedAtNs > NOTICE_NS) {
           AnswerGap gap = answers.longestGap(startedAtNs, nowNs);
-          gaps.add(gap);
+          gaps.add(new FaultGap(fault, gap, system.entry().observer().removals() - removalsBefore));
           outages.add(new Saturation.Outage(startedAtNs, resumedAtNs(gap)));
           screen.event(
               nowNs,
@@ -151,23 +153,27 @@ final class FaultDriver {
     state = State.DISTURBED;
     startedAtNs = nowNs;
     dueNs = nowNs;
+    removalsBefore = system.entry().observer().removals();
 
     names = fault.targets().stream().map(system.entry()::processOf).toList();
     screen.note("fault", fault + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")"));
     killsLeft = fault.action() == Action.STORM ? STORM_KILLS : 1;
+    // Read the clock again, because the commands that inject a fault take milliseconds.
     if (fault.action() == Action.STOP) {
       Signals.stop(processes());
-    } else if (fault.isOfLinks()) {
-      system.site().testbed().lab().links(this::isMeant, fault.action().linkState());
-    }
-    if (fault.action() == Action.STOP || fault.isOfLinks()) {
-      // Read the clock again, because starting the command that sends a signal takes milliseconds.
       dueNs = System.nanoTime() + plan.faultForMs() * NS_PER_MS;
+    } else if (fault.isOfLinks()) {
+      network = new NetworkFault(fault, names, system.site().testbed().lab());
+      network.start(client.pace().rate());
+      dueNs = System.nanoTime() + network.lengthMs(plan.faultForMs()) * NS_PER_MS;
     }
   }
 
   private void disturb(long nowNs) {
     if (nowNs - dueNs < 0) {
+      if (fault.isOfLinks()) {
+        network.step(nowNs - startedAtNs);
+      }
       return;
     }
     switch (fault.action()) {
@@ -186,7 +192,7 @@ final class FaultDriver {
         }
       }
       case STOP -> Signals.resume(processes());
-      case CUT, LOSS, DELAY, DUPLICATE, REORDER -> system.site().testbed().lab().heal();
+      default -> network.end();
     }
     healedAtNs = nowNs;
     state = State.HEALING;
@@ -201,14 +207,5 @@ final class FaultDriver {
                     ? killableClients.current()
                     : system.fleet().process(name))
         .toList();
-  }
-
-  private boolean isMeant(String from, String to) {
-    return switch (names.size()) {
-      case 0 -> true;
-      case 1 -> names.contains(from) || names.contains(to);
-      default ->
-          names.equals(List.of(from, to)) || (!fault.isOneWay() && names.equals(List.of(to, from)));
-    };
   }
 }

@@ -71,7 +71,7 @@ final class KillDriver {
         screen.note("restarted", titleOf(name) + ", pid " + fleet.start(name).pid());
       }
     }
-    if (client.isFlowing() && isKillDue()) {
+    if (client.isMeasuring() && isKillDue()) {
       plannedKills++;
       ChildProcess process = fleet.process(target());
       long atNs = System.nanoTime();

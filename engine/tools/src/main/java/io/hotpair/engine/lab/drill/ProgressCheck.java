@@ -53,7 +53,8 @@ record ProgressCheck(Fault fault, long boundNs) {
         yield lostNodes == 0 || (lostNodes < nodes && !targets.contains(Fault.WATCHDOG));
       }
       case STORM -> false; // a series of kills, not one fault that stays
-      case CUT -> !targets.isEmpty() && !targets.equals(List.of(Fault.CLIENT));
+      case CUT, UNROUTE, DOWN, REJECT, MTU, THROTTLE, FLAP ->
+          !targets.isEmpty() && !targets.equals(List.of(Fault.CLIENT));
       case LOSS, DELAY, DUPLICATE, REORDER -> true;
     };
   }

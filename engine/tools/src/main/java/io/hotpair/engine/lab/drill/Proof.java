@@ -3,7 +3,6 @@ package io.hotpair.engine.lab.drill;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.lab.drill.proof.AccountsProof;
-import io.hotpair.engine.lab.drill.proof.AnswerGap;
 import io.hotpair.engine.lab.drill.proof.AnswerLog;
 import io.hotpair.engine.lab.drill.proof.ClientEvidence;
 import io.hotpair.engine.lab.drill.proof.ClientHistory;
@@ -86,7 +85,7 @@ final class Proof {
       Saturation saturation,
       RunQueueLatency runQueue,
       List<ReceivedOutputs> taken,
-      List<AnswerGap> faults)
+      List<FaultGap> faults)
       throws IOException {
     PairSite entry = system.entry().site();
     List<OutputLogCheck> logs = new ArrayList<>();

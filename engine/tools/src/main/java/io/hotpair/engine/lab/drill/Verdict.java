@@ -1,7 +1,6 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.lab.drill.proof.AccountsProof;
-import io.hotpair.engine.lab.drill.proof.AnswerGap;
 import io.hotpair.engine.lab.drill.proof.ClientEvidence;
 import io.hotpair.engine.lab.drill.proof.LinkProof;
 import io.hotpair.engine.lab.drill.proof.OutputEvidence;
@@ -42,7 +41,7 @@ public record Verdict(
     Optional<String> misplaced,
     List<FailoverGap> failovers,
     int plannedKills,
-    List<AnswerGap> faults,
+    List<FaultGap> faults,
     int plannedFaults,
     long falseSuspicions,
     List<String> troubles) {
@@ -134,6 +133,7 @@ public record Verdict(
       lines.add("over links: " + String.join(", ", links.stream().map(LinkProof::text).toList()));
     }
     accounts.ifPresent(it -> lines.add(it.text()));
+    faults.forEach(fault -> lines.add(fault.text()));
     lines.addAll(saturation.describe(load));
     lines.add(
         (saturation.isTailSaturated() ? "" : "of which ")
@@ -170,6 +170,7 @@ public record Verdict(
         .put("runQueueMicros", runQueue.isKnown() ? json(runQueue) : "unknown")
         .put("warmUp", pace.unmeasuredCount())
         .put("failovers", failovers.stream().map(each -> json(each, site)).toList())
+        .put("faults", faults.stream().map(FaultGap::json).toList())
         .put("falseSuspicions", falseSuspicions);
     components.get(0).addTo(json);
     return json.put("seed", seed).put("ok", isOk()).put("problems", problems());

@@ -19,6 +19,7 @@ public final class PairObserver {
   private final Map<Integer, Long> goneAtNs = new TreeMap<>();
   private final List<Long> versions = new ArrayList<>();
   private LoggedEvent lastGrant;
+  private long removals;
 
   /** Creates an observer that reads the event logs of the given component's nodes and watchdogs. */
   public PairObserver(PairSite site) {
@@ -40,6 +41,7 @@ public final class PairObserver {
   private void onEvent(LoggedEvent event) {
     if (event.is("granted")) {
       if (lastGrant == null || event.number("version") >= lastGrant.number("version")) {
+        removals += nodeIds.stream().filter(id -> isRemovedBy(event, id)).count();
         lastGrant = event;
       }
       versions.add(event.number("version"));
@@ -57,6 +59,16 @@ public final class PairObserver {
         // Other events do not change the node's role.
       }
     }
+  }
+
+  private boolean isRemovedBy(LoggedEvent grant, int nodeId) {
+    long before = lastGrant == null ? 0 : lastGrant.memberIncarnation(nodeId);
+    return before != 0 && grant.memberIncarnation(nodeId) != before;
+  }
+
+  /** Returns how many times a member has been removed from the view. */
+  public long removals() {
+    return removals;
   }
 
   public static int nodeOf(String process) {

@@ -18,6 +18,7 @@ final class CellResult {
   private final MatrixCell cell;
   private final List<Verdict> verdicts = new ArrayList<>();
   private final List<Double> gapsMs = new ArrayList<>();
+  private final List<Long> removals = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
 
   CellResult(MatrixCell cell) {
@@ -31,7 +32,8 @@ final class CellResult {
    */
   void add(Verdict verdict, int position, int cells) {
     for (int i = position; i < verdict.faults().size(); i += cells) {
-      gapsMs.add(verdict.faults().get(i).lengthMs());
+      gapsMs.add(verdict.faults().get(i).gap().lengthMs());
+      removals.add(verdict.faults().get(i).removals());
     }
     verdict.failovers().stream()
         .filter(each -> !each.failover().kill().isExternal() && each.gap().isKnown())
@@ -56,15 +58,15 @@ final class CellResult {
   static List<String> header() {
     return List.of(
         "| cell | runs | lost | repeated | mismatched | linearizable | gap median / max ms |"
-            + " verdict |",
-        "|---|---:|---:|---:|---:|---|---:|---|");
+            + " most removals | verdict |",
+        "|---|---:|---:|---:|---:|---|---:|---:|---|");
   }
 
   /** Formats the result as a row of a Markdown table. */
   String row() {
     return String.format(
         Locale.ROOT,
-        "| %s | %d | %d | %d | %d | %s | %s | %s |",
+        "| %s | %d | %d | %d | %d | %s | %s | %s | %s |",
         cell.name(),
         gapsMs.size(),
         sum(ClientEvidence::lost),
@@ -75,6 +77,7 @@ final class CellResult {
             ? ""
             : String.format(
                 Locale.ROOT, "%.1f / %.1f", Latencies.median(gapsMs), Collections.max(gapsMs)),
+        removals.isEmpty() ? "" : Collections.max(removals),
         isOk() ? "ok" : "NOT ok");
   }
 
@@ -82,6 +85,7 @@ final class CellResult {
     return new Json()
         .put("cell", cell.name())
         .put("gapsMillis", gapsMs)
+        .put("removals", removals)
         .put("lost", sum(ClientEvidence::lost))
         .put("repeated", sum(ClientEvidence::repeated))
         .put("mismatched", sum(ClientEvidence::mismatched))

@@ -8,7 +8,6 @@ import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.drill.KillTarget;
 import io.hotpair.engine.lab.drill.Verdict;
 import io.hotpair.engine.lab.drill.WarmUpPlan;
-import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
@@ -19,8 +18,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,7 +56,7 @@ public record Matrix(
 
   /**
    * The maximum number of storms in one drill. A storm is a series of kills, so it takes longer
-   * than other faults, and a drill can extend its load by at most a minute.
+   * than other faults, and a drill can extend its load by only about a minute.
    */
   private static final int STORMS_PER_DRILL = 1;
 
@@ -81,17 +82,26 @@ public record Matrix(
    */
   public boolean run(PrintWriter out) throws IOException, InterruptedException {
     List<MatrixCell> chosen = chosen();
-    Optional<String> noLab = NetworkLab.whyUnavailable();
     Files.createDirectories(directory);
     CellResult.header().forEach(out::println);
     List<CellResult> results = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
-    for (List<MatrixCell> group : groups(chosen)) {
-      if (group.get(0).needsLab() && noLab.isPresent()) {
-        group.forEach(cell -> skipped.add(cell.name()));
-        group.forEach(cell -> out.println("| " + cell.name() + " | 0 | | | | | | skipped |"));
-        continue;
+    List<MatrixCell> possible = new ArrayList<>();
+    Map<Fault.Action, Optional<String>> obstacles = new EnumMap<>(Fault.Action.class);
+    String whySkipped = "";
+    for (MatrixCell cell : chosen) {
+      Optional<String> why =
+          cell.fault()
+              .flatMap(it -> obstacles.computeIfAbsent(it.action(), action -> it.whyUnavailable()));
+      if (why.isPresent()) {
+        whySkipped = why.get();
+        skipped.add(cell.name());
+        out.println("| " + cell.name() + " | 0 | | | | | | | skipped |");
+      } else {
+        possible.add(cell);
       }
+    }
+    for (List<MatrixCell> group : groups(possible)) {
       List<CellResult> own = runGroup(group);
       own.forEach(result -> out.println(result.row()));
       own.get(0).problems().forEach(problem -> out.println("<!-- " + problem + " -->"));
@@ -103,12 +113,12 @@ public record Matrix(
           new Json()
               .put("cells", results.stream().map(CellResult::json).toList())
               .put("skipped", skipped)
-              .put("whySkipped", skipped.isEmpty() ? "" : noLab.get());
+              .put("whySkipped", whySkipped);
       Files.writeString(json.get(), all + "\n");
     }
     if (!skipped.isEmpty()) {
       out.println();
-      out.println("Skipped: network faults cannot be injected here (" + noLab.get() + ").");
+      out.println("Skipped: these network faults cannot be injected here (" + whySkipped + ").");
     }
     String[] kept = directory.toFile().list();
     if (kept != null && kept.length == 0) {

@@ -55,7 +55,24 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
           "loss:all",
           "delay:all",
           "duplicate:all",
-          "reorder:all");
+          "reorder:all",
+          "unroute:primary-hot",
+          "unroute:primary",
+          "unroute:watchdog",
+          "unroute:client-hot",
+          "down:primary",
+          "down:hot",
+          "down:watchdog",
+          "reject:primary-hot",
+          "reject:primary",
+          "reject:watchdog",
+          "mtu:primary-hot",
+          "mtu:hot",
+          "throttle:primary-hot",
+          "throttle:hot",
+          "flap:primary-hot",
+          "flap:primary",
+          "flap:watchdog");
   private static final List<String> WITH_ORDERS =
       List.of("kill:primary", "kill:primary+hot", "stop:primary", "cut:primary-hot", "loss:all");
   private static final List<String> QUICK =
@@ -101,7 +118,7 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
   }
 
   /** Returns whether the fault needs network namespaces. */
-  boolean needsLab() {
+  private boolean needsLab() {
     return fault.filter(Fault::isOfLinks).isPresent();
   }
 

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * change the links.
  */
 public final class NetworkLab implements AutoCloseable {
+  static final String GROUPS = "224.0.0.0/4";
+
   private static final String NETWORK = "10.20.26.";
   private static final int FIRST_ADDRESS = 10;
   private static final String BRIDGE = "br0";
@@ -25,6 +27,7 @@ public final class NetworkLab implements AutoCloseable {
 
   private final List<String> hosts;
   private final List<String> namespaces = new ArrayList<>();
+  private final List<String> devices = new ArrayList<>();
   private final List<TapDevice> taps = new ArrayList<>();
   private VirtualSwitch network;
   private Thread thread;
@@ -85,13 +88,36 @@ public final class NetworkLab implements AutoCloseable {
         String device = wiring.apply(i);
         ipIn(i, "addr", "add", addressOf(i) + "/24", "dev", device);
         ipIn(i, "link", "set", "lo", "up");
-        ipIn(i, "link", "set", device, "up");
-        ipIn(i, "route", "add", "224.0.0.0/4", "dev", device);
+        devices.add(device);
+        bringUp(hosts.get(i));
       }
     } catch (CommandException | UnsatisfiedLinkError e) {
       close();
       throw e;
     }
+  }
+
+  /** Sets a host's interface up, and adds the route that the kernel does not add by itself. */
+  void bringUp(String host) {
+    int index = indexOf(host);
+    ipIn(index, "link", "set", devices.get(index), "up");
+    ipIn(index, "route", "add", GROUPS, "dev", devices.get(index));
+  }
+
+  void takeDown(String host) {
+    int index = indexOf(host);
+    ipIn(index, "link", "set", devices.get(index), "down");
+  }
+
+  /** Runs a command in a host's namespace, and throws an exception if the command fails. */
+  void runOn(String host, String... command) {
+    ip(
+        Stream.concat(Stream.of("netns", "exec", namespaces.get(indexOf(host))), Stream.of(command))
+            .toArray(String[]::new));
+  }
+
+  List<String> hosts() {
+    return hosts;
   }
 
   private void ipIn(int host, String... arguments) {

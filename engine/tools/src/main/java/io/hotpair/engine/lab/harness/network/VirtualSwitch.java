@@ -25,9 +25,15 @@ final class VirtualSwitch implements Runnable {
   private static final int ADDRESS_END = 5;
   private static final int TYPE_OFFSET = 12;
   private static final int IP_V6 = 0x86DD;
+  private static final int HEADER_LENGTH = 14;
+  private static final long LONGEST_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final List<TapDevice> ports;
   private final AtomicReferenceArray<LinkState> links;
+
+  /** For each throttled link, the time at which its queue will be empty. */
+  private final long[] drainedAtNs;
+
   private final SplittableRandom random;
   private final PriorityQueue<DelayedFrame> delayed = new PriorityQueue<>();
   private final Memory frame = new Memory(FRAME_CAPACITY);
@@ -56,6 +62,8 @@ final class VirtualSwitch implements Runnable {
     LinkState[] good = new LinkState[ports.size() * ports.size()];
     Arrays.fill(good, LinkState.GOOD);
     links = new AtomicReferenceArray<>(good);
+    drainedAtNs = new long[good.length];
+    Arrays.fill(drainedAtNs, System.nanoTime());
     polled = new Memory((long) ports.size() * POLL_ENTRY_LENGTH);
     polled.clear();
     for (int i = 0; i < ports.size(); i++) {
@@ -121,13 +129,24 @@ final class VirtualSwitch implements Runnable {
   }
 
   private void send(int from, int to, int length) {
-    LinkState link = links.get(from * ports.size() + to);
-    if (random.nextDouble() < link.loss()) {
+    int index = from * ports.size() + to;
+    LinkState link = links.get(index);
+    if (random.nextDouble() < link.loss() || length - HEADER_LENGTH > link.mtu()) {
       return;
+    }
+    long queuedNs = 0;
+    if (link.nsPerByte() > 0) {
+      long nowNs = System.nanoTime();
+      queuedNs = Math.max(0, drainedAtNs[index] - nowNs);
+      if (queuedNs > LONGEST_QUEUE_NS) {
+        return;
+      }
+      queuedNs += length * link.nsPerByte();
+      drainedAtNs[index] = nowNs + queuedNs;
     }
     int copies = random.nextDouble() < link.duplication() ? 2 : 1;
     for (int i = 0; i < copies; i++) {
-      long delayNs = link.delayNs();
+      long delayNs = queuedNs + link.delayNs();
       delayNs += link.jitterNs() == 0 ? 0 : random.nextLong(link.jitterNs());
       delayNs += random.nextDouble() < link.late() ? link.lateNs() : 0;
       if (delayNs == 0) {
