@@ -89,6 +89,9 @@
     <field name="serviceRules" id="21" type="int32" description="The highest service version that the node can apply."/>
     <field name="hostTimeNs" id="22" type="int64" description="The sender's wall clock, since 1970-01-01T00:00Z."/>
     <field name="timeline" id="40" type="timelineIds" sinceVersion="6" description="The timeline of the node's stored view."/>
+    <field name="probe" id="41" type="int64" presence="optional" sinceVersion="6" description="The token of the last full-size probe that the node has received, or 0 for none."/>
+    <field name="probationMs" id="42" type="int32" presence="optional" sinceVersion="6" description="How long the node must keep up before it is admitted."/>
+    <field name="receivedBytes" id="43" type="int32" presence="optional" sinceVersion="6" description="The bytes of records that the node has accepted, modulo 2^31."/>
     <group name="peers" id="30" dimensionType="groupSizeEncoding">
       <field name="peerId" id="31" type="int32"/>
       <field name="silentNs" id="32" type="int64" description="The time since the sender last received a message from this peer."/>

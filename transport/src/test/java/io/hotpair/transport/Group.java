@@ -26,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Runs the processes of one cluster inside a test. Each process has its own media driver, except
@@ -87,6 +88,11 @@ public final class Group implements AutoCloseable {
                     (channel, dispatcher, status, driver) ->
                         new DebugReceiveChannelEndpoint(
                             channel, dispatcher, status, driver, losses, (a, b, length) -> false));
+  }
+
+  /** Gives subsequently started drivers a clock that the test advances. */
+  void useClock(NanoClock clock) {
+    adjustment = context -> context.nanoClock(clock);
   }
 
   /** Sets the client capacity of subsequently started drivers. */

@@ -38,7 +38,7 @@ public final class Channels {
 
   public Channels(Topology topology) {
     this.topology = topology;
-    params = new UriParams(topology.mtuLength(), topology.longestOperation());
+    params = new UriParams(topology);
     isV6 = topology.mode() == Topology.Mode.UNICAST && HostEndpoints.isAnyV6(topology.hosts());
   }
 
@@ -51,7 +51,7 @@ public final class Channels {
     String purpose = kind + " feed of " + name(from);
     return switch (topology.mode()) {
       case MULTICAST ->
-          spec(purpose, params.sender(kind, true) + multicast(port(kind, from)), kind);
+          spec(purpose, params.sender(kind, true) + multicast(kind, port(kind, from)), kind);
       case UNICAST ->
           new ChannelSpec(purpose, toMany(kind), kind.streamId(), destinations(kind, from));
       case IPC ->
@@ -82,7 +82,7 @@ public final class Channels {
           topology.mode() == Topology.Mode.IPC
               ? new ChannelSpec(
                   purpose, UriParams.ipcReceiver(kind), ipcStream(kind, feed), List.of())
-              : spec(purpose, UriParams.receiver(kind) + multicast(port(kind, feed)), kind));
+              : spec(purpose, UriParams.receiver(kind) + multicast(kind, port(kind, feed)), kind));
     }
     return specs;
   }
@@ -93,7 +93,7 @@ public final class Channels {
     String purpose = "ingress of a client";
     return switch (topology.mode()) {
       case MULTICAST ->
-          spec(purpose, params.sender(kind, true) + multicast(topology.ingressPort(0)), kind);
+          spec(purpose, params.sender(kind, true) + multicast(kind, topology.ingressPort(0)), kind);
       case UNICAST -> {
         List<String> destinations = new ArrayList<>();
         for (int node : topology.nodeIds()) {
@@ -115,7 +115,7 @@ public final class Channels {
     String purpose = "queries to " + name(observerId);
     int port = topology.ingressPort(observerId);
     return switch (topology.mode()) {
-      case MULTICAST -> spec(purpose, params.sender(kind, true) + multicast(port), kind);
+      case MULTICAST -> spec(purpose, params.sender(kind, true) + multicast(kind, port), kind);
       case UNICAST -> {
         // Use multi-destination-cast, so that a host that cannot be resolved yet does not block the
         // client.
@@ -133,7 +133,7 @@ public final class Channels {
     String purpose = "ingress at " + name(nodeId);
     int port = topology.ingressPort(nodeId);
     return switch (topology.mode()) {
-      case MULTICAST -> spec(purpose, UriParams.receiver(kind) + multicast(port), kind);
+      case MULTICAST -> spec(purpose, UriParams.receiver(kind) + multicast(kind, port), kind);
       case UNICAST ->
           spec(purpose, UriParams.receiver(kind) + "|" + at(topology.host(nodeId), port), kind);
       case IPC ->
@@ -249,14 +249,14 @@ public final class Channels {
     return all;
   }
 
-  private String multicast(int port) {
+  private String multicast(StreamKind kind, int port) {
     return "|endpoint="
-        + topology.group()
+        + topology.group(kind)
         + ":"
         + port
         + "|interface="
         + topology.interfaceAddress()
-        + (ROUTED_GROUP.matcher(topology.group()).matches() ? ROUTED : "");
+        + (ROUTED_GROUP.matcher(topology.group(kind)).matches() ? ROUTED : "");
   }
 
   private String toMany(StreamKind kind) {

@@ -1,7 +1,7 @@
 package io.hotpair.transport.channel;
 
 import io.aeron.Aeron;
-import io.aeron.driver.MaxMulticastFlowControlSupplier;
+import io.aeron.driver.MaxMulticastFlowControl;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.StaticDelayGenerator;
 import java.nio.file.Path;
@@ -211,12 +211,14 @@ public final class DriverSettings {
     return isRoomy ? BitUtil.findNextPositivePowerOfTwo(length) : COUNTERS_LENGTH;
   }
 
-  /** Returns the term length in bytes for a kind of stream, given the maximum operation length. */
-  public static int termLength(StreamKind kind, int longestOperation) {
+  /** Returns the term length in bytes for a kind of stream. */
+  public static int termLength(StreamKind kind, Topology topology) {
+    int longestOperation = topology.longestOperation();
     return switch (kind) {
       case CONTROL -> CONTROL_TERM_LENGTH;
       case RECORDS -> Math.max(RECORD_TERM_LENGTH, termLength(longestOperation));
-      case CATCH_UP, INGRESS -> termLength(longestOperation);
+      case CATCH_UP -> Math.max(2 * topology.transferWindow(), termLength(longestOperation));
+      case INGRESS -> termLength(longestOperation);
       case ANSWERS -> ANSWER_TERM_LENGTH; // reopened with longer terms when needed
     };
   }
@@ -259,7 +261,11 @@ public final class DriverSettings {
         .nakMulticastMaxBackoffNs(NAK_DELAY_NS)
         .retransmitUnicastDelayNs(RETRANSMIT_DELAY_NS)
         .retransmitUnicastLingerNs(RETRANSMIT_LINGER_NS)
-        .multicastFlowControlSupplier(new MaxMulticastFlowControlSupplier())
+        .multicastFlowControlSupplier(
+            (channel, streamId, id) ->
+                streamId == StreamKind.CONTROL.streamId()
+                    ? new ControlFlow()
+                    : new MaxMulticastFlowControl())
         .socketRcvbufLength(receiveBuffer)
         .socketSndbufLength(sendBuffer)
         .initialWindowLength(Math.min(RECEIVER_WINDOW_LENGTH, receiveBuffer))

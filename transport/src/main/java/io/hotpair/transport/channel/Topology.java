@@ -68,6 +68,8 @@ public final class Topology {
   private final Mode mode;
   private final String interfaceAddress;
   private final String group;
+  private final String replicationGroup;
+  private final int transferWindow;
   private final int portBase;
   private final int mtuLength;
   private final int longestOperation;
@@ -80,6 +82,8 @@ public final class Topology {
     mode = builder.mode;
     interfaceAddress = builder.interfaceAddress;
     group = builder.group;
+    replicationGroup = builder.replicationGroup.isEmpty() ? group : builder.replicationGroup;
+    transferWindow = builder.transferWindow;
     portBase = builder.portBase;
     mtuLength = builder.mtuLength - (builder.isSigned ? SEAL_ROOM : 0);
     longestOperation = builder.longestOperation;
@@ -113,6 +117,16 @@ public final class Topology {
    */
   public String group() {
     return group;
+  }
+
+  /** Returns the multicast group for the data of one kind of stream. */
+  public String group(StreamKind kind) {
+    return kind == StreamKind.RECORDS || kind == StreamKind.CATCH_UP ? replicationGroup : group;
+  }
+
+  /** Returns how many bytes of a catch-up stream may be in flight. */
+  public int transferWindow() {
+    return transferWindow;
   }
 
   /** Returns the first port, which is the control port of node 0. */

@@ -19,6 +19,8 @@ public final class TopologyBuilder {
   final Topology.Mode mode;
   String interfaceAddress = "127.0.0.1";
   String group = Topology.DEFAULT_GROUP;
+  String replicationGroup = "";
+  int transferWindow = DriverSettings.RECEIVER_WINDOW_LENGTH;
   int portBase = 20_400;
   int mtuLength = DriverSettings.MTU_LENGTH;
   boolean isSigned;
@@ -51,6 +53,25 @@ public final class TopologyBuilder {
    */
   public TopologyBuilder group(String address) {
     group = address;
+    return this;
+  }
+
+  /**
+   * Sets a separate multicast group for records and catch-up. The default is empty, for none.
+   *
+   * @throws TransportException if the address is not valid for {@link #group}.
+   */
+  public TopologyBuilder replicationGroup(String address) {
+    if (mode == Topology.Mode.MULTICAST && !address.isEmpty()) {
+      checkGroup(address);
+    }
+    replicationGroup = address;
+    return this;
+  }
+
+  /** Sets how many bytes of a catch-up stream may be in flight: a power of two up to 8 MiB. */
+  public TopologyBuilder transferWindow(int bytes) {
+    transferWindow = bytes;
     return this;
   }
 
@@ -193,12 +214,12 @@ public final class TopologyBuilder {
           "longest operation " + longestOperation + " must be 1 to " + Topology.MAX_PAYLOAD_LENGTH);
     }
     if (mode == Topology.Mode.MULTICAST) {
-      checkGroup();
+      checkGroup(group);
     }
     return new Topology(this);
   }
 
-  private void checkGroup() {
+  private void checkGroup(String group) {
     if (HostEndpoints.isV6Literal(group) || HostEndpoints.isV6Literal(interfaceAddress)) {
       throw new TransportException(
           "multicast supports only IPv4, but the group is "

@@ -5,12 +5,10 @@ package io.hotpair.transport.channel;
  * Parameters in the URI also apply to an external driver. Immutable.
  */
 final class UriParams {
-  private final int mtuLength;
-  private final int longestOperation;
+  private final Topology topology;
 
-  UriParams(int mtuLength, int longestOperation) {
-    this.mtuLength = mtuLength;
-    this.longestOperation = longestOperation;
+  UriParams(Topology topology) {
+    this.topology = topology;
   }
 
   String sender(StreamKind kind, boolean toMany) {
@@ -41,11 +39,11 @@ final class UriParams {
   }
 
   private String common(StreamKind kind) {
-    int termLength = DriverSettings.termLength(kind, longestOperation);
+    int termLength = DriverSettings.termLength(kind, topology);
     return "term-length="
         + termLength
         + "|mtu="
-        + DriverSettings.mtuLength(mtuLength, termLength)
+        + DriverSettings.mtuLength(topology.mtuLength(), termLength)
         + "|sparse=true";
   }
 }

@@ -12,6 +12,7 @@ import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.IdleSignals;
 import io.hotpair.transport.socket.ImageAdmission;
+import io.hotpair.transport.socket.PathWarnings;
 import io.hotpair.transport.socket.ReadySockets;
 import io.hotpair.transport.socket.ReceiveEndpoint;
 import io.hotpair.transport.socket.SendEndpoint;
@@ -55,7 +56,9 @@ final class EmbeddedDriver implements AutoCloseable {
       MediaDriverContext context, int countersLength, DriverKeys keys, ReadySockets sockets) {
     ImageAdmission images = budget == null ? null : new ImageAdmission(budget);
     Gate senders = keys.newGate();
-    var policy = new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images);
+    PathWarnings warnings = new PathWarnings(context.errorHandler, System::nanoTime);
+    var policy =
+        new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images, warnings);
     MediaDriver.Context driverContext =
         DriverSettings.apply(new MediaDriver.Context())
             .aeronDirectoryName(directory.path().toString())
@@ -74,7 +77,7 @@ final class EmbeddedDriver implements AutoCloseable {
                     new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
             .sendChannelEndpointSupplier(
                 (channel, status, settings) ->
-                    new SendEndpoint(channel, status, settings, senders, sockets))
+                    new SendEndpoint(channel, status, settings, senders, sockets, warnings))
             .threadingMode(context.threadingMode)
             .conductorIdleStrategy(context.idleStrategy.get())
             .senderIdleStrategy(context.idleStrategy.get())

@@ -31,6 +31,11 @@ public interface FrameSink extends AutoCloseable {
   /** Returns the stream's position, which is the number of bytes sent. */
   long position();
 
+  /** Returns whether a receiver confirms the stream. */
+  default boolean isConnected() {
+    return true;
+  }
+
   @Override
   void close();
 }

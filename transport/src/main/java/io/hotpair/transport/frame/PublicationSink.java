@@ -42,6 +42,11 @@ public final class PublicationSink implements FrameSink {
   }
 
   @Override
+  public boolean isConnected() {
+    return publication.isConnected();
+  }
+
+  @Override
   public void close() {
     publication.close();
   }

@@ -130,7 +130,7 @@ public final class BufferNeed {
   }
 
   private static long of(StreamKind kind, Topology topology) {
-    return TERMS * DriverSettings.termLength(kind, topology.longestOperation());
+    return TERMS * DriverSettings.termLength(kind, topology);
   }
 
   /** Returns the length of a stream's file. */
@@ -163,7 +163,7 @@ public final class BufferNeed {
   }
 
   private long inAllGroups(StreamKind stream) {
-    return groups * logLength(DriverSettings.termLength(stream, topology.longestOperation()));
+    return groups * logLength(DriverSettings.termLength(stream, topology));
   }
 
   public long bytes() {

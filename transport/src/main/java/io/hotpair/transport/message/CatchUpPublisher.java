@@ -137,6 +137,11 @@ public final class CatchUpPublisher implements AutoCloseable {
     return sink.offer(requestFrame, 0, REQUEST_LENGTH);
   }
 
+  /** Returns how many bytes may be in flight. A receiver drops what is further ahead. */
+  public int window() {
+    return sink.termLength() / 2;
+  }
+
   @Override
   public void close() {
     sink.close();

@@ -3,6 +3,7 @@ package io.hotpair.transport.message;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -19,6 +20,13 @@ public final class RecordAdapter extends MessageAdapter {
 
   @Override
   Action onMessage(DirectBuffer buffer, int offset, int length, Header header) {
+    if (length >= RecordPublisher.PROBE_LENGTH
+        && buffer.getLong(offset) == RecordPublisher.PROBE_MARKER) {
+      if (length > RecordPublisher.PROBE_LENGTH) {
+        handler.onProbe(buffer.getLong(offset + Long.BYTES, ByteOrder.LITTLE_ENDIAN));
+      }
+      return Action.CONTINUE;
+    }
     return handler.onRecord(header.sessionId(), buffer, offset, length)
         ? Action.CONTINUE
         : Action.ABORT;

@@ -15,4 +15,7 @@ public interface RecordHandler {
    *     any later record.
    */
   boolean onRecord(int source, DirectBuffer buffer, int offset, int length);
+
+  /** Handles a probe that has filled a whole datagram. */
+  default void onProbe(long token) {}
 }

@@ -2,15 +2,28 @@ package io.hotpair.transport.message;
 
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Sends the primary's live records. Not thread-safe. It does not allocate. */
 public final class RecordPublisher implements AutoCloseable {
+  /**
+   * The first eight bytes of a probe. No record or batch begins with them, so old builds ignore it.
+   */
+  public static final long PROBE_MARKER = -1;
+
+  /** The length of a short probe: the marker and a token. */
+  static final int PROBE_LENGTH = 2 * Long.BYTES;
+
   private final FrameSink sink;
+  private final UnsafeBuffer probe;
 
   /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public RecordPublisher(FrameSink sink) {
     this.sink = sink;
+    probe = new UnsafeBuffer(new byte[sink.maxPayloadLength()]);
+    probe.putLong(0, PROBE_MARKER);
   }
 
   /**
@@ -25,6 +38,12 @@ public final class RecordPublisher implements AutoCloseable {
    */
   public SendResult offer(DirectBuffer buffer, int offset, int length) {
     return sink.offer(buffer, offset, length);
+  }
+
+  /** Sends a probe, unless there is back pressure. Only a full-size probe reaches the handler. */
+  public void probe(long token, boolean isFullSize) {
+    probe.putLong(Long.BYTES, token, ByteOrder.LITTLE_ENDIAN);
+    sink.offer(probe, 0, isFullSize ? probe.capacity() : PROBE_LENGTH);
   }
 
   @Override

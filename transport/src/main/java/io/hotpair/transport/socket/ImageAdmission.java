@@ -8,6 +8,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.channel.StreamKind;
 import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.memory.StreamBudget.Lease;
 import io.hotpair.transport.memory.StreamBudget.Pool;
@@ -73,8 +74,20 @@ public final class ImageAdmission implements CongestionControlSupplier {
     if (lease == null) {
       starved.add(Hashing.compoundKey(sessionId, streamId));
     }
+    // A transfer to a distant replica needs all of the window that its sender provides.
+    int wanted =
+        streamId == StreamKind.CATCH_UP.streamId()
+            ? context.socketRcvbufLength()
+            : context.initialWindowLength();
+    int window = Math.min(term / 2, wanted);
     return new StaticWindowCongestionControl(
         id, channel, streamId, sessionId, term, mtu, control, source, clock, context, counters) {
+      @Override
+      public long onTrackRebuild(
+          long nowNs, long read, long reported, long highest, long from, long to, boolean hasLoss) {
+        return CongestionControl.packOutcome(window, false);
+      }
+
       @Override
       public void close() {
         if (lease == null) {

@@ -36,10 +36,16 @@ public final class InboundStream {
   /** When the driver last had an image of this stream, or was asked to create one. */
   long activeNs;
 
+  /** Whether the driver's image is full, because its subscriber does not read it. */
+  boolean isUnread;
+
+  final RepairRequests repairs;
+
   public InboundStream(SetupFlyweight setup) {
     initialTermId = setup.initialTermId();
     termLength = setup.termLength();
     mtuLength = setup.mtuLength();
+    repairs = new RepairRequests(mtuLength);
     highWaterMark = position(setup.activeTermId(), setup.termOffset());
   }
 
@@ -80,6 +86,22 @@ public final class InboundStream {
       setup.activeTermId(initialTermId + (int) termCount);
       setup.termOffset((int) (position % termLength));
     }
+  }
+
+  int mtuLength() {
+    return mtuLength;
+  }
+
+  /** Rewrites a datagram that is too far ahead into a heartbeat that is a step closer to it. */
+  void toHeartbeatAhead(ByteBuffer datagram, DataHeaderFlyweight header) {
+    long position = Math.min(position(datagram), highWaterMark + termLength / 4);
+    header
+        .termId(initialTermId + (int) (position / termLength))
+        .termOffset((int) (position % termLength))
+        .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS)
+        .headerType(DataHeaderFlyweight.HDR_TYPE_DATA)
+        .frameLength(0);
+    datagram.position(HEADER_LENGTH);
   }
 
   /**

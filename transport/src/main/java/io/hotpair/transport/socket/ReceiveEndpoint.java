@@ -2,6 +2,7 @@ package io.hotpair.transport.socket;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
@@ -15,9 +16,11 @@ import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.memory.ClientCapacity;
 import io.hotpair.transport.socket.PendingStreams.PendingStream;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -48,12 +51,25 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
    * @param room null if the number of clients is not limited.
    * @param images null unless this process is a node or watchdog.
    */
-  public record Policy(Gate gate, Speakers speakers, ClientCapacity room, ImageAdmission images) {}
+  public record Policy(
+      Gate gate,
+      Speakers speakers,
+      ClientCapacity room,
+      ImageAdmission images,
+      PathWarnings warnings) {}
+
+  private enum Insertion {
+    STORED,
+    NO_IMAGE,
+    TOO_FAR_AHEAD
+  }
 
   private final Gate gate;
   private final Speakers speakers;
   private final ClientCapacity room;
   private final ImageAdmission images;
+  private final PathWarnings warnings;
+  private final NanoClock clock;
   private final ReadySocket socket;
 
   /** Null without keys. */
@@ -92,6 +108,8 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
     speakers = policy.speakers();
     room = policy.room();
     images = policy.images();
+    warnings = policy.warnings();
+    clock = context.receiverCachedNanoClock();
     socket = new ReadySocket(sockets, false);
     signals = new IdleSignals(context.receiverCachedNanoClock());
     pendingStreams = gate.hasKeys() ? new PendingStreams() : null;
@@ -230,7 +248,30 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
       // Until a stream has an owner, any frame about it is a reply to the current datagram.
       client = speakers.ownerOr(LifeFrame.sessionId(frame), gate.signer());
     }
-    return gate.sent(super.sendTo(gate.seal(frame, client), sender));
+    try {
+      return sendDatagramChannel.isOpen()
+          ? gate.sent(sendDatagramChannel.send(gate.seal(frame, client), sender))
+          : 0;
+    } catch (IOException e) {
+      warnings.onSendFailed(sender, e);
+      return 0;
+    }
+  }
+
+  @Override
+  public void sendNakMessage(
+      ImageConnection[] senders,
+      int sessionId,
+      int streamId,
+      int termId,
+      int termOffset,
+      int length) {
+    InboundStream stream = streams.get(sessionId, streamId);
+    int wanted =
+        stream == null
+            ? length
+            : stream.repairs.onNak(stream.position(termId, termOffset), length, clock.nanoTime());
+    super.sendNakMessage(senders, sessionId, streamId, termId, termOffset, wanted);
   }
 
   @Override
@@ -294,15 +335,53 @@ public final class ReceiveEndpoint extends ReceiveChannelEndpoint {
         images.onIngressHeartbeat(header);
       }
     }
-    // The result shows whether there is an image. Only the counter shows that the image dropped
-    // the datagram for being too far ahead.
-    long overrunsBefore = overruns.getPlain();
-    int bytes = super.onDataPacket(header, buffer, length, source, transportIndex);
-    if (bytes > 0 && overruns.getPlain() == overrunsBefore) {
-      streams.onActive(stream);
-      stream.onReceived(datagram);
+    Insertion result = insert(stream, header, buffer, source);
+    if (header.streamId() == StreamKind.CONTROL.streamId()) {
+      followControl(result, stream, header, buffer, source);
+    } else if (result == Insertion.STORED
+        && stream.repairs.onDatagram(stream.position(datagram), length, clock.nanoTime())) {
+      warnings.onLargeDatagramsLost(source, stream.mtuLength());
     }
-    return bytes;
+    return result == Insertion.NO_IMAGE ? 0 : length;
+  }
+
+  private Insertion insert(
+      InboundStream stream,
+      DataHeaderFlyweight header,
+      UnsafeBuffer buffer,
+      InetSocketAddress source) {
+    long overrunsBefore = overruns.getPlain();
+    if (super.onDataPacket(header, buffer, datagram.position(), source, 0) == 0) {
+      return Insertion.NO_IMAGE;
+    }
+    if (overruns.getPlain() != overrunsBefore) {
+      return Insertion.TOO_FAR_AHEAD;
+    }
+    streams.onActive(stream);
+    stream.onReceived(datagram);
+    return Insertion.STORED;
+  }
+
+  /**
+   * Returns to the newest control messages after an outage (N2). Aeron would ignore the sender
+   * until the image has timed out and been removed, which takes almost two seconds.
+   */
+  private void followControl(
+      Insertion result,
+      InboundStream stream,
+      DataHeaderFlyweight header,
+      UnsafeBuffer buffer,
+      InetSocketAddress source) {
+    if (result == Insertion.STORED) {
+      stream.isUnread = false;
+    } else if (result == Insertion.NO_IMAGE && !stream.isUnread) {
+      dispatcher().removeCoolDown(header.sessionId(), header.streamId());
+      insert(stream, header, buffer, source); // requests a setup frame
+    } else if (result == Insertion.TOO_FAR_AHEAD && header.frameLength() > 0) {
+      // The driver pads the gap before the heartbeat, which moves the image's window.
+      stream.toHeartbeatAhead(datagram, header);
+      stream.isUnread = insert(stream, header, buffer, source) != Insertion.STORED;
+    }
   }
 
   private int onNext(

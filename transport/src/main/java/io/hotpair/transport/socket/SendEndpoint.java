@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.media.NetworkUtil;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
@@ -14,7 +15,9 @@ import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.KnownClient;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -45,7 +48,8 @@ public final class SendEndpoint extends SendChannelEndpoint {
   private final NanoClock clock;
   private final LifeFrame answer = new LifeFrame();
   private final IdleSignals signals;
-  private final NamedDestinations destinations;
+  private final Destinations destinations;
+  private final PathWarnings warnings;
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
 
@@ -69,7 +73,8 @@ public final class SendEndpoint extends SendChannelEndpoint {
       AtomicCounter status,
       MediaDriver.Context context,
       Gate gate,
-      ReadySockets sockets) {
+      ReadySockets sockets,
+      PathWarnings warnings) {
     super(channel, status, context);
     this.gate = gate;
     // Status messages are never urgent, because a sender may run a whole window ahead of them.
@@ -77,7 +82,14 @@ public final class SendEndpoint extends SendChannelEndpoint {
     clock = context.senderCachedNanoClock();
     signals = new IdleSignals(clock);
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
-    destinations = new NamedDestinations(context.nameResolver(), this::resolutionChange);
+    this.warnings = warnings;
+    destinations = new Destinations(this::write, context.nameResolver(), warnings);
+    if (connectAddress != null) {
+      destinations.add(
+          NetworkUtil.formatAddressAndPort(connectAddress.getAddress(), connectAddress.getPort()),
+          connectAddress,
+          0);
+    }
   }
 
   @Override
@@ -94,13 +106,13 @@ public final class SendEndpoint extends SendChannelEndpoint {
 
   @Override
   public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
-    super.addDestination(uri, address, registrationId);
+
     destinations.add(uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, clock.nanoTime());
   }
 
   @Override
   public void checkForReResolution(long nowNs, DriverConductorProxy conductorProxy) {
-    super.checkForReResolution(nowNs, conductorProxy);
+
     destinations.resolveSilent(nowNs);
   }
 
@@ -124,14 +136,22 @@ public final class SendEndpoint extends SendChannelEndpoint {
     if (isForNobody || signals.isSuppressed(frame)) {
       return frame.remaining();
     }
-    if (!gate.hasKeys()) {
-      return super.send(frame);
+    if (!destinations.send(gate.seal(frame, client), clock.nanoTime())) {
+      return 0;
     }
-    int bytes = gate.sent(super.send(gate.seal(frame, client)));
-    if (bytes == frame.remaining()) {
+    if (gate.hasKeys()) {
       onSent(frame);
     }
-    return bytes;
+    return frame.remaining();
+  }
+
+  private int write(ByteBuffer datagram, InetSocketAddress to) throws IOException {
+    if (!sendDatagramChannel.isOpen()) {
+      return 0;
+    }
+    return connectAddress == null
+        ? sendDatagramChannel.send(datagram, to)
+        : sendDatagramChannel.write(datagram);
   }
 
   private void onSent(ByteBuffer frame) {
@@ -161,15 +181,28 @@ public final class SendEndpoint extends SendChannelEndpoint {
     return socket.isReady() ? socket.onRead(receiveForDriver(buffer)) : null;
   }
 
+  /** A connected socket reports a firewall's rejection to the next reader. */
+  private InetSocketAddress read(ByteBuffer buffer) {
+    try {
+      return super.receive(buffer);
+    } catch (Exception e) { // Aeron throws checked exceptions without declaring them
+      if (connectAddress == null || !(e instanceof SocketException)) {
+        throw e;
+      }
+      warnings.onSendFailed(connectAddress, e);
+      return null;
+    }
+  }
+
   private InetSocketAddress receiveForDriver(ByteBuffer buffer) {
     report = buffer;
-    InetSocketAddress source = super.receive(buffer);
+    InetSocketAddress source = read(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
       if (i >= (isReadingBatch ? MAX_BATCH : maxBatch())) {
         buffer.position(0); // the driver drops an empty datagram
         return source;
       }
-      source = super.receive(buffer);
+      source = read(buffer);
     }
     return source;
   }

@@ -25,4 +25,8 @@ public interface ClientStreams extends AutoCloseable {
 
   @Override
   void close();
+
+  default boolean isOneWay() {
+    return false;
+  }
 }

@@ -25,6 +25,7 @@ public final class ClientTransport implements ClientStreams {
   private final ChannelSpec ingressSpec;
   private final ClusterId cluster;
   private final AnswerAdapter adapter;
+  private final Subscription subscription;
   private final SubscriptionGroup answers;
   private final String responseChannel;
   private final int responseStreamId;
@@ -42,7 +43,7 @@ public final class ClientTransport implements ClientStreams {
     channels = new Channels(topology);
     this.adapter = adapter;
     try {
-      Subscription subscription =
+      subscription =
           opener.subscription(
               channels.answerSubscription(responseHost, aeron.nextCorrelationId()),
               adapter.reassembly());
@@ -176,6 +177,12 @@ public final class ClientTransport implements ClientStreams {
   @Override
   public int poll(int limit) {
     return answers.controlledPoll(adapter, limit);
+  }
+
+  /** Returns whether a node receives this client, but no node reaches the response address. */
+  @Override
+  public boolean isOneWay() {
+    return ingress.isConnected() && subscription.hasNoImages();
   }
 
   @Override

@@ -230,4 +230,23 @@ class ChannelsTest {
   private static String endpoint(String channel) {
     return ChannelUri.parse(channel).get("endpoint", "none");
   }
+
+  @Test
+  void shouldKeepReplicationOffTheGroupThatOtherHostsJoin() {
+    Channels channels =
+        new Channels(
+            Topology.builder(Topology.Mode.MULTICAST)
+                .node(0, "a")
+                .node(1, "b")
+                .group("239.192.0.1")
+                .replicationGroup("239.192.0.3")
+                .build());
+
+    for (StreamKind kind : List.of(StreamKind.RECORDS, StreamKind.CATCH_UP)) {
+      assertTrue(channels.publication(kind, 0).channel().contains("=239.192.0.3:"));
+      assertTrue(channels.subscriptions(kind, 1).get(0).channel().contains("=239.192.0.3:"));
+    }
+    assertTrue(channels.publication(StreamKind.CONTROL, 0).channel().contains("=239.192.0.1:"));
+    assertTrue(channels.ingressPublication().channel().contains("=239.192.0.1:"));
+  }
 }

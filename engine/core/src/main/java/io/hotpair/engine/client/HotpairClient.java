@@ -299,7 +299,8 @@ public final class HotpairClient implements AutoCloseable {
       return stall;
     }
     if (session.isDiscovering()) {
-      return driver().unheard();
+      String keys = driver().unheard();
+      return keys != null ? keys : wire.whyUnanswered(silenceNs());
     }
     return session.isOpen() && silenceNs() >= Silence.LONG_NS ? SilenceNotices.NO_PRIMARY : null;
   }

@@ -224,7 +224,8 @@ public final class StreamFollower implements AutoCloseable {
       return subscriber.stall();
     }
     if (!isConnected()) {
-      return driver.unheard();
+      String keys = driver.unheard();
+      return keys != null ? keys : wire.whyUnanswered(subscriber.silenceNs());
     }
     return subscriber.isSilent() && !isStopped() ? SilenceNotices.NO_NODE : null;
   }

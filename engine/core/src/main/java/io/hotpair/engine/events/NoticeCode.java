@@ -344,6 +344,26 @@ public enum NoticeCode {
       "New streams cannot be opened, so a client or a node may be unable to connect.",
       "Enlarge `/dev/shm`, or set `hotpair.aeron.dir` to a directory with more room."
           + " Then restart this process."),
+  SEND_FAILED(
+      "The operating system refuses to send to a host or group, or a firewall rejects the datagrams.",
+      "Those datagrams are lost. Other destinations are not affected.",
+      "Check this host's interfaces and routes, and the firewalls on the path. The notice clears"
+          + " within a minute of the last error."),
+  LARGE_DATAGRAMS_LOST(
+      "Small datagrams from a host arrive, but its retransmissions do not.",
+      "That host's stream is stalled. A standby leaves the view until the path works again.",
+      "Correct the path's MTU, or lower `hotpair.mtu` on all hosts. The path may also be overloaded,"
+          + " or work in only one direction. `hotpair doctor` tests it."),
+  LINK_UNSTABLE(
+      "This node was removed from the view repeatedly while it was running.",
+      "The cluster is not fully redundant until the node has kept up for the stated time.",
+      "Check this host's links to the primary and the watchdog. To skip the wait after a repair,"
+          + " restart this node."),
+  ANSWERS_BLOCKED(
+      "The nodes receive this client's datagrams, but nothing arrives at its response address.",
+      "The client gets no session and no outputs.",
+      "Run the client where the nodes can reach its `hotpair.interface` without NAT, and allow"
+          + " inbound UDP on its ephemeral ports."),
   HOST_UNRESOLVED(
       "A host name in the settings cannot be resolved.",
       "Nothing is sent to that host. The lookup is retried.",

@@ -13,6 +13,7 @@ import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends this node's heartbeats (P10). Heartbeats are sent on the sequencing thread, so they stop if
@@ -98,7 +99,10 @@ public final class HeartbeatSender {
             .forcedEpoch(epochs.epochOf(forced))
             .forced(forced)
             .ownVersion(keeper.stored().version())
-            .hostTimeNs(clocks.hostTimeNs());
+            .hostTimeNs(clocks.hostTimeNs())
+            .probe(protocol.probation().lastProbe())
+            .probationMs((int) TimeUnit.NANOSECONDS.toMillis(protocol.probation().lengthNs()))
+            .receivedBytes((int) node.receivedBytes() & Integer.MAX_VALUE);
     TimelineField.encode(node.timeline().stored(), heartbeat, HeartbeatEncoder::timeline);
     PeerTable heard = protocol.peers();
     HeartbeatEncoder.PeersEncoder peers = heartbeat.peersCount(peerIds.length);

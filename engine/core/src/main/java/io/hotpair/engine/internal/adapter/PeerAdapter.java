@@ -23,6 +23,7 @@ import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WireRole;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -159,6 +160,13 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     node.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version(), nowNs);
     PeerTable heard = node.protocol().peers();
     heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());
+    if (heartbeat.probe() != HeartbeatDecoder.probeNullValue()) {
+      heard.onEcho(
+          fromId,
+          fromIncarnation,
+          heartbeat.probe(),
+          TimeUnit.MILLISECONDS.toNanos(heartbeat.probationMs()));
+    }
     if (heard.incarnation(fromId) == fromIncarnation && heartbeat.role() != WireRole.OBSERVER) {
       hostClocks.onHeard(fromId, heartbeat.hostTimeNs());
     }
@@ -211,6 +219,11 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   @Override
   public boolean onRecord(int source, DirectBuffer buffer, int offset, int length) {
     return node.onLiveRecord(buffer, offset, length);
+  }
+
+  @Override
+  public void onProbe(long token) {
+    node.protocol().probation().onProbe(token);
   }
 
   @Override

@@ -67,6 +67,11 @@ public final class TransportPeerOutput implements PeerOutput {
   }
 
   @Override
+  public void probe(long token, boolean isFullSize) {
+    transport.records().probe(token, isFullSize);
+  }
+
+  @Override
   public boolean catchUp(
       int followerId, long followerIncarnation, long epoch, JournalCursor record) {
     return transport
@@ -80,6 +85,11 @@ public final class TransportPeerOutput implements PeerOutput {
                 record.offset(),
                 record.length())
         == SendResult.SENT;
+  }
+
+  @Override
+  public long transferWindow() {
+    return transport.catchUps().window();
   }
 
   @Override

@@ -24,6 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Operations and answers allocate nothing. Not thread-safe.
  */
 public final class ClientWire implements SessionPort, AutoCloseable {
+  /** A node that cannot serve a client reports the reason sooner than this. */
+  private static final long ONE_WAY_NS = 3_000_000_000L;
+
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final DirectBuffer noPayload = new UnsafeBuffer(new byte[0]);
   private final Reply reply = new Reply();
@@ -78,6 +81,13 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   /** Sends the operations that wait in a batch, unless there is back pressure. */
   public void flush() {
     streams.ingress().flush();
+  }
+
+  /** Explains why a client has had no response at all, or returns null if no cause is known. */
+  public String whyUnanswered(long silenceNs) {
+    return silenceNs >= ONE_WAY_NS && streams.isOneWay()
+        ? SilenceNotices.answersBlocked(streams.responseChannel())
+        : null;
   }
 
   /** Makes later messages reach every cluster again. */

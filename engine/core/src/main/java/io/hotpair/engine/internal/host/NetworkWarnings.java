@@ -7,6 +7,7 @@ import io.hotpair.transport.channel.HostNameEvent;
 import io.hotpair.transport.keys.KeyEvent;
 import io.hotpair.transport.memory.BufferNeed;
 import io.hotpair.transport.memory.ClientRoomEvent;
+import io.hotpair.transport.socket.PathEvent;
 
 /** Writes non-fatal network errors to the event log. Thread-safe. */
 public final class NetworkWarnings {
@@ -29,6 +30,11 @@ public final class NetworkWarnings {
       NoticeCode code =
           event.isAboutFile() ? NoticeCode.KEY_FILE_UNREADABLE : NoticeCode.KEY_MISMATCH;
       note(code, "key." + event.subject(), !event.isOver(), event);
+    } else if (warning instanceof PathEvent event) {
+      String code = event.kind().name();
+      log.notices()
+          .report(
+              NoticeCode.valueOf(code), String.join(".", code, event.host()), event.getMessage());
     } else if (warning instanceof HostNameEvent event) {
       note(NoticeCode.HOST_UNRESOLVED, "host." + event.host(), !event.isKnown(), event);
     }

@@ -33,6 +33,7 @@ public final class TopologySettings {
             .group(settings.get(Setting.MULTICAST_GROUP))
             .portBase(settings.getInt(Setting.PORT_BASE))
             .mtuLength(mtuOf(settings))
+            .transferWindow(settings.getInt(Setting.TRANSFER_WINDOW_BYTES))
             .signed(hasKeys(settings))
             .longestOperation(settings.getInt(Setting.OPERATION_MAX_LENGTH))
             .watchdogs(WatchdogHosts.of(settings), ownWatchdog);
@@ -41,6 +42,8 @@ public final class TopologySettings {
       nodesOf(settings).forEach(builder::node);
       asked = Setting.OBSERVERS;
       observersOf(settings).forEach(builder::observer);
+      asked = Setting.MULTICAST_REPLICATION_GROUP;
+      builder.replicationGroup(settings.get(asked));
       asked = mode == Topology.Mode.MULTICAST ? Setting.MULTICAST_GROUP : Setting.NODES;
       return builder.build();
     } catch (TransportException e) {

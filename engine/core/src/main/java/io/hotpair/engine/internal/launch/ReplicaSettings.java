@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.Probation;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.lang.management.ManagementFactory;
@@ -121,6 +122,13 @@ public final class ReplicaSettings {
             all.getDuration(Setting.ACK_HOLD_US).toNanos(),
             all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
             stageNs(all)));
+  }
+
+  /** Returns the limits of a probation. The watchdog sees a stall as slightly longer than it is. */
+  public Probation.Limits probation() {
+    return new Probation.Limits(
+        all.getDuration(Setting.READMISSION_MAX_MS).toNanos(),
+        all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos() * 3 / 4);
   }
 
   /** Returns the time limit of a stage. Short stages split a backlog into small batches. */

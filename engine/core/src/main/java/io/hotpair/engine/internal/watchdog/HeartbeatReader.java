@@ -23,6 +23,7 @@ final class HeartbeatReader {
         .follows(heartbeat.registerId(), heartbeat.ownVersion())
         .timeline(timeline.decode(heartbeat, HeartbeatDecoder::timeline))
         .watchdogSilent(heartbeat.watchdogSilentNs())
+        .received(heartbeat.receivedBytes())
         .forced(heartbeat.committedEpoch(), heartbeat.forcedEpoch(), heartbeat.forced());
     HeartbeatDecoder.PeersDecoder peers = heartbeat.peers();
     while (peers.hasNext()) {

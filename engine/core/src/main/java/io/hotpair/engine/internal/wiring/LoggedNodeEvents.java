@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -22,6 +23,7 @@ public final class LoggedNodeEvents implements NodeEvents {
   private static final String DIVERGENCE = "divergence";
   private static final String CLIENT_PATH = "clientPath";
   private static final String RULES = "rules";
+  private static final String PROBATION = "probation";
 
   private final EventLog log;
   private final LongConsumer onSnapshotInstalled;
@@ -73,6 +75,9 @@ public final class LoggedNodeEvents implements NodeEvents {
   @Override
   public void onView(View view, NodeRole role) {
     noteView(view);
+    if (role != NodeRole.CATCHING_UP) {
+      log.notices().clear(PROBATION);
+    }
     if (view.members().size() > 1) {
       log.notices().clear(UNREADABLE_NOTICE); // the joining replica has caught up after all
     }
@@ -91,6 +96,19 @@ public final class LoggedNodeEvents implements NodeEvents {
         view.members(),
         "role",
         role.name());
+  }
+
+  @Override
+  public void onProbation(long lengthNs) {
+    log.notices()
+        .raise(
+            NoticeCode.LINK_UNSTABLE,
+            PROBATION,
+            "This node was removed from the view repeatedly while it was running. It rejoins after it"
+                + " has kept up for "
+                + TimeUnit.NANOSECONDS.toMillis(lengthNs)
+                + " ms. "
+                + NoticeCode.LINK_UNSTABLE.action());
   }
 
   @Override

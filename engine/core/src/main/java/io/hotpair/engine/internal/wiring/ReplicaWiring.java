@@ -156,7 +156,10 @@ public final class ReplicaWiring {
   private Node newNode(BiConsumer<NodeRole, View> roles) {
     StageObserver stages = plan.application().stages();
     return new Node(
-        new NodeSettings(settings.nodeId, plan.profile().protocol(), settings.pipeline),
+        new NodeSettings(
+            settings.nodeId,
+            plan.profile().protocol().with(settings.probation()),
+            settings.pipeline),
         plan.application().service(),
         new NodePorts(
             journal,

@@ -29,6 +29,7 @@ public final class SessionRequests {
   private final SessionListener listener;
   private final long sendAgainAfterNs;
   private final Queries queries;
+  private final LossProbe lossProbe = new LossProbe();
   private Outbox outbox;
   private ObserverQueries observer;
   private AnswerAckPolicy answered = new AnswerAckPolicy(0);
@@ -93,7 +94,11 @@ public final class SessionRequests {
               + maxOperationLength);
     }
     acknowledge(true, nowNs);
-    return outbox.offer(buffer, offset, length, nowNs);
+    long clientSequence = outbox.offer(buffer, offset, length, nowNs);
+    if (clientSequence > 0) {
+      lossProbe.onSent(clientSequence, nowNs);
+    }
+    return clientSequence;
   }
 
   long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
@@ -126,6 +131,9 @@ public final class SessionRequests {
 
   void resendOperations(long nowNs) {
     outbox.onTime(nowNs);
+    if (!outbox.isEmpty() && lossProbe.isDue(nowNs)) {
+      port.probe(sessionId);
+    }
   }
 
   void resendQueries(long nowNs) {
@@ -138,6 +146,7 @@ public final class SessionRequests {
     boolean isFirst = outbox.onAnswer(reply, nowNs);
     if (isFirst) {
       firstNodeId = reply.nodeId;
+      lossProbe.onAnswer(reply.number, nowNs);
     } else {
       secondAnswers++;
     }

@@ -110,4 +110,8 @@ public final class Subscriber {
   public boolean isSilent() {
     return silence.isLong();
   }
+
+  public long silenceNs() {
+    return silence.ns();
+  }
 }

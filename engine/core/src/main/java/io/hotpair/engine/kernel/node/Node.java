@@ -87,6 +87,7 @@ public final class Node implements AutoCloseable {
   private final RolePublisher role;
   private final ViewChange views;
   private final Admitter admitter;
+  private final Prober prober;
   private final SkipExchange skips;
   private final JournalAligner aligner;
   private final FollowedTimeline timeline;
@@ -128,6 +129,7 @@ public final class Node implements AutoCloseable {
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
     views = new ViewChange(protocol, pipeline, ingress, role, settings.durability(), ports);
     admitter = new Admitter(protocol, pipeline, ports.network());
+    prober = new Prober(protocol, ports.network(), nodeSettings.protocol());
     catchUp =
         new CatchUp(
             journal,
@@ -251,8 +253,12 @@ public final class Node implements AutoCloseable {
 
   private void onTick(long nowNs) {
     views.startEpochIfDue();
+    if (protocol.probation().onTick(protocol.isMember(), nowNs)) {
+      ports.events().onProbation(protocol.probation().lengthNs());
+    }
     if (protocol.isSequencing()) {
       admitter.onTick(nowNs);
+      prober.onTick(journal.lastSequence(), nowNs);
     } else if (protocol.isFollowing()) {
       aligner.onTick(nowNs);
     }
@@ -519,6 +525,11 @@ public final class Node implements AutoCloseable {
   /** Returns the node's protocol state, for inspection. */
   public ReplicaProtocol protocol() {
     return protocol;
+  }
+
+  /** Returns the total payload of the records that this process has accepted from primaries. */
+  public long receivedBytes() {
+    return pipeline.receivedBytes();
   }
 
   /** Returns the time limit of an ordinary stage of the duty cycle. */

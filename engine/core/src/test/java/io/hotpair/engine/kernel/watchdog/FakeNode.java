@@ -19,6 +19,7 @@ public final class FakeNode {
   long held;
   long watchdogSilentNs;
   long committed;
+  int receivedBytes = -1;
   long applied;
   long beatAtNs;
   long beats;
@@ -78,6 +79,7 @@ public final class FakeNode {
         .journal(lastEpoch, held)
         .follows(MemoryRegister.ID, 0)
         .watchdogSilent(watchdogSilentNs)
+        .received(receivedBytes)
         .progress(committed, applied);
   }
 }

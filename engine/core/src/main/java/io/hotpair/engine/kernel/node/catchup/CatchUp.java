@@ -22,8 +22,10 @@ import org.agrona.concurrent.NanoClock;
  * the sequencing thread.
  */
 public final class CatchUp {
-  private static final long OUTPUTS_WINDOW = 4096;
-  private static final long OUTPUTS_TIMEOUT_NS = 20_000_000;
+  private static final long LEAST_OUTPUTS = 1024;
+
+  /** The length of a typical output on the catch-up stream, with a margin. */
+  private static final long OUTPUT_BYTES = 384;
 
   private final Journal journal;
   private final AdoptedView protocol;
@@ -39,9 +41,10 @@ public final class CatchUp {
   private OutputLog outputLog;
 
   private CatchUpServer outputs;
-  private long outputsAskedTo;
-  private long outputsMovedTo;
-  private long outputsMovedAtNs;
+
+  /** Null unless outputs are being fetched. */
+  private TransferWindow outputsWindow;
+
   private volatile long heldFrom = Long.MAX_VALUE;
 
   /**
@@ -190,21 +193,18 @@ public final class CatchUp {
     long position = snapshot.outputs();
     long held = outputs == null ? position : outputLog.copied(position);
     if (held >= position) {
+      outputsWindow = null;
       return true;
     }
-    long nowNs = clock.nanoTime();
-    boolean isStuck = held == outputsMovedTo && nowNs - outputsMovedAtNs > OUTPUTS_TIMEOUT_NS;
-    if (held != outputsMovedTo) {
-      outputsMovedTo = held;
-      outputsMovedAtNs = nowNs;
+    if (outputsWindow == null) {
+      outputsWindow = new TransferWindow(LEAST_OUTPUTS, output.transferWindow() / OUTPUT_BYTES);
     }
-    if (held >= outputsAskedTo || isStuck) {
-      outputsMovedAtNs = nowNs;
-      outputsAskedTo = Math.min(position, held + OUTPUTS_WINDOW);
+    if (outputsWindow.isDue(held, clock.nanoTime()) && outputsWindow.from() < position) {
+      long to = Math.min(position, outputsWindow.to());
       View view = protocol.view();
       output.send(
           new PeerMessage.OutputsRequest(
-              protocol.self(), view.primaryId(), view.epoch(), held + 1, outputsAskedTo));
+              protocol.self(), view.primaryId(), view.epoch(), outputsWindow.from() + 1, to));
     }
     return false;
   }

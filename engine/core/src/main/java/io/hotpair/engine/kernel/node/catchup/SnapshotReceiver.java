@@ -12,48 +12,45 @@ import io.hotpair.engine.protocol.View;
  * the primary's journal (P8 a). Lost chunks are requested again. Used on the sequencing thread.
  */
 final class SnapshotReceiver {
-  private static final long WINDOW = 256 << 10;
-  private static final long TIMEOUT_NS = 20_000_000;
+  private static final long LEAST_WINDOW = 256 << 10;
 
   private final SnapshotTransfers transfers;
   private final CatchUpOutput output;
-  private long askedTo;
-  private long askedAtNs;
-  private long movedTo;
-  private boolean isAsked;
+
+  /** Null unless a snapshot is being fetched. */
+  private TransferWindow window;
 
   SnapshotReceiver(SnapshotTransfers transfers, CatchUpOutput output) {
+
     this.transfers = transfers;
     this.output = output;
   }
 
-  /**
-   * Requests the next range of the snapshot, if the previously requested range has arrived or timed
-   * out.
-   */
+  /** Requests the next range of the snapshot, if that is due. */
   void ask(Member self, View view, long nowNs) {
     if (!transfers.isAcceptingChunks()) {
+      window = null;
       return;
     }
-    long length = transfers.partialLength();
-    if (length != movedTo) {
-      movedTo = length;
-      askedAtNs = nowNs;
+    if (window == null) {
+      // The rest is for headers, and for data that this node has read but not yet reported.
+      window = new TransferWindow(LEAST_WINDOW, output.transferWindow() * 2 / 3);
     }
-    boolean isWindowFull = isAsked && length >= askedTo;
-    if (!isAsked || isWindowFull || nowNs - askedAtNs >= TIMEOUT_NS) {
-      isAsked = true;
-      askedAtNs = nowNs;
-      askedTo = length + WINDOW;
+    if (window.isDue(transfers.partialLength(), nowNs)) {
       output.send(
           new PeerMessage.SnapshotRequest(
-              self, view.primaryId(), view.epoch(), transfers.partialSequence(), length, askedTo));
+              self,
+              view.primaryId(),
+              view.epoch(),
+              transfers.partialSequence(),
+              window.from(),
+              window.to()));
     }
   }
 
   void onChunk(SnapshotChunk chunk) {
-    if (chunk.sequence() != transfers.partialSequence() && chunk.offset() == 0) {
-      askedTo = WINDOW;
+    if (window != null) {
+      window.onData();
     }
     transfers.onChunk(chunk);
   }

@@ -125,16 +125,18 @@ final class SnapshotServer {
         return;
       }
     }
-    if (transfer.snapshot == null) {
+    boolean isRunning = transfer.snapshot != null;
+    if (!isRunning) {
       active++;
     }
     transfer.snapshot = snapshot;
     transfer.follower = request.from();
     holds.onSnapshotRequest(followerId, snapshot.sequence());
-    transfer.next =
-        snapshot.sequence() == sequence ? Math.min(request.offset(), snapshot.length()) : 0;
-    long length = Math.max(0, request.endOffset() - request.offset());
-    transfer.end = Math.min(snapshot.length(), transfer.next + length);
+    long from = snapshot.sequence() == sequence ? Math.min(request.offset(), snapshot.length()) : 0;
+    // A request that follows the current range extends it, even if a request between them was lost.
+    transfer.next = isRunning && from >= transfer.end ? transfer.next : from;
+    transfer.end =
+        Math.min(snapshot.length(), from + Math.max(0, request.endOffset() - request.offset()));
   }
 
   private void onFailedRequest(Transfer transfer) {

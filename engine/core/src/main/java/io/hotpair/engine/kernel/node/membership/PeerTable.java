@@ -19,6 +19,9 @@ public final class PeerTable {
   private final long[] heardAtNs = new long[NodeIds.MAX];
   private final long[] beats = new long[NodeIds.MAX];
   private final long[] versions = new long[NodeIds.MAX];
+  private final boolean[] isEchoing = new boolean[NodeIds.MAX];
+  private final long[] probes = new long[NodeIds.MAX];
+  private final long[] probationsNs = new long[NodeIds.MAX];
   private final RuleVersions[] rules = new RuleVersions[NodeIds.MAX];
   private Predicate<Member> isRegistered = process -> false;
   private volatile long nodes = -1;
@@ -101,6 +104,8 @@ public final class PeerTable {
       incarnations[nodeId] = incarnation;
       beats[nodeId] = 0;
       versions[nodeId] = 0;
+      isEchoing[nodeId] = false;
+      probationsNs[nodeId] = 0;
       rules[nodeId] = RuleVersions.FIRST;
     }
     heardAtNs[nodeId] = nowNs;
@@ -130,6 +135,29 @@ public final class PeerTable {
       beats[nodeId] = Math.max(beats[nodeId], beat);
       versions[nodeId] = Math.max(versions[nodeId], version);
     }
+  }
+
+  /**
+   * Records the last probe that a node has received, and the {@link Probation} that it asks for.
+   */
+  public void onEcho(int nodeId, long incarnation, long probe, long probationNs) {
+    if (incarnation == incarnations[nodeId]) {
+      isEchoing[nodeId] = true;
+      probes[nodeId] = probe;
+      probationsNs[nodeId] = probationNs;
+    }
+  }
+
+  /**
+   * Returns whether a node has echoed a recent probe, or has a build that knows no probes. A
+   * probe's token is its send time.
+   */
+  boolean hasEchoed(int nodeId, long withinNs, long nowNs) {
+    return !isEchoing[nodeId] || Math.abs(nowNs - probes[nodeId]) <= withinNs;
+  }
+
+  long probationNs(int nodeId) {
+    return probationsNs[nodeId];
   }
 
   /**

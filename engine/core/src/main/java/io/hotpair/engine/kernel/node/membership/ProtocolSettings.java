@@ -20,10 +20,18 @@ public record ProtocolSettings(
     long admitTimeoutNs,
     long admitLag,
     long settleNs,
-    long watchdogSilenceNs) {
+    long watchdogSilenceNs,
+    Probation.Limits probation) {
   /** Defaults for two hosts on the same network. */
   public static final ProtocolSettings DEFAULT =
-      new ProtocolSettings(2_000_000, 2_000_000, 100_000_000, 1024, 250_000_000, 1_000_000_000);
+      new ProtocolSettings(
+          2_000_000,
+          2_000_000,
+          100_000_000,
+          1024,
+          250_000_000,
+          1_000_000_000,
+          Probation.Limits.NONE);
 
   /** Validates the settings. */
   public ProtocolSettings {
@@ -45,6 +53,23 @@ public record ProtocolSettings(
    */
   public ProtocolSettings withoutSettling() {
     return new ProtocolSettings(
-        requestIntervalNs, askIntervalNs, admitTimeoutNs, admitLag, 0, watchdogSilenceNs);
+        requestIntervalNs,
+        askIntervalNs,
+        admitTimeoutNs,
+        admitLag,
+        0,
+        watchdogSilenceNs,
+        probation);
+  }
+
+  public ProtocolSettings with(Probation.Limits limits) {
+    return new ProtocolSettings(
+        requestIntervalNs,
+        askIntervalNs,
+        admitTimeoutNs,
+        admitLag,
+        settleNs,
+        watchdogSilenceNs,
+        limits);
   }
 }

@@ -3,12 +3,14 @@ package io.hotpair.engine.kernel.node.membership;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import java.util.Arrays;
 
 /**
  * The primary's state machine for adding a joining replica to the view (P8 b and c).
  *
  * <ol>
- *   <li>Wait until a replica has been nearly caught up for a while.
+ *   <li>Wait until a replica has been nearly caught up for a while, and echoes full-size probes
+ *       (N3).
  *   <li>Sequence an Admit record, and wait until the replica has appended it.
  *   <li>Ask the watchdog to add the replica, and repeat the request until a newer view arrives.
  * </ol>
@@ -48,11 +50,16 @@ public final class ReplicaAdmission {
   private final PeerTable peers;
   private final Admission admission;
   private final ProtocolSettings settings;
+
+  /** For each node, the incarnation that is nearly caught up, or 0. */
+  private final long[] close = new long[NodeIds.MAX];
+
+  private final long[] closeSinceNs = new long[NodeIds.MAX];
   private StoredRegister register;
   private State state = State.IDLE;
   private int newcomerId = NO_NODE;
   private long newcomerIncarnation;
-  private long closeSinceNs;
+  private boolean isAnyClose;
   private long deadlineNs;
   private long lastNewcomerHeld;
 
@@ -81,14 +88,16 @@ public final class ReplicaAdmission {
   void reset() {
     state = State.IDLE;
     newcomerId = NO_NODE;
+    isAnyClose = false;
+    Arrays.fill(close, 0);
   }
 
   /**
    * Returns whether a joining replica is nearly caught up, and should therefore receive live
    * records.
    */
-  boolean isExpecting() {
-    return newcomerId != NO_NODE;
+  public boolean isExpecting() {
+    return isAnyClose;
   }
 
   /** Returns whether an Admit record was sequenced and no newer view has arrived yet. */
@@ -108,7 +117,7 @@ public final class ReplicaAdmission {
     return switch (state) {
       case IDLE -> {
         boolean isReady =
-            watchdogSilentNs < settings.watchdogSilenceNs() && isAnyReplicaReady(view, held, nowNs);
+            isAnyReplicaReady(view, held, nowNs) && watchdogSilentNs < settings.watchdogSilenceNs();
         yield isReady ? Step.ADMIT : Step.NOTHING;
       }
       case WAITING_FOR_HOLD -> awaitHold(view, held, nowNs);
@@ -136,27 +145,35 @@ public final class ReplicaAdmission {
     state = State.CANCELLING;
   }
 
+  /** Watches all replicas, so that one with a bad link cannot keep the others waiting. */
   private boolean isAnyReplicaReady(View view, long held, long nowNs) {
-    long lag = settings.admitLag();
-    if (newcomerId == NO_NODE
-        || !isClose(newcomerId, newcomerIncarnation, view, held - SLACK * lag, nowNs)) {
-      settle(view, held - lag, nowNs);
+    newcomerId = NO_NODE;
+    isAnyClose = false;
+    for (int id = 0; id < NodeIds.MAX; id++) {
+      if (peers.incarnation(id) != 0 && isReady(id, view, held, nowNs) && newcomerId == NO_NODE) {
+        newcomerId = id;
+        newcomerIncarnation = close[id];
+      }
+      isAnyClose |= close[id] != 0;
     }
-    return newcomerId != NO_NODE
-        && nowNs - closeSinceNs >= settings.settleNs()
-        && isClose(newcomerId, newcomerIncarnation, view, held - lag, nowNs);
+    return newcomerId != NO_NODE;
   }
 
-  private void settle(View view, long leastHeld, long nowNs) {
-    newcomerId = NO_NODE;
-    for (int candidate = 0; candidate < NodeIds.MAX && newcomerId == NO_NODE; candidate++) {
-      long incarnation = peers.incarnation(candidate);
-      if (isClose(candidate, incarnation, view, leastHeld, nowNs)) {
-        newcomerId = candidate;
-        newcomerIncarnation = incarnation;
-        closeSinceNs = nowNs;
-      }
+  private boolean isReady(int id, View view, long held, long nowNs) {
+    long lag = settings.admitLag();
+    boolean isCaughtUp = isClose(id, peers.incarnation(id), view, held - lag, nowNs);
+    if (!isClose(id, close[id], view, held - SLACK * lag, nowNs)) {
+      close[id] = isCaughtUp ? peers.incarnation(id) : 0;
+      closeSinceNs[id] = nowNs;
     }
+    boolean hasEchoed = peers.hasEchoed(id, settings.admitTimeoutNs(), nowNs);
+    long probationNs = peers.probationNs(id);
+    if (!hasEchoed && probationNs > 0) {
+      closeSinceNs[id] = nowNs;
+    }
+    return isCaughtUp
+        && hasEchoed
+        && nowNs - closeSinceNs[id] >= Math.max(settings.settleNs(), probationNs);
   }
 
   private boolean isClose(int candidate, long incarnation, View view, long leastHeld, long nowNs) {

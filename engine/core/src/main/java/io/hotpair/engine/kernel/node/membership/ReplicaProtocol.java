@@ -29,6 +29,7 @@ public final class ReplicaProtocol implements AdoptedView {
   private final CommitRule commitRule;
   private final StandbyAlignment alignment;
   private final ReplicaAdmission newcomers;
+  private final Probation probation;
   private Member self;
   private View view = View.NONE;
   private NodeRole role = NodeRole.RECOVERING;
@@ -47,6 +48,7 @@ public final class ReplicaProtocol implements AdoptedView {
     commitRule = new CommitRule(nodeId, holds, admission);
     alignment = new StandbyAlignment(epochs, tail, settings);
     newcomers = new ReplicaAdmission(nodeId, holds, peers, admission, settings);
+    probation = new Probation(settings.probation());
     tail.moveTo(epochs.lastEpoch(), epochs.lastSequence());
   }
 
@@ -280,6 +282,10 @@ public final class ReplicaProtocol implements AdoptedView {
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
   }
 
+  public Probation probation() {
+    return probation;
+  }
+
   public ReplicaAdmission newcomers() {
     return newcomers;
   }
@@ -358,7 +364,7 @@ public final class ReplicaProtocol implements AdoptedView {
     return peers;
   }
 
-  private boolean isMember() {
+  public boolean isMember() {
     return role == NodeRole.PRIMARY || role == NodeRole.HOT;
   }
 

@@ -234,4 +234,9 @@ public final class Pipeline {
   public void close() {
     replay.close();
   }
+
+  /** Returns the total payload of the records that this process has accepted from primaries. */
+  public long receivedBytes() {
+    return records.receivedBytes();
+  }
 }

@@ -29,6 +29,7 @@ final class RecordFeed {
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
   private final BatchReader batch = new BatchReader();
   private long inProcessSequence;
+  private long receivedBytes;
 
   RecordFeed(OperationRing ring, ReplicaProtocol protocol, StageObserver observer) {
     this.ring = ring;
@@ -115,6 +116,7 @@ final class RecordFeed {
     observer.on(
         StageObserver.Stage.RECEIVED, next.sessionId(), next.clientSequence(), next.sequence());
     protocol.onTaken(next.epoch(), next.sequence());
+    receivedBytes += next.payloadLength();
     if (next.sessionId() < 0) {
       inProcessSequence = next.sequence();
     }
@@ -127,5 +129,9 @@ final class RecordFeed {
    */
   long inProcessSequence() {
     return inProcessSequence;
+  }
+
+  long receivedBytes() {
+    return receivedBytes;
   }
 }

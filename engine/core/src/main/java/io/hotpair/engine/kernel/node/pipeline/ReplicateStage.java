@@ -22,6 +22,9 @@ import org.agrona.concurrent.NanoClock;
  * stall the ring forever. Standbys detect the gap and fill it through catch-up.
  */
 final class ReplicateStage {
+  /** A replica outside the view must not slow the primary. This wait covers a brief refusal. */
+  private static final long JOINER_WAIT_NS = 1_000_000;
+
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final PeerOutput output;
@@ -84,11 +87,11 @@ final class ReplicateStage {
         count = Math.max(1, batch.count());
         if (batch.isEmpty() ? send(slot) : output.record(batch.seal(), 0, batch.length())) {
           ring.report(observer, StageObserver.Stage.SENT, position, position + count);
+          isStalled = false;
         } else if (!isSkipDue()) {
           break;
         }
       }
-      isStalled = false;
       position += count;
     }
     if (position != first) {
@@ -125,6 +128,7 @@ final class ReplicateStage {
       isStalled = true;
       stalledSinceNs = nowNs;
     }
-    return nowNs - stalledSinceNs >= skipAfterNs;
+    boolean isAwaited = protocol.view().members().size() > 1 || protocol.isAdmitting();
+    return nowNs - stalledSinceNs >= (isAwaited ? skipAfterNs : JOINER_WAIT_NS);
   }
 }

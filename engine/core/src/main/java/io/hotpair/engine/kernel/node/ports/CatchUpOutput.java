@@ -19,4 +19,9 @@ public interface CatchUpOutput {
   default boolean snapshotPiece(Member follower, long epoch, SnapshotChunk chunk) {
     return false;
   }
+
+  /** Returns how many bytes of catch-up may be in flight, or 0 if that is unknown. */
+  default long transferWindow() {
+    return 0;
+  }
 }

@@ -37,6 +37,9 @@ public interface NodeEvents {
   /** Called when the node's lifecycle state changes. */
   default void onState(NodeState state) {}
 
+  /** Called when this node was removed again, and must keep up for a while before it rejoins. */
+  default void onProbation(long lengthNs) {}
+
   /** Called when this node starts sequencing as the new primary. */
   default void onSequencing(long epoch, long firstSequence) {}
 

@@ -20,6 +20,11 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
    */
   boolean record(DirectBuffer buffer, int offset, int length);
 
+  /**
+   * Sends a probe on the live stream. Replicas echo the token of a full-size probe in heartbeats.
+   */
+  default void probe(long token, boolean isFullSize) {}
+
   /** Relays the watchdog's view to another member. */
   default void passOn(StoredView view, Member to) {}
 

@@ -27,6 +27,7 @@ public final class NodeReport {
   private long forced;
   private long ownVersion;
   private long watchdogSilentNs;
+  private int receivedBytes = -1;
   private Timeline timeline = Timeline.ROOT;
   private int peerCount;
   private int[] peerIds = new int[8];
@@ -95,6 +96,16 @@ public final class NodeReport {
     return this;
   }
 
+  /** Sets the bytes of records that the node has accepted, modulo 2^31. Negative means unknown. */
+  public NodeReport received(int bytes) {
+    receivedBytes = bytes;
+    return this;
+  }
+
+  int receivedBytes() {
+    return receivedBytes;
+  }
+
   public Timeline timeline() {
     return timeline;
   }
@@ -145,6 +156,7 @@ public final class NodeReport {
         .follows(other.registerId, other.ownVersion)
         .timeline(other.timeline)
         .watchdogSilent(other.watchdogSilentNs)
+        .received(other.receivedBytes)
         .forced(other.committedEpoch, other.forcedEpoch, other.forced);
     for (int i = 0; i < other.peerCount; i++) {
       addPeer(other.peerIds[i], other.peerSilentNs[i], other.peerBeats[i]);

@@ -24,6 +24,7 @@ public final class NodeWatch {
   final StallTimer applyStall = new StallTimer();
   final StallTimer ackStall = new StallTimer();
   final StallTimer adoptionStall = new StallTimer();
+  final LinkWatch link = new LinkWatch();
 
   private final int nodeId;
   private final WatchdogTimings timings;

@@ -15,6 +15,7 @@ public final class Progress {
 
   private final NodeTable nodes;
   private final SuspicionEvents events;
+  private final BadLinks links;
   private final long timeoutNs;
 
   /** A node that has received no view for this long is considered partitioned from the watchdog. */
@@ -25,6 +26,7 @@ public final class Progress {
   public Progress(NodeTable nodes, WatchdogTimings timings, SuspicionEvents events) {
     this.nodes = nodes;
     this.events = events;
+    links = new BadLinks(nodes, timings);
     timeoutNs = timings.progressTimeoutNs();
     cutOffNs = Math.max(timeoutNs / 2, MISSED_KEEP_ALIVES * timings.keepAliveIntervalNs());
   }
@@ -56,6 +58,7 @@ public final class Progress {
   public void restart(long audibleNs, long nowNs) {
     for (NodeWatch node : nodes.all()) {
       node.stuck(false, nowNs);
+      node.link.restart();
       node.journalStall.restart(audibleNs);
       node.applyStall.restart(audibleNs);
       node.ackStall.restart(audibleNs);
@@ -65,13 +68,24 @@ public final class Progress {
 
   /** Checks all members, and returns whether any has become stuck. */
   public boolean onTick(View view, long audibleNs, long nowNs) {
+    links.onTick(nowNs);
     boolean isNew = false;
     if (timeoutNs > 0 && view.members().size() > 1) {
       for (NodeWatch node : nodes.all()) {
-        isNew |= look(node, view, audibleNs, nowNs);
+        long linkNs = links.overdueNs(node, view);
+        isNew |= linkNs > 0 ? blameLink(node, linkNs, nowNs) : look(node, view, audibleNs, nowNs);
       }
     }
     return isNew;
+  }
+
+  private boolean blameLink(NodeWatch node, long waitedNs, long nowNs) {
+    if (node.isStuck()) {
+      return false;
+    }
+    node.stuck(true, nowNs);
+    events.stuck(node.nodeId(), node.report().incarnation(), StuckReason.LINK, waitedNs, nowNs);
+    return true;
   }
 
   private boolean look(NodeWatch node, View view, long audibleNs, long nowNs) {

@@ -14,6 +14,8 @@ public enum StuckReason {
   APPLY,
   /** The primary cannot commit, because it does not receive the member's acks. */
   ACK,
+  /** The member's network stops or throttles commits (N3). */
+  LINK,
   /**
    * The member has not installed a view that another member has, or cannot receive the next view.
    */

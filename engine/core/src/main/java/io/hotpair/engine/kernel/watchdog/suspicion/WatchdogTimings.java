@@ -254,6 +254,14 @@ public final class WatchdogTimings {
     return progressTimeoutNs;
   }
 
+  /**
+   * Returns how long a link between two members may hold up commits. The time allows for several
+   * retransmissions, and shows whether the primary still receives views.
+   */
+  public long linkTimeoutNs() {
+    return Math.max(Math.max(patienceFloorNs, progressTimeoutNs / 16), 6 * keepAliveIntervalNs);
+  }
+
   public WatchdogTimings tellIntervalNs(long value) {
     tellIntervalNs = value;
     return this;

@@ -110,6 +110,36 @@ class ReplicaAdmissionTest {
     assertEquals("cancel v1 1.11", rig.output.last());
   }
 
+  @Test
+  void shouldPassOverAReplicaThatEchoesNoProbe() {
+    keepClose(1, 11, STEPS);
+    rig.protocol.peers().onEcho(1, 11, 0, 0);
+    for (int i = 0; i < 6; i++) {
+      keepClose(1, 11, 1);
+      keepClose(2, 21, 1);
+    }
+    keepClose(2, 21, 1);
+    assertEquals("admit v1 2.21", rig.output.last());
+  }
+
+  @Test
+  void shouldRestartAProbationWhenProbesAreLost() {
+    echoOnProbation(35);
+    keepClose(1, 11, 5);
+    echoOnProbation(35);
+    assertFalse(rig.output.hasSaid("admit"));
+
+    echoOnProbation(5);
+    assertEquals("admit v1 1.11", rig.output.last());
+  }
+
+  private void echoOnProbation(int steps) {
+    for (int i = 0; i < steps; i++) {
+      rig.protocol.peers().onEcho(1, 11, rig.nowNs, 40 * STEP_NS);
+      keepClose(1, 11, 1);
+    }
+  }
+
   private void ackAndWait(long held) {
     rig.ack(1, 11, 1, held);
     rig.tick(SETTINGS.admitTimeoutNs() * 2 / 3);

@@ -11,6 +11,7 @@ import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.PackLayout;
+import io.hotpair.transport.message.RecordPublisher;
 import io.hotpair.transport.sbe.AckDecoder;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
@@ -181,7 +182,10 @@ public final class FrameEdits {
    */
   public static Frame record(Frame frame, Consumer<UnsafeBuffer> edit) {
     if (frame.stream() == StreamType.RECORDS) {
-      return PackLayout.isPack(frame.buffer(), 0, frame.length()) ? frame : payload(frame, 0, edit);
+      return PackLayout.isPack(frame.buffer(), 0, frame.length())
+              || frame.buffer().getLong(0) == RecordPublisher.PROBE_MARKER
+          ? frame
+          : payload(frame, 0, edit);
     }
     int offset = BODY + CatchUpDecoder.BLOCK_LENGTH + CatchUpDecoder.recordHeaderLength();
     return frame.is(CatchUpDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;

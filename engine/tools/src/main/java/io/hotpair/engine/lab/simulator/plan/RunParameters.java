@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.RegistrationTimings;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.Probation;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
@@ -188,7 +189,8 @@ public final class RunParameters {
   }
 
   public ProtocolSettings protocolSettings() {
-    return new ProtocolSettings(4 * MS, 5 * MS, 60 * MS, 16, 20 * MS, 200 * MS);
+    return new ProtocolSettings(
+        4 * MS, 5 * MS, 60 * MS, 16, 20 * MS, 200 * MS, new Probation.Limits(400 * MS, 8 * MS));
   }
 
   public AdapterSettings adapterSettings() {

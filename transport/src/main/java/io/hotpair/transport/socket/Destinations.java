@@ -1,0 +1,120 @@
+package io.hotpair.transport.socket;
+
+import io.aeron.CommonContext;
+import io.aeron.driver.NameResolver;
+import io.aeron.driver.media.UdpChannel;
+import io.hotpair.transport.channel.HostEndpoints;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends a socket's datagrams to each of its destinations. Use it only on the sender thread. It
+ * allocates only while a destination is silent.
+ *
+ * <p>Aeron's own list is not used, for two reasons. After a send error for one host, it repeats the
+ * datagram for ever, which stops the stream for all hosts (N1). And it resolves a silent host's
+ * name only every 5 s, which is longer than a node needs to restart.
+ */
+final class Destinations {
+  /** Longer than the interval between the status messages of an idle receiver. */
+  static final long SILENCE_NS = IdleSignals.INTERVAL_NS + TimeUnit.MILLISECONDS.toNanos(500);
+
+  /**
+   * A failing destination is skipped for up to this long, because each attempt costs an exception.
+   */
+  static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** Sends one datagram, and returns 0 if the caller must repeat it. */
+  interface Socket {
+    int send(ByteBuffer datagram, InetSocketAddress to) throws IOException;
+  }
+
+  private static final class Destination {
+    /** The host's name and the port, or null if the host is given as an address. */
+    private String name;
+
+    private InetSocketAddress address;
+    private long heardNs;
+    private boolean isFailing;
+    private long failingSinceNs;
+    private long retryNs;
+  }
+
+  private final List<Destination> destinations = new ArrayList<>();
+  private final Socket socket;
+  private final NameResolver resolver;
+  private final PathWarnings warnings;
+
+  /** The resolver must not block for a name that it has resolved before. */
+  Destinations(Socket socket, NameResolver resolver, PathWarnings warnings) {
+    this.socket = socket;
+    this.resolver = resolver;
+    this.warnings = warnings;
+  }
+
+  /** Adds a destination of the form host:port. */
+  void add(String endpoint, InetSocketAddress address, long nowNs) {
+    Destination destination = new Destination();
+    boolean isLiteral = HostEndpoints.isLiteral(endpoint.substring(0, endpoint.lastIndexOf(':')));
+    destination.name = isLiteral ? null : endpoint;
+    destination.address = address;
+    destination.heardNs = nowNs;
+    destinations.add(destination);
+  }
+
+  /** Returns false if the socket's buffer is full. A send error counts as a lost datagram. */
+  boolean send(ByteBuffer datagram, long nowNs) {
+    int start = datagram.position();
+    boolean isSent = true;
+    for (int i = 0; i < destinations.size(); i++) {
+      isSent &= sendTo(destinations.get(i), datagram, nowNs);
+      datagram.position(start);
+    }
+    return isSent;
+  }
+
+  private boolean sendTo(Destination to, ByteBuffer datagram, long nowNs) {
+    if (to.address.isUnresolved() || (to.isFailing && nowNs - to.retryNs < 0)) {
+      return true;
+    }
+    try {
+      int bytes = socket.send(datagram, to.address);
+      to.isFailing = false;
+      return bytes > 0;
+    } catch (PortUnreachableException e) {
+      return false; // about an earlier datagram to a client that has exited
+    } catch (IOException e) {
+      to.failingSinceNs = to.isFailing ? to.failingSinceNs : nowNs;
+      to.isFailing = true;
+      to.retryNs = nowNs + Math.min(MAX_PAUSE_NS, nowNs - to.failingSinceNs);
+      warnings.onSendFailed(to.address, e);
+      return true;
+    }
+  }
+
+  void onStatusMessage(InetSocketAddress source, long nowNs) {
+    for (int i = 0; i < destinations.size(); i++) {
+      Destination destination = destinations.get(i);
+      if (destination.address.equals(source)) {
+        destination.heardNs = nowNs;
+      }
+    }
+  }
+
+  /** Resolves the names of silent destinations again. */
+  void resolveSilent(long nowNs) {
+    for (int i = 0; i < destinations.size(); i++) {
+      Destination destination = destinations.get(i);
+      if (destination.name != null && nowNs - destination.heardNs > SILENCE_NS) {
+        InetSocketAddress address =
+            UdpChannel.resolve(destination.name, CommonContext.ENDPOINT_PARAM_NAME, true, resolver);
+        destination.address = address.isUnresolved() ? destination.address : address;
+      }
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.hotpair.transport.socket;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.testing.TextAssertions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DestinationsTest {
+  private static final long MS = 1_000_000;
+
+  private final List<String> sent = new ArrayList<>();
+  private final List<Throwable> warnings = new ArrayList<>();
+  private final Set<Integer> unroutablePorts = new HashSet<>();
+  private InetAddress resolved;
+  private boolean isFull;
+  private int failures;
+  private long nowNs;
+  private final Destinations destinations =
+      new Destinations(
+          this::write,
+          (name, parameter, isAgain) -> resolved,
+          new PathWarnings(warnings::add, () -> nowNs));
+
+  @Test
+  void shouldKeepSendingToTheOthersWhileOneHostIsUnroutable() throws UnknownHostException {
+    add(1);
+    add(2);
+    unroutablePorts.add(1);
+    for (; nowNs < 1_000 * MS; nowNs += MS) {
+      assertEquals(List.of("127.0.0.2"), send());
+    }
+    assertEquals(1, warnings.size());
+    TextAssertions.assertContains(warnings.get(0).getMessage(), "127.0.0.1 (No route to host)");
+    assertTrue(failures < 110, failures + " exceptions");
+
+    unroutablePorts.clear();
+    nowNs += Destinations.MAX_PAUSE_NS;
+    assertEquals(List.of("127.0.0.1", "127.0.0.2"), send());
+  }
+
+  @Test
+  void shouldBoundTheWarningsWhileAnInterfaceIsDown() throws UnknownHostException {
+    for (int host = 1; host <= 100; host++) {
+      add(host);
+      unroutablePorts.add(host);
+    }
+    for (; nowNs < 2 * PathWarnings.INTERVAL_NS; nowNs += 1_000 * MS) {
+      send();
+    }
+    assertEquals(2 * PathWarnings.MAX_PATHS, warnings.size());
+  }
+
+  @Test
+  void shouldReportAFullBufferAsBackPressure() throws UnknownHostException {
+    add(1);
+    isFull = true;
+    assertFalse(destinations.send(ByteBuffer.allocate(32), 0));
+  }
+
+  @Test
+  void shouldFollowANameOnlyOnceItsHostIsSilent() throws UnknownHostException {
+    InetSocketAddress former = new InetSocketAddress(loopback(1), 4000);
+    destinations.add("node-b.test:4000", former, 0);
+    add(3);
+    resolved = loopback(2);
+    destinations.onStatusMessage(former, Destinations.SILENCE_NS);
+    destinations.resolveSilent(2 * Destinations.SILENCE_NS);
+    assertEquals(List.of("127.0.0.1", "127.0.0.3"), send());
+
+    resolved = null;
+    destinations.resolveSilent(2 * Destinations.SILENCE_NS + 1);
+    assertEquals(List.of("127.0.0.1", "127.0.0.3"), send(), "while the name is unknown");
+
+    resolved = loopback(2);
+    destinations.resolveSilent(2 * Destinations.SILENCE_NS + 2);
+    assertEquals(List.of("127.0.0.2", "127.0.0.3"), send());
+  }
+
+  private void add(int host) throws UnknownHostException {
+    destinations.add(
+        "127.0.0." + host + ":" + host, new InetSocketAddress(loopback(host), host), 0);
+  }
+
+  private List<String> send() {
+    sent.clear();
+    assertTrue(destinations.send(ByteBuffer.allocate(32), nowNs));
+    return sent;
+  }
+
+  private int write(ByteBuffer datagram, InetSocketAddress to) throws IOException {
+    if (unroutablePorts.contains(to.getPort())) {
+      failures++;
+      throw new IOException("No route to host");
+    }
+    int length = isFull ? 0 : datagram.remaining();
+    datagram.position(datagram.position() + length);
+    sent.add(to.getAddress().getHostAddress());
+    return length;
+  }
+
+  private static InetAddress loopback(int host) throws UnknownHostException {
+    return InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) host});
+  }
+}
