@@ -5,10 +5,8 @@ import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +28,8 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * failure, and the failover then needs the CPU. If events arrive faster than they can be written,
  * the log drops some and records how many it dropped.
  *
+ * <p>When the file reaches 16 MiB, it replaces the {@link #rotatedFile}, and a new file begins.
+ *
  * <p>Conditions that need an operator's attention are also available through {@link #notices()}.
  */
 public final class EventLog implements AutoCloseable {
@@ -39,7 +39,7 @@ public final class EventLog implements AutoCloseable {
 
   private final Path file;
   private final String source;
-  private final FileChannel channel;
+  private final EventFile output;
   private final ManyToOneConcurrentArrayQueue<Event> queue =
       new ManyToOneConcurrentArrayQueue<>(CAPACITY);
   private final AtomicLong dropped = new AtomicLong();
@@ -54,15 +54,12 @@ public final class EventLog implements AutoCloseable {
 
   private volatile IOException failure;
 
-  /** Whether the file may end with a partial line, after a killed process or a full disk. */
-  private boolean isTorn = true;
-
   private record Event(long atNs, Instant time, String name, Object[] keyValues) {}
 
-  private EventLog(Path file, String source, FileChannel channel) {
+  private EventLog(Path file, String source, EventFile output) {
     this.file = file;
     this.source = source;
-    this.channel = channel;
+    this.output = output;
     writer = new Thread(this::drainUntilClosed, "event-log-" + source);
     writer.setDaemon(true);
     // Notices have their own thread, because a notice may be about the disk on which the writer is
@@ -84,13 +81,7 @@ public final class EventLog implements AutoCloseable {
     Path absolute = file.toAbsolutePath();
     try {
       DurableFiles.createDirectories(absolute.getParent());
-      FileChannel channel =
-          FileChannel.open(
-              absolute,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE);
-      EventLog log = new EventLog(absolute, source, channel);
+      EventLog log = new EventLog(absolute, source, new EventFile(absolute, rotatedFile(absolute)));
       log.noticeThread.start();
       log.writer.start();
       return log;
@@ -99,13 +90,9 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  /** Terminates a partial last line, so that the next event starts on a new line. */
-  private void endTornLine(long size) throws IOException {
-    ByteBuffer last = ByteBuffer.allocate(1);
-    if (size > 0 && channel.read(last, size - 1) == 1 && last.get(0) != '\n') {
-      channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
-    }
-    isTorn = false;
+  /** Returns the file that has the events from before the last rotation of the given log. */
+  public static Path rotatedFile(Path file) {
+    return file.resolveSibling(file.getFileName() + ".1");
   }
 
   /**
@@ -211,21 +198,11 @@ public final class EventLog implements AutoCloseable {
   private void write() {
     ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8));
     try {
-      // Seek to the end first. A second process, started by mistake in the same directory, may have
-      // appended to the file.
-      long size = channel.size();
-      channel.position(size);
-      if (isTorn) {
-        endTornLine(size);
-      }
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
+      output.append(bytes);
       notices.clear(NOTICE);
     } catch (IOException e) {
       // A full disk must not stop the process that logs the events.
       failure = e;
-      isTorn = true;
       notices.raise(
           NoticeCode.EVENT_LOG_FAILED,
           NOTICE,
@@ -233,7 +210,8 @@ public final class EventLog implements AutoCloseable {
               + file
               + " cannot be written ("
               + e.getMessage()
-              + "). Events are lost, but the process keeps serving. Free space on that disk.");
+              + "). Events are lost, but the process keeps serving. Free space on that disk,"
+              + " or repair it.");
     }
   }
 
@@ -255,7 +233,7 @@ public final class EventLog implements AutoCloseable {
     isComplete = true;
     awaitEnd(writer);
     try {
-      channel.close();
+      output.close();
     } catch (IOException e) {
       failure = e;
     }

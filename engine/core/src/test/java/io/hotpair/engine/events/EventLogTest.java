@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.testing.Await;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +52,41 @@ class EventLogTest {
     closed.get(60, TimeUnit.SECONDS);
     String events = Files.readString(log.file());
     assertTrue(events.contains("not printable") && events.contains("the disk is full"), events);
+  }
+
+  @Test
+  void shouldReplaceTheRotatedFileWithAFullOne() throws IOException {
+    Path file = fullFile();
+    Path rotated = Files.writeString(EventLog.rotatedFile(file), "oldest");
+    try (EventLog log = EventLog.open(file, "node-0")) {
+      log.event("next");
+    }
+    assertEquals(EventFile.FULL_LENGTH, Files.size(rotated));
+    assertTrue(LINE.matcher(Files.readString(file).strip()).matches());
+  }
+
+  @Test
+  void shouldKeepItsLimitWhileRotationFailsAndThenRecover() throws Exception {
+    Path file = fullFile();
+    Path obstacle = Files.createDirectory(EventLog.rotatedFile(file));
+    BlockingQueue<NoticeCode> codes = new LinkedBlockingQueue<>();
+    try (EventLog log = EventLog.open(file, "node-0")) {
+      log.notices().listen((notice, isOver) -> codes.add(notice.code()));
+      log.event("lost");
+      assertEquals(NoticeCode.EVENT_LOG_FAILED, codes.take());
+      assertEquals(EventFile.FULL_LENGTH, Files.size(file));
+      Files.delete(obstacle);
+      log.event("kept");
+    }
+    assertTrue(Files.readString(file).contains("\"kept\""));
+  }
+
+  private Path fullFile() throws IOException {
+    Path file = directory.resolve("events.jsonl");
+    try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+      sparse.setLength(EventFile.FULL_LENGTH);
+    }
+    return file;
   }
 
   @Test

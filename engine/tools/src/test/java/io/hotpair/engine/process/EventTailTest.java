@@ -3,6 +3,7 @@ package io.hotpair.engine.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.events.EventLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,32 @@ class EventTailTest {
     Files.writeString(file, "rce\":\"a\",\"event\":\"two\"}\n", StandardOpenOption.APPEND);
     assertEquals(List.of("two"), names(tail));
     assertEquals(List.of(), names(tail));
+  }
+
+  @Test
+  void shouldReadEachEventOnceAcrossRotations() throws IOException {
+    Path file = directory.resolve("events.jsonl");
+    Path rotated = EventLog.rotatedFile(file);
+    EventTail tail = new EventTail(file);
+    Files.writeString(file, line(1));
+    assertEquals(List.of("1"), names(tail));
+    Files.writeString(file, line(2), StandardOpenOption.APPEND);
+    Files.move(file, rotated);
+    assertEquals(List.of("2"), names(tail));
+    Files.createFile(file);
+    assertEquals(List.of(), names(tail));
+    Files.writeString(file, line(3));
+    assertEquals(List.of("3"), names(tail));
+    assertEquals(List.of("1", "2", "3"), names(new EventTail(file)));
+
+    // After two more rotations, the file may have the same inode and length.
+    Files.writeString(rotated, line(4));
+    Files.writeString(file, line(5));
+    assertEquals(List.of("4", "5"), names(tail));
+  }
+
+  private static String line(int number) {
+    return "{\"atNs\":" + number + ",\"event\":\"" + number + "\"}\n";
   }
 
   @Test

@@ -47,15 +47,10 @@ final class FailoverSteps {
 
   /** Reads the events logged since the previous call, and returns the accumulated result. */
   Known read() {
-    List<LoggedEvent> news = new ArrayList<>();
     try {
-      tail.poll(news);
+      tail.poll(this::add);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-    news.forEach(this::add);
-    if (steps.size() > MOST) {
-      steps.subList(0, steps.size() - MOST).clear();
     }
     return new Known(List.copyOf(steps), count, sumNs);
   }
@@ -111,6 +106,9 @@ final class FailoverSteps {
     step.put("time", event.text("time"));
     step.put("source", event.source());
     steps.add(step);
+    if (steps.size() > MOST) {
+      steps.remove(0);
+    }
     return step;
   }
 }
