@@ -32,6 +32,30 @@ class DrillIT {
   }
 
   @Test
+  void shouldShowThePauseOfAFaultInTheLatencyAndTheSummary() throws IOException {
+    Path json = directory.resolve("verdict.json");
+    // The first 1.5 s are not measured, which is longer than the random delay before a fault.
+    CommandRun run =
+        CommandRun.of(
+            "drill",
+            "--fault=stop:primary+hot",
+            "--fault-for=500",
+            "--service=kv",
+            "--rate=1000",
+            "--count=6000",
+            "--json=" + json,
+            "--dir=" + directory.resolve("drill"));
+    assertEquals(0, run.exitCode(), run.out() + run.err());
+    assertTrue(run.out().contains("stop:primary+hot: longest gap between answers"), run.out());
+    Map<String, Object> verdict = JsonReader.object(Files.readString(json).strip());
+    Map<?, ?> fault = (Map<?, ?>) ((List<?>) verdict.get("faults")).get(0);
+    Number longest = (Number) ((Map<?, ?>) verdict.get("latencyMicros")).get("max");
+    assertEquals("stop:primary+hot", fault.get("fault"));
+    assertTrue((long) fault.get("gapMicros") > 400_000, verdict.toString());
+    assertTrue(longest.longValue() > 400_000, verdict.toString());
+  }
+
+  @Test
   void shouldVerifyTheWarmUpLikeTheLoadAndKeepTheGivenCount() throws IOException {
     Path json = directory.resolve("verdict.json");
     Path history = directory.resolve("history.jsonl");

@@ -30,6 +30,8 @@ class FaultTest {
     refused("kill:primary-hot", "'primary-hot'");
     refused("cut:primary-primary", "two different ends");
     refused("cut:primary-hot-client", "two different ends");
+    refused("down:primary-hot", "one host");
+    refused("down:all", "one host");
     refused("kill:hot+hot", "no process may be named twice");
   }
 

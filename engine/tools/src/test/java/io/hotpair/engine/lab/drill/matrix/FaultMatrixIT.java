@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.lab.drill.Fault;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
@@ -39,6 +40,8 @@ class FaultMatrixIT {
   private static Optional<String> noLab;
 
   @TempDir private Path directory;
+  private Settings settings =
+      Settings.defaults().with(Setting.IDLE, "wait").with(Setting.WARM_UP, "off");
 
   @BeforeAll
   static void findOutWhetherLinksCanBeDisturbed() {
@@ -80,9 +83,25 @@ class FaultMatrixIT {
     assertTrue(Double.parseDouble(gap.group(1)) >= STOPPED_FOR_MS, out);
   }
 
+  @Test
+  void shouldKeepServingOverUnicastOnANetworkThatHalfWorks()
+      throws IOException, InterruptedException {
+    Optional<String> why = Fault.parse("reject:hot").whyUnavailable();
+    assumeTrue(why.isEmpty(), why::get);
+    // With this idle strategy, nodes send heartbeats almost as often as on a large host.
+    settings = settings.with(Setting.CHANNEL, "unicast").with(Setting.IDLE, "backoff");
+    String out = run("unroute:watchdog/,down:primary/,reject:primary-hot/,mtu:primary-hot/", true);
+    String json = Files.readString(directory.resolve("matrix.json")).strip();
+    List<?> cells = (List<?>) JsonReader.object(json).get("cells");
+    assertEquals(4, cells.size(), out);
+    for (Object ofNode : cells.subList(1, cells.size())) {
+      List<?> removals = (List<?>) ((Map<?, ?>) ofNode).get("removals");
+      assertTrue((long) removals.get(0) > 0, out);
+    }
+  }
+
   /** Runs one quick cell or a chain of any cells, and returns the output. */
   private String run(String cells, boolean isChained) throws IOException, InterruptedException {
-    Settings settings = Settings.defaults().with(Setting.IDLE, "wait").with(Setting.WARM_UP, "off");
     StringWriter out = new StringWriter();
     Matrix matrix =
         new Matrix(

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.harness.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +72,48 @@ class NetworkLabTest {
   @Test
   void shouldCarryEverythingOverGoodLinks() throws IOException {
     assertEquals(FRAMES, sent(FRAMES));
+  }
+
+  @Test
+  void shouldFailSendsWithoutARouteOrAnInterfaceUntilRepaired() throws IOException {
+    HostFaults faults = new HostFaults(lab);
+    faults.unroute((from, to) -> from.equals("one"));
+    assertThrows(IOException.class, () -> sent(1));
+    faults.repair();
+    faults.takeDown("one");
+    assertThrows(IOException.class, () -> sent(1));
+    faults.repair();
+    assertEquals(1, sent(1));
+    lab.runOn("one", "ip", "route", "get", "239.192.0.1");
+  }
+
+  @Test
+  void shouldRejectWithASendErrorAtOneEndAndIcmpAtTheOther() throws IOException {
+    Optional<String> why = HostFaults.whyNoFirewall();
+    assumeTrue(why.isEmpty(), why::get);
+    HostFaults faults = new HostFaults(lab);
+    faults.reject((from, to) -> true, "one"::equals);
+    assertThrows(IOException.class, () -> sent(1));
+    // Only a connected socket reports ICMP errors.
+    receiver.connect(sender.getLocalSocketAddress());
+    send(receiver, "one", 1);
+    assertThrows(PortUnreachableException.class, () -> receive(receiver));
+    faults.repair();
+    assertEquals(1, sent(1));
+  }
+
+  @Test
+  void shouldDropOnlyLargeFramesInAnMtuBlackHole() throws IOException {
+    lab.link("one", "other", LinkState.SMALL_MTU);
+    sender.send(new DatagramPacket(new byte[1400], 1400, receiver.getLocalSocketAddress()));
+    assertEquals(FRAMES, sent(FRAMES));
+  }
+
+  @Test
+  void shouldDropFramesThatOverflowTheQueueOfAThrottledLink() throws IOException {
+    lab.link("one", "other", LinkState.throttled(1_000));
+    int received = sent(FRAMES);
+    assertTrue(received > 1 && received < FRAMES, received + " of " + FRAMES);
   }
 
   @Test
