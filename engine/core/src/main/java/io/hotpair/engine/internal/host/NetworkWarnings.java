@@ -12,15 +12,17 @@ import io.hotpair.transport.socket.PathEvent;
 /** Writes non-fatal network errors to the event log. Thread-safe. */
 public final class NetworkWarnings {
   private final EventLog log;
+  private final WarningLog warnings;
   private volatile boolean isMemoryNoted;
 
   public NetworkWarnings(EventLog log) {
     this.log = log;
+    warnings = new WarningLog(log);
   }
 
   /** Logs a warning, and raises or clears the matching notice if there is one. */
   public void add(Throwable warning) {
-    log.event("warning", "message", warning.getMessage());
+    warnings.add(warning.getMessage(), System.nanoTime());
     if (StorageSpaceException.isStorageSpaceError(warning)) {
       noteMemory(warning.getMessage());
     }
