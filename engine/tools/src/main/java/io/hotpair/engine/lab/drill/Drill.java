@@ -90,10 +90,11 @@ public final class Drill {
       List<ClientHistory> histories = new ArrayList<>();
       clients.forEach(client -> histories.add(client.history()));
       histories.addAll(killableClients.histories());
-      if (!until(() -> kills.isSettled() && system.catchUp().isCaughtUp(), SETTLE_TIMEOUT_S)) {
+      long settleS = SETTLE_TIMEOUT_S + plan.readmission().toSeconds();
+      if (!until(() -> kills.isSettled() && system.catchUp().isCaughtUp(), settleS)) {
         trouble(
             "the cluster was not fully redundant and caught up within "
-                + SETTLE_TIMEOUT_S
+                + settleS
                 + " s after the load");
       }
       screen.status("", "");

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.drill;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.internal.host.TopologySettings;
@@ -11,9 +12,9 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The parameters of a drill.
@@ -57,11 +58,25 @@ public record DrillPlan(
   /**
    * How long the load may continue beyond the planned number of operations while a kill is still
    * pending. If the drill kills hosts, each kill gets this much time, because a host has many
-   * components to restart. Each kind of fault also gets this much time, on top of its duration.
+   * components to restart. Each kind of fault also gets this much time, on top of its duration and
+   * the readmission.
    */
   private static final long GRACE_SECONDS = 60;
 
   private static final long GRACE_COUNT = 5_000_000;
+  private static final long SHORT_READMISSION_MS = 1_000;
+
+  public DrillPlan {
+    // The cluster would take independent faults for relapses, and delay each rejoin further.
+    if (repeat * faultKinds.size() > 1 && !settings.isGiven(Setting.READMISSION_MAX_MS)) {
+      settings = settings.with(Setting.READMISSION_MAX_MS, SHORT_READMISSION_MS);
+    }
+  }
+
+  /** Returns the longest time for which a removed node must keep up before it may rejoin. */
+  Duration readmission() {
+    return settings.getDuration(Setting.READMISSION_MAX_MS);
+  }
 
   /**
    * Returns the maximum number of operations. The load exceeds the planned count only while a kill
@@ -70,7 +85,7 @@ public record DrillPlan(
   long mostCount() {
     int disturbances = kills() + faults();
     int graces = target == KillTarget.HOST ? repeat : Math.max(1, faultKinds.size());
-    long faultSeconds = TimeUnit.MILLISECONDS.toSeconds(faults() * faultForMs);
+    long faultSeconds = readmission().plusMillis(faultForMs).multipliedBy(faults()).toSeconds();
     long grace = Math.min(rate * (GRACE_SECONDS * graces + faultSeconds), GRACE_COUNT);
     return disturbances == 0 ? count : count + grace;
   }

@@ -88,8 +88,8 @@ class FaultMatrixIT {
       throws IOException, InterruptedException {
     Optional<String> why = Fault.parse("reject:hot").whyUnavailable();
     assumeTrue(why.isEmpty(), why::get);
-    // With this idle strategy, nodes send heartbeats almost as often as on a large host.
-    settings = settings.with(Setting.CHANNEL, "unicast").with(Setting.IDLE, "backoff");
+    // A large host has this idle strategy, and therefore sends more heartbeats.
+    settings = settings.with(Setting.CHANNEL, "unicast").with(Setting.IDLE, "yield");
     String out = run("unroute:watchdog/,down:primary/,reject:primary-hot/,mtu:primary-hot/", true);
     String json = Files.readString(directory.resolve("matrix.json")).strip();
     List<?> cells = (List<?>) JsonReader.object(json).get("cells");
