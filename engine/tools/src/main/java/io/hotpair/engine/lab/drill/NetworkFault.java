@@ -14,7 +14,7 @@ final class NetworkFault {
   private static final long FLAP_CUT_MS = 500;
 
   /** Leaves a removed standby enough time to rejoin before the next cut. */
-  private static final long FLAP_PERIOD_MS = 2_000;
+  private static final long FLAP_PERIOD_MS = 3_000;
 
   private final Fault fault;
   private final List<String> names;
