@@ -22,6 +22,7 @@ final class SmallerCommands {
           "(java|keytool) .*", // docs/tally/run, FixGatewayIT, FixAccessIT
           "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
           "\\./hotpair cache", // needs the real script: ArchiveIT
+          "systemctl kill .*", // needs systemd; DoctorNetworkIT kills the primary under load
           "(perf|jfr) .*", // third-party tools
           // Drill variants: DrillIT
           ".* drill .*(--kill|--fault|--orders|--service|--jar|--system|--set|--netns).*",
@@ -58,6 +59,7 @@ final class SmallerCommands {
     NAMES.put(" --listen \\S+", "");
     NAMES.put("hotpair console ", "hotpair console --port 0 ");
     NAMES.put("^\\./hotpair status( --check)?$", "./hotpair status$1 --config node.properties");
+    NAMES.put("(doctor .*--client) \\S+", "$1 127.0.0.1"); // other hosts: DoctorNetworkIT
     NAMES.put("--orders FILE", "--orders orders.csv");
     NAMES.put("--operations FILE", "--operations operations");
     NAMES.put("--(out|json|html) \\S+", "--$1 $1");

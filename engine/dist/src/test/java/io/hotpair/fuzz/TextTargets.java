@@ -6,13 +6,15 @@ import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.text.JsonReader;
+import io.hotpair.engine.operator.doctor.DoctorMessage;
 import io.hotpair.engine.operator.inspect.Timestamps;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.TypeConversionException;
 
-/** Settings files, times and JSON. */
+/** Settings files, times, JSON and the doctors' messages. */
 final class TextTargets {
   private static final String SETTINGS =
       """
@@ -64,7 +66,16 @@ final class TextTargets {
                 "Sat Jan 31 01:00:00 PM CET 2026",
                 "31/01/2026 13:00 Europe/Berlin",
                 "1769860800 +0100")),
-        new Target("json", TextTargets::readJson, Target.texts(JSON)));
+        new Target("json", TextTargets::readJson, Target.texts(JSON)),
+        doctor());
+  }
+
+  private static Target doctor() {
+    var hello = new DoctorMessage(DoctorMessage.Kind.HELLO, 1, 3, 0, 0, 0, Map.of("key", "none"));
+    return new Target(
+        "doctor",
+        input -> DoctorMessage.decode(input, input.length).isPresent(),
+        List.of(hello.encode(0, false).array()));
   }
 
   /** Stops short of {@code Host}, which would open the key files that the input names. */

@@ -9,17 +9,17 @@ import java.nio.channels.DatagramChannel;
  * Finds the system's limits on socket buffer sizes, by requesting a very large buffer and reading
  * back the result.
  */
-final class SocketLimits {
+public final class SocketLimits {
   private static final int PLENTY = 64 << 20;
   private static final int ALWAYS_ALLOWED = 128 << 10;
 
   private SocketLimits() {}
 
-  static int maxReceiveBufferLength() {
+  public static int maxReceiveBufferLength() {
     return most(StandardSocketOptions.SO_RCVBUF);
   }
 
-  static int maxSendBufferLength() {
+  public static int maxSendBufferLength() {
     return most(StandardSocketOptions.SO_SNDBUF);
   }
 

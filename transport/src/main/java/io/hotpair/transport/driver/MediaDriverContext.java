@@ -26,7 +26,7 @@ import org.agrona.concurrent.SystemEpochClock;
 /** The settings of a {@link MediaDriverLauncher}. Not thread-safe. */
 public final class MediaDriverContext {
   String name = "process";
-  Path baseDirectory = Path.of(CommonContext.getAeronDirectoryName()).toAbsolutePath().getParent();
+  Path baseDirectory = defaultBaseDirectory();
   Path externalDirectory;
   ThreadingMode threadingMode = ThreadingMode.SHARED;
   Supplier<IdleStrategy> idleStrategy =
@@ -63,6 +63,11 @@ public final class MediaDriverContext {
   public MediaDriverContext() {
     // The launcher cannot do this check, because that class may fail to link with another Aeron.
     SupportedAeron.require();
+  }
+
+  /** Returns the directory in which drivers create their own directories by default. */
+  public static Path defaultBaseDirectory() {
+    return Path.of(CommonContext.getAeronDirectoryName()).toAbsolutePath().getParent();
   }
 
   /**

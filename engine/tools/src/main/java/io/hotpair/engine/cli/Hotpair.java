@@ -27,6 +27,7 @@ import io.hotpair.engine.operator.commands.SnapshotCommand;
 import io.hotpair.engine.operator.commands.StatusCommand;
 import io.hotpair.engine.operator.commands.WatchdogCommand;
 import io.hotpair.engine.operator.commands.WireCommand;
+import io.hotpair.engine.operator.doctor.DoctorCommand;
 import io.hotpair.engine.operator.inspect.JournalCommand;
 import io.hotpair.engine.process.CompilerPriority;
 import java.io.PrintStream;
@@ -72,6 +73,7 @@ import picocli.CommandLine.Command;
       JournalCommand.class,
       SimulateCommand.class,
       KeyCommand.class,
+      DoctorCommand.class,
       SettingsCommand.class,
       CacheCommand.class
     })

@@ -252,7 +252,8 @@ public final class SettingsOptions {
         : system.replica(component, host);
   }
 
-  private Settings read() {
+  /** Reads the settings as given, including retired ones, and prints no warning. */
+  public Settings read() {
     if (systemFile != null) {
       return ofComponent();
     }

@@ -18,7 +18,7 @@ import java.util.Set;
  * are written like {@code 1-999,2001}, as {@code *} for all owners, or left empty for none. A
  * client has two lines during key rotation.
  */
-final class ClientKeysFile {
+public final class ClientKeysFile {
   private static final String ALL = "*";
 
   private ClientKeysFile() {}
@@ -29,7 +29,7 @@ final class ClientKeysFile {
    * @throws IllegalArgumentException if the file is invalid; the message names the file, the
    *     problem and the remedy
    */
-  static List<KnownClient> read(Path file) {
+  public static List<KnownClient> read(Path file) {
     Map<String, List<WireKey>> keys = new LinkedHashMap<>();
     Map<String, List<Owners>> owners = new HashMap<>();
     for (String line : KeyFile.secretLines(file)) {

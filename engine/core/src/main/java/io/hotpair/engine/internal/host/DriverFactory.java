@@ -87,6 +87,12 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
     return launch(context(name, onError));
   }
 
+  /** Checks the driver's settings and key files as a launch does, but starts nothing. */
+  public void validate(boolean isNode) {
+    ErrorHandler unused = error -> {};
+    located(isNode ? serving("check", unused, CLIENTS) : context("check", unused));
+  }
+
   private MediaDriverContext context(String name, ErrorHandler onError) {
     MediaDriverContext context =
         new MediaDriverContext()
@@ -117,6 +123,10 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   }
 
   private MediaDriverLauncher launch(MediaDriverContext context) {
+    return MediaDriverLauncher.launch(located(context));
+  }
+
+  private MediaDriverContext located(MediaDriverContext context) {
     String directory = settings.get(Setting.AERON_DIR);
     switch (settings.getEnum(Setting.DRIVER, DriverMode.class)) {
       case EMBEDDED -> {
@@ -137,7 +147,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
         context.externalDirectory(Path.of(directory));
       }
     }
-    return MediaDriverLauncher.launch(context);
+    return context;
   }
 
   /**

@@ -5,10 +5,11 @@ import io.hotpair.engine.events.Notices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 
 /** Warns if a journal or register is on a network file system. */
-final class NetworkFileSystems {
+public final class NetworkFileSystems {
   /**
    * The types of network file systems, as named in /proc/mounts. A local file system on a network
    * block device is safe, and is not listed.
@@ -48,10 +49,14 @@ final class NetworkFileSystems {
   }
 
   static void warn(Path directory, String type, Notices notices) {
+    warning(directory, type)
+        .ifPresent(text -> notices.raise(NoticeCode.NETWORK_FILE_SYSTEM, "fileSystem", text));
+  }
+
+  /** Returns the warning for a directory on a file system of the given type, if there is one. */
+  public static Optional<String> warning(Path directory, String type) {
     if (TYPES.contains(type)) {
-      notices.raise(
-          NoticeCode.NETWORK_FILE_SYSTEM,
-          "fileSystem",
+      return Optional.of(
           directory
               + " is on a network file system ("
               + type
@@ -60,5 +65,6 @@ final class NetworkFileSystems {
               + " that uses it. Stop this process and move hotpair.dir to a local disk or a block"
               + " volume.");
     }
+    return Optional.empty();
   }
 }

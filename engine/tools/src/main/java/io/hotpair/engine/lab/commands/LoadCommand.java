@@ -82,12 +82,12 @@ public final class LoadCommand extends Subcommand {
     }
     try (OperationSource source = service.open(file, seed, most);
         LoadTrace traced = trace == null ? null : LoadTrace.create(trace)) {
-      LoadRunner load =
-          new LoadRunner(settings, source, plan, traced == null ? LoadObserver.NONE : traced);
+      LongestGap gap = new LongestGap(traced == null ? LoadObserver.NONE : traced);
+      LoadRunner load = new LoadRunner(settings, source, plan, gap);
       if (traced != null) {
         traced.session(load::sessionId);
       }
-      return run(load);
+      return run(load, gap);
     }
   }
 
@@ -104,7 +104,7 @@ public final class LoadCommand extends Subcommand {
     CompletableFuture.delayedExecutor(LAST_ANSWERS_S, TimeUnit.SECONDS).execute(load::stop);
   }
 
-  private int run(LoadRunner load) throws InterruptedException {
+  private int run(LoadRunner load, LongestGap gap) throws InterruptedException {
     EndSignals.handle(() -> end(load));
     Thread thread = new Thread(load, "load-client");
     thread.start();
@@ -118,20 +118,21 @@ public final class LoadCommand extends Subcommand {
     if (load.trouble() != null && load.offered() == 0) {
       throw new CommandException(load.trouble());
     }
-    printLine(isJson ? json(load) : summary(load));
+    long gapNs = gap.nanos(System.nanoTime());
+    printLine(isJson ? json(load, gapNs) : summary(load, gapNs));
     if (load.trouble() != null) {
       throw new CommandException(load.trouble());
     }
     return load.result().lost() == 0 ? 0 : 1;
   }
 
-  private static String summary(LoadRunner load) {
+  private static String summary(LoadRunner load, long gapNs) {
     LoadResult result = load.result();
     return String.format(
         Locale.ROOT,
         "offered %,d at %,.0f/s  answered %,d  lost %,d  second answers %,d  sent again %,d  out of"
             + " order %,d%nlatency without the warm-up: p50 %,.1f µs  p90 %,.1f µs  p99 %,.1f µs "
-            + " p99.9 %,.1f µs  max %,.1f µs",
+            + " p99.9 %,.1f µs  max %,.1f µs%nlongest gap between answers: %,.1f ms",
         result.offered(),
         result.measuredRate(),
         result.answered(),
@@ -143,10 +144,11 @@ public final class LoadCommand extends Subcommand {
         result.latencyMicros(90),
         result.latencyMicros(99),
         result.latencyMicros(99.9),
-        result.latencyMicros(100));
+        result.latencyMicros(100),
+        gapNs / 1e6);
   }
 
-  private static String json(LoadRunner load) {
+  private static String json(LoadRunner load, long gapNs) {
     LoadResult result = load.result();
     Json latencies =
         new Json()
@@ -164,6 +166,7 @@ public final class LoadCommand extends Subcommand {
         .put("outOfOrder", result.outOfOrder())
         .put("measuredRate", result.measuredRate())
         .put("latencyMicros", latencies)
+        .put("longestGapMicros", gapNs / 1e3)
         .toString();
   }
 }

@@ -1,0 +1,76 @@
+package io.hotpair.engine.operator.doctor;
+
+import io.hotpair.engine.config.SettingsException;
+import io.hotpair.transport.channel.HostEndpoints;
+import io.hotpair.transport.channel.Topology;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The resolved addresses of a cluster. Processes with the same address share one doctor. */
+record Hosts(Topology topology, Map<Integer, InetAddress> replicas, List<InetAddress> watchdogs) {
+  static Hosts of(Topology topology) {
+    Map<Integer, InetAddress> replicas = new TreeMap<>();
+    topology.followerIds().forEach(id -> replicas.put(id, resolve(topology.host(id))));
+    return new Hosts(
+        topology,
+        replicas,
+        topology.watchdogs().stream().map(each -> resolve(each.getHostString())).toList());
+  }
+
+  static InetAddress resolve(String host) {
+    try {
+      return InetAddress.getByName(host);
+    } catch (UnknownHostException e) {
+      throw new SettingsException(
+          "Host " + host + " cannot be resolved. Correct its name, or give its address.");
+    }
+  }
+
+  static boolean isLocal(InetAddress address) {
+    try {
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (SocketException e) {
+      return false;
+    }
+  }
+
+  /** Returns the hosts of all watchdogs, nodes and observers. */
+  List<InetAddress> servers() {
+    return Stream.concat(watchdogs.stream(), replicas.values().stream()).distinct().toList();
+  }
+
+  List<InetAddress> ofProcess(int id) {
+    return id == Topology.WATCHDOG_ID ? watchdogs : List.of(replicas.get(id));
+  }
+
+  /** Returns whether no host is given by a name, whose address could change. */
+  boolean areLiteral() {
+    return replicas.keySet().stream().map(topology::host).allMatch(HostEndpoints::isLiteral)
+        && topology.watchdogs().stream()
+            .allMatch(each -> HostEndpoints.isLiteral(each.getHostString()));
+  }
+
+  boolean hasNode(InetAddress host) {
+    return topology.nodeIds().stream().map(replicas::get).anyMatch(host::equals);
+  }
+
+  String name(InetAddress host) {
+    StringJoiner roles = new StringJoiner(", ").setEmptyValue("client");
+    for (int id : topology.followerIds()) {
+      if (replicas.get(id).equals(host)) {
+        roles.add((topology.nodeIds().contains(id) ? "node " : "observer ") + id);
+      }
+    }
+    if (watchdogs.contains(host)) {
+      roles.add("watchdog");
+    }
+    return host.getHostAddress() + " (" + roles + ")";
+  }
+}

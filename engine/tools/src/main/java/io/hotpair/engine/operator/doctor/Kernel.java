@@ -1,0 +1,77 @@
+package io.hotpair.engine.operator.doctor;
+
+import io.hotpair.engine.internal.host.PortRange;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/** Reads the kernel's limits and socket tables. A file that is hidden counts as empty. */
+record Kernel(Path root) {
+  private static final PortRange DEFAULT_EPHEMERAL = new PortRange(32_768, 60_999);
+  private static final String TCP_LISTEN = "0A";
+
+  PortRange ephemeralPorts() {
+    String[] ends = words(root.resolve("proc/sys/net/ipv4/ip_local_port_range"));
+    return ends.length == 2
+        ? new PortRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[1]))
+        : DEFAULT_EPHEMERAL;
+  }
+
+  /** Returns the lowest CPU quota of this process's cgroup and its ancestors, in cores. */
+  OptionalDouble cpuQuota() {
+    DoubleStream.Builder quotas = DoubleStream.builder();
+    for (String line : lines(root.resolve("proc/self/cgroup"))) {
+      String[] parts = line.split(":", 3);
+      Path mount = root.resolve("sys/fs/cgroup").resolve(parts[1]);
+      for (Path group = Path.of(mount + parts[2]);
+          group.startsWith(mount);
+          group = group.getParent()) {
+        // Version 2 of cgroups has both numbers in one file, and version 1 has two files.
+        String[] limit =
+            words(
+                group.resolve("cpu.max"),
+                group.resolve("cpu.cfs_quota_us"),
+                group.resolve("cpu.cfs_period_us"));
+        if (limit.length == 2 && limit[0].matches("[0-9]+")) {
+          quotas.add(Double.parseDouble(limit[0]) / Double.parseDouble(limit[1]));
+        }
+      }
+    }
+    return quotas.build().min();
+  }
+
+  /** Looks a port up. A trial bind could take the port from a process that is reopening it. */
+  boolean isBound(Flow flow) {
+    ByteBuffer address = ByteBuffer.wrap(flow.destination().getAddress().getAddress());
+    StringBuilder hex = new StringBuilder();
+    while (address.order(ByteOrder.nativeOrder()).hasRemaining()) {
+      hex.append(HexFormat.of().toHexDigits(address.getInt()));
+    }
+    String local = "(?i)(0+|.*" + hex + "):" + HexFormat.of().toHexDigits((short) flow.port());
+    String table = "proc/thread-self/net/" + (flow.isTcp() ? "tcp" : "udp");
+    return Stream.of(table, table + "6")
+        .flatMap(name -> lines(root.resolve(name)).stream())
+        .map(line -> line.strip().split("\\s+"))
+        .anyMatch(row -> (!flow.isTcp() || row[3].equals(TCP_LISTEN)) && row[1].matches(local));
+  }
+
+  private static String[] words(Path... files) {
+    return String.join(" ", Stream.of(files).flatMap(file -> lines(file).stream()).toList())
+        .split("\\s+");
+  }
+
+  private static List<String> lines(Path file) {
+    try {
+      return Files.readAllLines(file);
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.hotpair.engine.operator.doctor;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.host.HostClocks;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
+
+/** Judges the round trip to another host, and that host's clock. */
+record Timing(Setup setup, InetAddress peer, Probe.Sample sample) {
+  private static final long DRIFTED_NS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long GIGABIT_BYTES = 125_000_000;
+  private static final int MAX_WINDOW = 8 << 20;
+  private static final double WINDOW_MARGIN = 1.5;
+
+  Finding roundTrip() {
+    String check = "round trip";
+    String text = "The fastest took " + Finding.millis(sample.roundTripNs()) + ".";
+    Hosts hosts = setup.hosts();
+    List<InetAddress> ends = List.of(setup.address(), peer);
+    long timeoutNs = setup.settings().getDuration(Setting.PATIENCE_FLOOR_US).toNanos();
+    if (2 * sample.roundTripNs() > timeoutNs
+        && ends.stream().allMatch(end -> hosts.hasNode(end) || hosts.watchdogs().contains(end))) {
+      return Finding.warn(
+          check,
+          text
+              + " That is over half the failure-detection timeout. Raise hotpair.patience.floor.us.");
+    }
+    double inFlight =
+        Math.min(MAX_WINDOW, WINDOW_MARGIN * sample.roundTripNs() / 1e9 * GIGABIT_BYTES);
+    int window = BitUtil.findNextPositivePowerOfTwo((int) inFlight);
+    if (window > setup.settings().getLong(Setting.TRANSFER_WINDOW_BYTES)
+        && hosts.replicas().values().containsAll(ends)) {
+      return Finding.warn(
+          check,
+          text
+              + " To speed up snapshot transfers, set hotpair.transfer.window.bytes = "
+              + window
+              + ".");
+    }
+    return Finding.ok(check, text);
+  }
+
+  Finding clock() {
+    long offsetNs = Math.abs(sample.aheadNs());
+    String text =
+        "The clock there is "
+            + Finding.millis(offsetNs)
+            + (sample.aheadNs() < 0 ? " behind." : " ahead.");
+    long provenNs = offsetNs - sample.roundTripNs() / 2;
+    if (provenNs <= DRIFTED_NS) {
+      return Finding.ok("clock", text);
+    }
+    text += " Synchronize the clocks with NTP.";
+    boolean areServers = setup.hosts().servers().containsAll(List.of(setup.address(), peer));
+    return areServers && provenNs > HostClocks.AGREEING_NS
+        ? Finding.fail("clock", text)
+        : Finding.warn("clock", text);
+  }
+}
