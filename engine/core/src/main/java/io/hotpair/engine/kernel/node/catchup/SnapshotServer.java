@@ -17,10 +17,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * live stream is not delayed. Used on the sequencing thread.
  */
 final class SnapshotServer {
-  /** The maximum length of a chunk, in bytes. */
-  private static final int PIECE_LENGTH = 8 << 10;
+  /** The maximum length of a chunk in bytes. It fills six signed datagrams at the default MTU. */
+  private static final int PIECE_LENGTH = 7_992;
 
-  private static final int PIECES_PER_DUTY = 2;
+  private static final int PIECES_PER_DUTY = 4;
   private static final long IDLE_NS = 5_000_000_000L;
 
   /**
