@@ -34,6 +34,8 @@ public final class TestNode
   public final MediaDriverLauncher driver;
   public final NodeTransport transport;
   boolean takesRecords = true;
+  long partialBytes;
+  final List<Long> probes = new ArrayList<>();
   boolean takesIngress = true;
   private final Group group;
   private final Runnable poll = this::poll;
@@ -81,6 +83,16 @@ public final class TestNode
     heartbeat.timestampNs(11).watchdogSilentNs(12).beat(14);
     heartbeat.peersCount(1).next().peerId((nodeId + 1) % 3).silentNs(13).heardBeat(15);
     return transport.control().send();
+  }
+
+  @Override
+  public void onPartialRecord(int length) {
+    partialBytes += length;
+  }
+
+  @Override
+  public void onProbe(long token) {
+    probes.add(token);
   }
 
   boolean heard(String message) {

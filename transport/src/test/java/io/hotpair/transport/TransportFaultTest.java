@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -251,6 +252,23 @@ class TransportFaultTest {
               .filter(n -> n > 0)
               .toArray();
       assertEquals(List.of(1, 2, 3, 4, 5), java.util.Arrays.stream(numbers).boxed().toList());
+    }
+  }
+
+  @Test
+  void shouldReportFullSizeProbesAndTheEarlyFragmentsOfARecord() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
+      TestNode sender = new TestNode(group, 0);
+      TestNode receiver = new TestNode(group, 1);
+      group.await("a connection", () -> sent(sender));
+      sender.transport.records().probe(1, false);
+      sender.transport.records().probe(2, true);
+
+      group.await("a probe", () -> !receiver.probes.isEmpty());
+
+      assertEquals(List.of(2L), receiver.probes);
+      assertEquals(1, receiver.records.size());
+      assertEquals(7 * 1376, receiver.partialBytes);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.transport.message;
 
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
@@ -16,6 +17,15 @@ public final class RecordAdapter extends MessageAdapter {
   public RecordAdapter(RecordHandler handler, FrameRejections rejections, ClusterId cluster) {
     super(rejections, cluster);
     this.handler = handler;
+  }
+
+  @Override
+  public Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
+    Action action = super.onFragment(buffer, offset, length, header);
+    if (action != Action.ABORT && (header.flags() & FrameDescriptor.END_FRAG_FLAG) == 0) {
+      handler.onPartialRecord(length);
+    }
+    return action;
   }
 
   @Override

@@ -18,4 +18,7 @@ public interface RecordHandler {
 
   /** Handles a probe that has filled a whole datagram. */
   default void onProbe(long token) {}
+
+  /** Notes a fragment of a long record, which shows that the link works. */
+  default void onPartialRecord(int length) {}
 }

@@ -29,9 +29,16 @@ final class Destinations {
    */
   static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Sends one datagram, and returns 0 if the caller must repeat it. */
-  interface Socket {
-    int send(ByteBuffer datagram, InetSocketAddress to) throws IOException;
+  /** How long a destination stays off the shared socket after its own socket was full. */
+  static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The methods return the number of bytes sent, which is 0 if the socket's buffer is full. */
+  interface Sockets {
+    /** Uses the socket on which the receivers' replies are read. */
+    int sendShared(ByteBuffer datagram, InetSocketAddress to) throws IOException;
+
+    /** Uses a socket whose buffer holds only the datagrams for the destination with this index. */
+    int sendSeparately(int index, ByteBuffer datagram, InetSocketAddress to) throws IOException;
   }
 
   private static final class Destination {
@@ -43,16 +50,17 @@ final class Destinations {
     private boolean isFailing;
     private long failingSinceNs;
     private long retryNs;
+    private long slowUntilNs;
   }
 
   private final List<Destination> destinations = new ArrayList<>();
-  private final Socket socket;
+  private final Sockets sockets;
   private final NameResolver resolver;
   private final PathWarnings warnings;
 
   /** The resolver must not block for a name that it has resolved before. */
-  Destinations(Socket socket, NameResolver resolver, PathWarnings warnings) {
-    this.socket = socket;
+  Destinations(Sockets sockets, NameResolver resolver, PathWarnings warnings) {
+    this.sockets = sockets;
     this.resolver = resolver;
     this.warnings = warnings;
   }
@@ -64,15 +72,16 @@ final class Destinations {
     destination.name = isLiteral ? null : endpoint;
     destination.address = address;
     destination.heardNs = nowNs;
+    destination.slowUntilNs = nowNs;
     destinations.add(destination);
   }
 
-  /** Returns false if the socket's buffer is full. A send error counts as a lost datagram. */
+  /** Returns false if no destination has room. A send error counts as a lost datagram. */
   boolean send(ByteBuffer datagram, long nowNs) {
     int start = datagram.position();
-    boolean isSent = true;
+    boolean isSent = destinations.isEmpty();
     for (int i = 0; i < destinations.size(); i++) {
-      isSent &= sendTo(destinations.get(i), datagram, nowNs);
+      isSent |= sendTo(destinations.get(i), datagram, nowNs);
       datagram.position(start);
     }
     return isSent;
@@ -83,7 +92,7 @@ final class Destinations {
       return true;
     }
     try {
-      int bytes = socket.send(datagram, to.address);
+      int bytes = write(to, datagram, nowNs);
       to.isFailing = false;
       return bytes > 0;
     } catch (PortUnreachableException e) {
@@ -95,6 +104,23 @@ final class Destinations {
       warnings.onSendFailed(to.address, e);
       return true;
     }
+  }
+
+  /**
+   * Datagrams that wait for a throttled or dead host can fill the shared socket's buffer. Only data
+   * may avoid that socket, because a receiver replies to the source of the setup frame.
+   */
+  private int write(Destination to, ByteBuffer datagram, long nowNs) throws IOException {
+    if (destinations.size() == 1
+        || !DatagramKind.isData(DatagramKind.at(datagram, datagram.position()))) {
+      return sockets.sendShared(datagram, to.address);
+    }
+    int bytes = nowNs - to.slowUntilNs < 0 ? 0 : sockets.sendShared(datagram, to.address);
+    if (bytes == 0) {
+      bytes = sockets.sendSeparately(destinations.indexOf(to), datagram, to.address);
+      to.slowUntilNs = bytes == 0 ? nowNs + SLOW_NS : to.slowUntilNs;
+    }
+    return bytes;
   }
 
   void onStatusMessage(InetSocketAddress source, long nowNs) {

@@ -19,7 +19,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import org.agrona.CloseHelper;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -49,6 +52,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
   private final LifeFrame answer = new LifeFrame();
   private final IdleSignals signals;
   private final Destinations destinations;
+  private final Int2ObjectHashMap<DatagramChannel> separateSockets = new Int2ObjectHashMap<>();
   private final PathWarnings warnings;
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
@@ -83,7 +87,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
     signals = new IdleSignals(clock);
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
     this.warnings = warnings;
-    destinations = new Destinations(this::write, context.nameResolver(), warnings);
+    destinations = new Destinations(new Sockets(), context.nameResolver(), warnings);
     if (connectAddress != null) {
       destinations.add(
           NetworkUtil.formatAddressAndPort(connectAddress.getAddress(), connectAddress.getPort()),
@@ -102,17 +106,16 @@ public final class SendEndpoint extends SendChannelEndpoint {
   public void close() {
     socket.onClose();
     super.close();
+    CloseHelper.quietCloseAll(separateSockets.values());
   }
 
   @Override
   public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
-
     destinations.add(uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, clock.nanoTime());
   }
 
   @Override
   public void checkForReResolution(long nowNs, DriverConductorProxy conductorProxy) {
-
     destinations.resolveSilent(nowNs);
   }
 
@@ -136,22 +139,14 @@ public final class SendEndpoint extends SendChannelEndpoint {
     if (isForNobody || signals.isSuppressed(frame)) {
       return frame.remaining();
     }
-    if (!destinations.send(gate.seal(frame, client), clock.nanoTime())) {
+    if (!sendDatagramChannel.isOpen()
+        || !destinations.send(gate.seal(frame, client), clock.nanoTime())) {
       return 0;
     }
     if (gate.hasKeys()) {
       onSent(frame);
     }
     return frame.remaining();
-  }
-
-  private int write(ByteBuffer datagram, InetSocketAddress to) throws IOException {
-    if (!sendDatagramChannel.isOpen()) {
-      return 0;
-    }
-    return connectAddress == null
-        ? sendDatagramChannel.send(datagram, to)
-        : sendDatagramChannel.write(datagram);
   }
 
   private void onSent(ByteBuffer frame) {
@@ -299,5 +294,26 @@ public final class SendEndpoint extends SendChannelEndpoint {
 
   private boolean isReceiver(KnownClient signer) {
     return signer == null || signer.isNamed(clientName);
+  }
+
+  private final class Sockets implements Destinations.Sockets {
+    @Override
+    public int sendShared(ByteBuffer datagram, InetSocketAddress to) throws IOException {
+      return connectAddress == null
+          ? sendDatagramChannel.send(datagram, to)
+          : sendDatagramChannel.write(datagram);
+    }
+
+    @Override
+    public int sendSeparately(int index, ByteBuffer datagram, InetSocketAddress to)
+        throws IOException {
+      DatagramChannel separate = separateSockets.get(index);
+      if (separate == null) {
+        separate = DatagramChannel.open(udpChannel.protocolFamily());
+        separateSockets.put(index, separate);
+        separate.configureBlocking(false);
+      }
+      return separate.send(datagram, to);
+    }
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class DestinationsTest {
+class DestinationsTest implements Destinations.Sockets {
   private static final long MS = 1_000_000;
 
   private final List<String> sent = new ArrayList<>();
@@ -28,7 +28,7 @@ class DestinationsTest {
   private long nowNs;
   private final Destinations destinations =
       new Destinations(
-          this::write,
+          this,
           (name, parameter, isAgain) -> resolved,
           new PathWarnings(warnings::add, () -> nowNs));
 
@@ -59,6 +59,20 @@ class DestinationsTest {
       send();
     }
     assertEquals(2 * PathWarnings.MAX_PATHS, warnings.size());
+  }
+
+  @Test
+  void shouldKeepASlowHostFromFillingTheSharedBuffer() throws UnknownHostException {
+    add(1);
+    add(2);
+    isFull = true;
+    assertEquals(List.of("127.0.0.1", "separately 0", "127.0.0.2", "separately 1"), send());
+
+    isFull = false;
+    assertEquals(List.of("separately 0", "127.0.0.2"), send());
+
+    nowNs += Destinations.SLOW_NS;
+    assertEquals(List.of("127.0.0.1", "127.0.0.2"), send());
   }
 
   @Test
@@ -98,7 +112,14 @@ class DestinationsTest {
     return sent;
   }
 
-  private int write(ByteBuffer datagram, InetSocketAddress to) throws IOException {
+  @Override
+  public int sendSeparately(int index, ByteBuffer datagram, InetSocketAddress to) {
+    sent.add("separately " + index);
+    return index == 0 ? 0 : datagram.remaining();
+  }
+
+  @Override
+  public int sendShared(ByteBuffer datagram, InetSocketAddress to) throws IOException {
     if (unroutablePorts.contains(to.getPort())) {
       failures++;
       throw new IOException("No route to host");

@@ -140,7 +140,7 @@ public enum Setting {
       "20400",
       "First of 100 UDP ports. The offsets are +0 for the nodes' control streams, +50"
           + " for the watchdog, +60 for client ingress and +61 for records. Liveness"
-          + " connections use TCP +50.",
+          + " connections use TCP +50, and `hotpair doctor` uses +99.",
       "another program uses these ports; stay below `net.ipv4.ip_local_port_range`"),
   MTU(
       Task.NETWORK,
@@ -403,7 +403,9 @@ public enum Setting {
       "60000",
       "How long a node must keep up before it rejoins the view, after it was removed three times in"
           + " a row while it was running. The first removal costs 1/64 of this time, and the"
-          + " second 1/8. One removal is forgotten each time this period passes."),
+          + " second 1/8. One removal is forgotten each time this period passes, even during the"
+          + " wait. Give the nodes the watchdog's `hotpair.patience.floor.us`, so that they can"
+          + " tell their own stalls from a bad link."),
   ACK_HOLD_US(
       Task.EXPERT,
       "hotpair.ack.hold.us",

@@ -222,6 +222,11 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   }
 
   @Override
+  public void onPartialRecord(int length) {
+    node.onPartialRecord(length);
+  }
+
+  @Override
   public void onProbe(long token) {
     node.protocol().probation().onProbe(token);
   }

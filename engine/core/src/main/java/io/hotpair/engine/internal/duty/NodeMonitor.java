@@ -14,7 +14,6 @@ import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import java.util.List;
 
@@ -63,7 +62,7 @@ public final class NodeMonitor {
       clockNotices.onDuty(nowNs);
     }
     counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
-    counters.primarySilent(primarySilentNs(protocol, nowNs));
+    counters.primarySilent(protocol.primarySilentNs(nowNs));
     counters.progress(
         journal.lastSequence(),
         protocol.committed(),
@@ -73,7 +72,7 @@ public final class NodeMonitor {
       notices.update(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),
-          primarySilentNs(protocol, nowNs),
+          protocol.primarySilentNs(nowNs),
           node.applied(),
           nowNs);
     }
@@ -114,11 +113,5 @@ public final class NodeMonitor {
       }
     }
     return longestNs;
-  }
-
-  private static long primarySilentNs(ReplicaProtocol protocol, long nowNs) {
-    int primaryId = protocol.view().primaryId();
-    boolean isOther = primaryId != View.NO_PRIMARY && protocol.role() != NodeRole.PRIMARY;
-    return isOther ? protocol.peers().silentNs(primaryId, nowNs) : 0;
   }
 }

@@ -105,7 +105,7 @@ public final class LoggedNodeEvents implements NodeEvents {
             NoticeCode.LINK_UNSTABLE,
             PROBATION,
             "This node was removed from the view repeatedly while it was running. It rejoins after it"
-                + " has kept up for "
+                + " has kept up for at most "
                 + TimeUnit.NANOSECONDS.toMillis(lengthNs)
                 + " ms. "
                 + NoticeCode.LINK_UNSTABLE.action());

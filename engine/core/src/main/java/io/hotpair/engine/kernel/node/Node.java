@@ -99,6 +99,7 @@ public final class Node implements AutoCloseable {
   private long nextExpiryNs;
   private boolean isTimeKnown;
   private int sessions;
+  private long partialBytes;
 
   /** Creates a node, and starts its service. */
   public Node(NodeSettings nodeSettings, ReplicatedService service, NodePorts ports) {
@@ -253,7 +254,7 @@ public final class Node implements AutoCloseable {
 
   private void onTick(long nowNs) {
     views.startEpochIfDue();
-    if (protocol.probation().onTick(protocol.isMember(), nowNs)) {
+    if (protocol.probation().onTick(protocol.isMember(), protocol.primarySilentNs(nowNs), nowNs)) {
       ports.events().onProbation(protocol.probation().lengthNs());
     }
     if (protocol.isSequencing()) {
@@ -527,9 +528,16 @@ public final class Node implements AutoCloseable {
     return protocol;
   }
 
-  /** Returns the total payload of the records that this process has accepted from primaries. */
+  /** Notes a fragment of a long live record. */
+  public void onPartialRecord(int length) {
+    partialBytes += length;
+  }
+
+  /**
+   * Returns a count that grows with the bytes of accepted records, and of their early fragments.
+   */
   public long receivedBytes() {
-    return pipeline.receivedBytes();
+    return pipeline.receivedBytes() + partialBytes;
   }
 
   /** Returns the time limit of an ordinary stage of the duty cycle. */

@@ -69,6 +69,7 @@ final class Agreement {
     if (setup.role() == Setup.Role.REPLICA) {
       CLUSTER_WIDE.forEach(setting -> put(setting.key(), settings.getLong(setting)));
       advise(Setting.SERVICE, settings.get(Setting.SERVICE));
+      advise(Setting.DURABILITY, settings.get(Setting.DURABILITY));
       advise(Setting.TRANSFER_WINDOW_BYTES, settings.getLong(Setting.TRANSFER_WINDOW_BYTES));
       if (setup.isMulticast()) {
         ChannelSpec records =

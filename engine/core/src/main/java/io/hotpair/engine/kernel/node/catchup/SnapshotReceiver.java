@@ -21,7 +21,6 @@ final class SnapshotReceiver {
   private TransferWindow window;
 
   SnapshotReceiver(SnapshotTransfers transfers, CatchUpOutput output) {
-
     this.transfers = transfers;
     this.output = output;
   }

@@ -14,7 +14,7 @@ public final class Probation {
   private static final int GROWTH_BITS = 3;
 
   /** How soon after a stall a process learns of the removal that the stall has caused. */
-  static final long EXCUSE_NS = 200_000_000;
+  static final long EXCUSE_NS = 50_000_000;
 
   /**
    * The limits of a probation.
@@ -31,6 +31,7 @@ public final class Probation {
   private long changedNs;
   private long tickedNs;
   private long stalledNs;
+  private long stallLengthNs;
   private boolean wasMember;
   private long lastProbe;
 
@@ -42,12 +43,14 @@ public final class Probation {
    * Call this in every tick. Returns true if the process has just relapsed for at least the second
    * time.
    */
-  public boolean onTick(boolean isMember, long nowNs) {
+  public boolean onTick(boolean isMember, long primarySilentNs, long nowNs) {
     if (nowNs - tickedNs >= limits.stallNs()) {
+      stallLengthNs = nowNs - tickedNs;
       stalledNs = nowNs;
     }
     tickedNs = nowNs;
-    boolean isRelapse = wasMember && !isMember && nowNs - stalledNs > EXCUSE_NS;
+    boolean isExcused = nowNs - stalledNs <= EXCUSE_NS && primarySilentNs / 2 <= stallLengthNs;
+    boolean isRelapse = wasMember && !isMember && !isExcused;
     wasMember = isMember;
     if (isRelapse || (relapses > 0 && nowNs - changedNs >= limits.longestNs())) {
       relapses = isRelapse ? Math.min(MAX_RELAPSES, relapses + 1) : relapses - 1;

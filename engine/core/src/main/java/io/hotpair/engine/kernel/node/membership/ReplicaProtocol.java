@@ -448,4 +448,10 @@ public final class ReplicaProtocol implements AdoptedView {
   public long watchdogSilentNs(long nowNs) {
     return isWatchdogPresent ? Math.max(0, nowNs - watchdogSeenAtNs) : Long.MAX_VALUE;
   }
+
+  /** Returns the time since the primary's last message, or 0 if no other node is the primary. */
+  public long primarySilentNs(long nowNs) {
+    boolean isOther = view.primaryId() != View.NO_PRIMARY && role != NodeRole.PRIMARY;
+    return isOther ? peers.silentNs(view.primaryId(), nowNs) : 0;
+  }
 }

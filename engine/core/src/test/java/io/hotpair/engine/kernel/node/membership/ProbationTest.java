@@ -32,10 +32,17 @@ class ProbationTest {
     assertEquals(0, probation.lengthNs());
   }
 
+  @Test
+  void shouldBlameTheLinkIfThePrimaryWasSilentForMuchLongerThanTheStall() {
+    run(true, 1_000);
+    probation.onTick(false, 80 * MS, nowNs + 20 * MS);
+    assertEquals(1_000 * MS, probation.lengthNs());
+  }
+
   private void run(boolean isMember, int ms) {
     for (int i = 0; i < ms; i += 10) {
       nowNs += 10 * MS;
-      probation.onTick(isMember, nowNs);
+      probation.onTick(isMember, 0, nowNs);
     }
   }
 }
