@@ -115,24 +115,6 @@ public enum Setting {
       Topology.DEFAULT_GROUP,
       "IPv4 multicast address. Its last number must be odd.",
       "routers must forward the traffic: use an address in 239.192.0.0/14"),
-  MULTICAST_REPLICATION_GROUP(
-      Task.NETWORK,
-      "hotpair.multicast.replication.group",
-      TEXT,
-      "",
-      "A second multicast address, for records and snapshots. Only nodes and observers join it."
-          + " Its last number must be odd. If empty, `hotpair.multicast.group` is used. Nodes"
-          + " with different values cannot replicate, so set it before the cluster starts.",
-      "switches must keep the replication traffic away from the other hosts"),
-  TRANSFER_WINDOW_BYTES(
-      Task.NETWORK,
-      "hotpair.transfer.window.bytes",
-      whole(1 << 19, 1 << 23).only(POWER_OF_TWO),
-      "524288",
-      "Upper limit on the data in flight to a replica that fetches a snapshot. Use the same value"
-          + " on all nodes and observers. Each of them needs six times this much shared memory"
-          + " for each node.",
-      "a replica is far away: use at least 1.5 times the bandwidth times the round trip"),
   PORT_BASE(
       Task.NETWORK,
       "hotpair.port.base",
@@ -396,6 +378,23 @@ public enum Setting {
           + "suspects a node that is behind another node and has made no progress for this "
           + "long. A link between two members may hold up commits for a sixteenth of this time,"
           + " but at least for 60 ms and for `hotpair.patience.floor.us`. 0 disables both checks."),
+  MULTICAST_REPLICATION_GROUP(
+      Task.EXPERT,
+      "hotpair.multicast.replication.group",
+      TEXT,
+      "",
+      "A second multicast address, for records and snapshots. Only nodes and observers join it."
+          + " Its last number must be odd. If empty, `hotpair.multicast.group` is used. Nodes"
+          + " with different values cannot replicate, so set it before the cluster starts."),
+  TRANSFER_WINDOW_BYTES(
+      Task.EXPERT,
+      "hotpair.transfer.window.bytes",
+      whole(1 << 19, 1 << 23).only(POWER_OF_TWO),
+      "524288",
+      "Upper limit on the data in flight to a replica that fetches a snapshot. Use the same value"
+          + " on all nodes and observers. Each of them needs six times this much shared memory"
+          + " for each node."
+          + " For a distant replica, use 1.5 times the bandwidth times the round trip."),
   READMISSION_MAX_MS(
       Task.EXPERT,
       "hotpair.readmission.max.ms",
