@@ -82,6 +82,8 @@
               <skip>${skipTests}</skip>
               <includes>
                 <include>io/hotpair/testing/**</include>
+                <include>io/hotpair/transport/Group.class</include>
+                <include>io/hotpair/transport/TestNode.class</include>
               </includes>
             </configuration>
           </execution>
