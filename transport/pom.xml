@@ -69,7 +69,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The tests of all other modules use the helpers in io.hotpair.testing. -->
+      <!-- The tests of all other modules use the helpers in io.hotpair.testing. The core also uses a bare node. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

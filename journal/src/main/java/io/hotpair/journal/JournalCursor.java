@@ -1,5 +1,6 @@
 package io.hotpair.journal;
 
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordFlyweight;
 import org.agrona.DirectBuffer;
@@ -46,6 +47,16 @@ public interface JournalCursor extends AutoCloseable {
    */
   default RecordFields fields() {
     return new RecordFlyweight().wrap(buffer(), offset(), length());
+  }
+
+  /**
+   * Returns the current record of an output log, until the cursor moves. The result must not be
+   * changed. This can be cheaper than {@link #buffer}.
+   *
+   * @param spare an instance that the cursor may fill and return.
+   */
+  default OutputRecord output(OutputRecord spare) {
+    return spare.wrap(buffer(), offset(), length());
   }
 
   /** Returns the offset of the current record in {@link #buffer()}. */

@@ -12,7 +12,7 @@ public enum Section {
   HEADLINE(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure cost",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 15 --seconds 5",
+      "--rate 10000 --runs 3 --warm-up 40 --seconds 5",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   SATURATION(
       "bench compare --peer aeron-cluster OLDER WORKLOAD --measure saturation",

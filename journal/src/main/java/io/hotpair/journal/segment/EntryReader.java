@@ -1,6 +1,8 @@
 package io.hotpair.journal.segment;
 
 import io.hotpair.journal.record.BatchReader;
+import io.hotpair.journal.record.OutputPackReader;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.PackReader;
 import io.hotpair.journal.record.RecordCheck;
@@ -9,8 +11,8 @@ import io.hotpair.journal.record.RecordFlyweight;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads the records of one entry of a segment, which is a record or a pack. An operation in a batch
- * is encoded as a record only on demand. Not thread-safe.
+ * Reads the records of one entry of a segment, which is a record or a pack. A record in a pack is
+ * encoded only on demand. Not thread-safe.
  */
 final class EntryReader {
   private final RecordFlyweight record = new RecordFlyweight();
@@ -72,6 +74,16 @@ final class EntryReader {
     if (isPack) {
       pack.clear();
     }
+  }
+
+  long sequence() {
+    return isPack ? pack.sequence() : record.sequence();
+  }
+
+  OutputRecord output(OutputRecord spare) {
+    return isPack && pack instanceof OutputPackReader outputs
+        ? outputs.output()
+        : spare.wrap(record().buffer(), 0, record.length());
   }
 
   RecordFields fields() {

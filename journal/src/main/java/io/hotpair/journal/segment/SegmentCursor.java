@@ -2,6 +2,7 @@ package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFields;
 import java.util.function.ObjLongConsumer;
@@ -85,8 +86,8 @@ public final class SegmentCursor implements JournalCursor {
       throw damaged(check.toString(), null);
     }
     current = tailer.current();
-    if (fields().sequence() != nextSequence) {
-      throw damaged("found " + fields().sequence() + " instead", null);
+    if (current.sequence() != nextSequence) {
+      throw damaged("found " + current.sequence() + " instead", null);
     }
     sequence = nextSequence++;
     return true;
@@ -199,6 +200,11 @@ public final class SegmentCursor implements JournalCursor {
   @Override
   public RecordFields fields() {
     return current.fields();
+  }
+
+  @Override
+  public OutputRecord output(OutputRecord spare) {
+    return current.output(spare);
   }
 
   @Override

@@ -23,7 +23,7 @@ final class LaggingFeed {
   private final long end;
   private final long epoch;
   private final boolean isDiverged;
-  private final OutputRecord output = new OutputRecord();
+  private final OutputRecord spare = new OutputRecord();
 
   /**
    * The log positions of the outputs to send, in reverse order. The list is used only if few
@@ -32,6 +32,10 @@ final class LaggingFeed {
   private final LongArrayList few = new LongArrayList();
 
   private JournalCursor cursor;
+
+  /** The output at the cursor. */
+  private OutputRecord output = spare;
+
   private boolean isFound;
   private boolean isRecordWaiting;
 
@@ -206,7 +210,7 @@ final class LaggingFeed {
     if (!cursor.next()) {
       throw new JournalException("output " + position + " was just truncated");
     }
-    output.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+    output = cursor.output(spare);
   }
 
   private boolean readFew() {
@@ -228,7 +232,7 @@ final class LaggingFeed {
         if (feed.position() >= log.end() || !cursor.next()) {
           return true;
         }
-        output.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+        output = cursor.output(spare);
         isRecordWaiting = true;
       }
       if (!feed.send(output)) {
