@@ -220,7 +220,8 @@ public final class OutputMerge {
               + from
               + " to "
               + (first - 1)
-              + " are gone: all nodes have deleted them (hotpair.output.log.bytes). To continue"
+              + " are gone: all nodes have deleted them (hotpair.output.log.bytes,"
+              + " hotpair.output.log.hours). To continue"
               + " without them, resume after output "
               + (first - 1));
     }

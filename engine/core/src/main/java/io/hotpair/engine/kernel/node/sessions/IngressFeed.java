@@ -40,7 +40,7 @@ public final class IngressFeed implements LinkIngress {
 
   /**
    * The maximum number of sequenced messages that a standby removes from its pending queue in one
-   * duty cycle. The limit exceeds the number of messages that can arrive in a cycle.
+   * duty cycle. Later cycles remove the rest of a larger burst.
    */
   private static final int TRIM_LIMIT = 4096;
 
