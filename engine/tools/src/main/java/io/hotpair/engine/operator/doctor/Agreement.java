@@ -62,6 +62,7 @@ final class Agreement {
       advise(
           Setting.HEARTBEAT_INTERVAL_US,
           TimeUnit.NANOSECONDS.toMicros(HeartbeatInterval.ofNs(settings)));
+      advise(Setting.PATIENCE_FLOOR_US, settings.getLong(Setting.PATIENCE_FLOOR_US));
     }
     String keys = settings.get(Setting.KEY_FILE);
     accepted.addAll(keys.isEmpty() ? List.of() : KeyFile.read(Path.of(keys)));

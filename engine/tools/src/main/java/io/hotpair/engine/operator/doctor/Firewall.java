@@ -34,25 +34,16 @@ final class Firewall {
         (purpose, flows) -> {
           String protocol = flows.get(0).isTcp() ? "tcp" : "udp";
           String ports = set(flows, flow -> flow.port() == 0 ? ephemeral : flow.port());
-          rules.add(rule(addresses(setup, flows) + protocol + " dport " + ports, purpose));
+          rules.add(rule(groups(flows) + protocol + " dport " + ports, purpose));
         });
     return rules;
   }
 
-  private static String addresses(Setup setup, List<Flow> flows) {
-    // Multicast comes from each sender's hotpair.interface, which the other hosts do not know.
-    if (flows.get(0).group() != null) {
-      return "ip daddr " + set(flows, flow -> flow.group().getHostAddress()) + " ";
-    }
-    long v6 = flows.stream().filter(flow -> flow.from() instanceof Inet6Address).count();
-    boolean isForAll = flows.stream().anyMatch(flow -> flow.from().equals(Traffic.ANY_CLIENT));
-    if (isForAll || !setup.hosts().areLiteral() || (v6 > 0 && v6 < flows.size())) {
-      return "";
-    }
-    return (v6 > 0 ? "ip6" : "ip")
-        + " saddr "
-        + set(flows, flow -> flow.from().getHostAddress())
-        + " ";
+  /** No rule names a source, because a host with several addresses may send from any of them. */
+  private static String groups(List<Flow> flows) {
+    return flows.get(0).group() == null
+        ? ""
+        : "ip daddr " + set(flows, flow -> flow.group().getHostAddress()) + " ";
   }
 
   private static String set(List<Flow> flows, Function<Flow, Object> element) {

@@ -1,7 +1,6 @@
 package io.hotpair.engine.operator.doctor;
 
 import io.hotpair.engine.config.SettingsException;
-import io.hotpair.transport.channel.HostEndpoints;
 import io.hotpair.transport.channel.Topology;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -48,13 +47,6 @@ record Hosts(Topology topology, Map<Integer, InetAddress> replicas, List<InetAdd
 
   List<InetAddress> ofProcess(int id) {
     return id == Topology.WATCHDOG_ID ? watchdogs : List.of(replicas.get(id));
-  }
-
-  /** Returns whether no host is given by a name, whose address could change. */
-  boolean areLiteral() {
-    return replicas.keySet().stream().map(topology::host).allMatch(HostEndpoints::isLiteral)
-        && topology.watchdogs().stream()
-            .allMatch(each -> HostEndpoints.isLiteral(each.getHostString()));
   }
 
   boolean hasNode(InetAddress host) {

@@ -106,9 +106,10 @@ final class Peer implements AutoCloseable {
   private void echo(Sockets.Received probe) {
     try {
       if (!probe.socket().socket().getLocalAddress().isMulticastAddress()) {
-        // The source may be another address of the peer, but only its configured one is contacted.
-        InetSocketAddress to = new InetSocketAddress(address(), probe.source().getPort());
-        probe.socket().send(probe.message().reply(DoctorMessage.Kind.ECHO, 0).encode(0, false), to);
+        // Like Aeron, reply to the source, which may be another address of the peer. Only the peer
+        // knows the two ids in the probe.
+        DoctorMessage echo = probe.message().reply(DoctorMessage.Kind.ECHO, 0);
+        probe.socket().send(echo.encode(0, false), probe.source());
       }
     } catch (IOException e) {
       // The peer reports the missing replies.

@@ -90,6 +90,21 @@ class DoctorNetworkIT {
     }
   }
 
+  @Test
+  void shouldPassBehindItsOwnRulesIfAHostSendsFromASecondAddress() throws IOException {
+    lab.setAll("channel=unicast");
+    lab.ip(B, "addr add 10.20.26.102/24 dev eth0");
+    lab.ip(B, "route replace 10.20.26.0/24 dev eth0 src 10.20.26.102");
+    lab.closeFirewalls();
+    assertAllTested(lab.doctors());
+  }
+
+  @Test
+  void shouldWarnIfOnlyTheWatchdogHasAnotherFailureDetectionTimeout() throws IOException {
+    lab.set(WATCHDOG, "patience.floor.us=30000");
+    assertLine(lab.doctors().get(A), "WARN", "hotpair.patience.floor.us is 30000 there");
+  }
+
   private void awaitRedundancy(Processes cluster) {
     Await.COMMANDS.until(
         () -> events(WATCHDOG),
