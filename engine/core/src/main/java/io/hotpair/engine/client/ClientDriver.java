@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.DriverFactory;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
@@ -18,7 +19,8 @@ import org.agrona.ErrorHandler;
  * each client or subscriber starts its own driver.
  *
  * <p>The shared driver runs on its own threads. Different threads can therefore poll the clients
- * without waiting for each other. Thread-safe.
+ * without waiting for each other. Thread-safe. If one thread polls all clients, use {@link
+ * #launchPolled} instead.
  *
  * <pre>{@code
  * try (ClientDriver driver = ClientDriver.launch(settings, Throwable::printStackTrace)) {
@@ -38,6 +40,11 @@ public final class ClientDriver implements AutoCloseable {
   private final Runnable stop;
   private final CloseOnce closer = new CloseOnce(() -> remove(this));
   private volatile boolean isClosed;
+
+  /**
+   * Whether the application calls {@link #poll}, so that a client's poll need not run the driver.
+   */
+  private boolean isPolled;
 
   /**
    * The clients and subscribers that use the driver. The driver stops only when this set is empty,
@@ -72,6 +79,39 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /**
+   * Starts a shared driver without threads of its own, for an event loop that serves many polling
+   * clients and subscribers. This saves two hand-overs between threads in each round trip. Call
+   * {@link #poll} once in each iteration. Use and close the driver and its clients only on that
+   * thread. With {@code hotpair.threads = dedicated}, the driver still has its own threads.
+   *
+   * <p>The parameters and the exception are the same as for {@link #launch}.
+   */
+  public static ClientDriver launchPolled(Settings settings, ErrorHandler errorHandler) {
+    JvmOptions.requireBuffers();
+    DriverFactory factory = Host.ofClient(settings).driver();
+    ClientDriver driver =
+        Interrupts.deferredDuring(
+            () -> new ClientDriver(factory.forPolledClients(guarded(errorHandler)), null));
+    driver.isPolled = true;
+    return driver;
+  }
+
+  /**
+   * Sends and receives for all clients of a driver from {@link #launchPolled}.
+   *
+   * @return the amount of work done. The result is 0 if the caller may idle, and once the driver
+   *     has stopped.
+   * @throws TransportException if the driver has failed.
+   */
+  public synchronized int poll() {
+    return isPolled && !users.isEmpty() ? launcher.invokeInARow() : 0;
+  }
+
+  boolean isPolled() {
+    return isPolled;
+  }
+
+  /**
    * Adds a client or subscriber to the given driver, or starts a private driver if none is given.
    */
   static ClientDriver of(Object user, ClientDriver given, Host host, ErrorHandler errorHandler) {
@@ -91,6 +131,10 @@ public final class ClientDriver implements AutoCloseable {
   static ClientDriver lease(ClientDriver given) {
     if (given == null) {
       return null;
+    }
+    if (given.isPolled) {
+      throw new IllegalArgumentException(
+          "this client has its own thread, so it cannot use a polled driver. Use ClientDriver.launch");
     }
     Object user = new Object();
     given.add(user);

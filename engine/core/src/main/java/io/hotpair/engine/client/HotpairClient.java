@@ -131,7 +131,7 @@ public final class HotpairClient implements AutoCloseable {
   public void awaitOpen(long timeoutMs) {
     long deadlineNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     while (!isOpen()) {
-      idle.idle(poll());
+      idle.idle(usedDriver.poll() + poll());
       if (clock.nanoTime() - deadlineNs > 0) {
         String why = standstill() == null ? WHAT_TO_CHECK : standstill();
         throw new IllegalStateException(
@@ -244,7 +244,7 @@ public final class HotpairClient implements AutoCloseable {
       if (!isDue) {
         return 0;
       }
-      int work = deliveries.redeliver(POLL_LIMIT) + invokeDriver();
+      int work = deliveries.redeliver(POLL_LIMIT) + (usedDriver.isPolled() ? 0 : invokeDriver());
       if (deliveries.isClear()) {
         work += wire.poll(POLL_LIMIT);
       } else {

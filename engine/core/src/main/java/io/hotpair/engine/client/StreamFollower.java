@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.client.ClusterFinder;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.FrameRejections;
@@ -136,7 +137,8 @@ public final class StreamFollower implements AutoCloseable {
       return 0;
     }
     try {
-      int work = driver.invokeInARow() + receive(Math.min(limit, POLL_LIMIT));
+      int work = usedDriver.isPolled() ? 0 : driver.invokeInARow();
+      work += receive(Math.min(limit, POLL_LIMIT));
       subscriber.onTime(clock.nanoTime());
       if (positionFile != null) {
         positionFile.write(number(), epoch(), clusterId());
@@ -173,6 +175,14 @@ public final class StreamFollower implements AutoCloseable {
    */
   public long clusterId() {
     return subscriber.clusterId();
+  }
+
+  /**
+   * Returns the part of {@link #clusterId} that a restore keeps. Epochs can be compared only within
+   * one lineage.
+   */
+  public int lineage() {
+    return Lineage.of(clusterId());
   }
 
   /**

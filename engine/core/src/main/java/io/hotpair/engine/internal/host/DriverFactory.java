@@ -82,6 +82,14 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
             .bufferNeed(BufferNeed.ofClient(topology)));
   }
 
+  /** Launches one driver for many clients and subscribers, which all run on the caller's thread. */
+  public MediaDriverLauncher forPolledClients(ErrorHandler onError) {
+    return launch(
+        context("client", onError)
+            .clients(topology.nodeIds().size() * CLIENTS)
+            .bufferNeed(BufferNeed.ofClient(topology)));
+  }
+
   /** Launches the driver for any other process, without checking that there is enough memory. */
   public MediaDriverLauncher forOther(String name, ErrorHandler onError) {
     return launch(context(name, onError));
