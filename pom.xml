@@ -17,6 +17,7 @@
     <module>engine/core</module>
     <module>engine/kit</module>
     <module>engine/samples</module>
+    <module>engine/gateway</module>
     <module>engine/tools</module>
     <module>engine/fix</module>
     <module>engine/dist</module>
@@ -41,6 +42,7 @@
     <jmh.version>1.37</jmh.version>
     <philadelphia.version>2.0.0</philadelphia.version>
     <tls-channel.version>0.10.1</tls-channel.version>
+    <nassau.version>1.0.0</nassau.version>
     <quickfixj.version>2.3.1</quickfixj.version>
     <mina.version>2.1.13</mina.version>
     <ratis.version>3.2.0</ratis.version>
@@ -59,6 +61,8 @@
     <it.tags>quick</it.tags>
     <!-- Most tests end before the optimizing compiler pays off. The others are tagged "optimized". -->
     <test.compiler.level>1</test.compiler.level>
+    <!-- A module's own JVM options for its *Test classes. -->
+    <test.options/>
     <!-- Ends a test that hangs. No test may come near it on a slow machine. -->
     <test.timeout>30 m</test.timeout>
     <!-- Two test JVMs run side by side, with the ports 12000-19999 and 22000-29999. -->
@@ -92,6 +96,11 @@
       <dependency>
         <groupId>io.hotpair</groupId>
         <artifactId>hotpair-samples</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotpair</groupId>
+        <artifactId>hotpair-gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -348,7 +357,7 @@
           <jvm>${test.jvm}</jvm>
           <!-- With assertions, that class tracks every queue that a living thread has opened, and
                scans them all whenever another one is opened. -->
-          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level} -da:net.openhft.chronicle.core.threads.CleaningThreadLocal</argLine>
+          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level} -da:net.openhft.chronicle.core.threads.CleaningThreadLocal ${test.options}</argLine>
           <groups>${test.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
@@ -506,7 +515,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC</argLine>
+                  <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC ${test.options}</argLine>
                   <groups>optimized</groups>
                   <forkCount>1</forkCount>
                   <reportNameSuffix>optimized</reportNameSuffix>

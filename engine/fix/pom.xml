@@ -33,9 +33,8 @@
       <version>${philadelphia.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.github.marianobarrios</groupId>
-      <artifactId>tls-channel</artifactId>
-      <version>${tls-channel.version}</version>
+      <groupId>io.hotpair</groupId>
+      <artifactId>hotpair-gateway</artifactId>
     </dependency>
     <!-- Only for the commands: an application that embeds the gateway has its own logging backend. -->
     <dependency>

@@ -23,6 +23,10 @@
       <artifactId>hotpair-samples</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotpair</groupId>
+      <artifactId>hotpair-gateway</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

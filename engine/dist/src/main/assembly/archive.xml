@@ -39,6 +39,7 @@
         <include>*.md</include>
         <include>*.svg</include>
         <include>paged/*.md</include>
+        <include>gateway/*.py</include>
         <include>model/*.pml</include>
         <include>results/*.json</include>
         <include>three-hosts/*.properties</include>

@@ -23,6 +23,8 @@ final class SmallerCommands {
           "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
           "\\./hotpair cache", // needs the real script: ArchiveIT
           "systemctl kill .*", // needs systemd; DoctorNetworkIT kills the primary under load
+          "docs/gateway/run", // GatewayExampleIT
+          "\\./hotpair gateway .*", // GatewayIT
           "(perf|jfr) .*", // third-party tools
           // Drill variants: DrillIT
           ".* drill .*(--kill|--fault|--orders|--service|--jar|--system|--set|--netns).*",

@@ -24,7 +24,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HotpairScriptTest {
   private static final Path SCRIPT = TestFiles.HOME.resolve("hotpair");
   private static final List<String> MODULES =
-      List.of("transport", "journal", "engine/core", "engine/samples", "engine/tools");
+      List.of(
+          "transport",
+          "journal",
+          "engine/core",
+          "engine/samples",
+          "engine/gateway",
+          "engine/tools");
   private static final Instant LONG_AGO = Instant.parse("2026-01-01T00:00:00Z");
 
   /** A Maven stub that creates the files that the script expects from a build. */

@@ -27,7 +27,7 @@ class ThreeHostsTest {
           Setting.PATIENCE_FLOOR_US);
 
   @ParameterizedTest
-  @ValueSource(strings = {"node-a", "node-b", "watchdog", "client"})
+  @ValueSource(strings = {"node-a", "node-b", "watchdog", "client", "gateway"})
   void shouldReadTheDocumentedSettingsAndAgreeOnThePair(String name) {
     Settings settings = Settings.load(DIRECTORY.resolve(name + ".properties"));
     assertEquals(Map.of(0, "10.0.0.1", 1, "10.0.0.2"), TopologySettings.nodesOf(settings));

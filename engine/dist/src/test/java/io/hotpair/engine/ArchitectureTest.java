@@ -39,6 +39,22 @@ class ArchitectureTest {
               "io.hotpair.kit")
           .should(new ShowOnlyUserTypes());
 
+  /** The gateway shows that the public API is enough to write one. */
+  @ArchTest
+  static final ArchRule gatewayShouldUseOnlyThePublicApi =
+      noClasses()
+          .that()
+          .resideInAPackage("io.hotpair.gateway..")
+          .should()
+          .dependOnClassesThat(
+              JavaClass.Predicates.resideInAPackage("io.hotpair..")
+                  .and(
+                      JavaClass.Predicates.resideOutsideOfPackages(
+                          "io.hotpair.gateway..",
+                          "io.hotpair.engine.client",
+                          "io.hotpair.engine.config",
+                          "io.hotpair.engine.session")));
+
   @ArchTest
   static final ArchRule productionShouldNotKnowTheLaboratory =
       noClasses()

@@ -34,7 +34,7 @@ public final class FixTargets {
         Target.ofFile(
             "fix-passwords",
             IOException.class,
-            Passwords::new,
+            FixPassword::file,
             Target.texts("# comment\nDESK user 100000 c2FsdA== aGFzaA==\n")));
     targets.addAll(SampleTargets.ofService("fix", FixService::new, false, session()));
     return targets;

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotTargets;
 import io.hotpair.engine.internal.storage.ReplicaTargets;
 import io.hotpair.engine.internal.watchdog.WatchdogTargets;
 import io.hotpair.fix.FixTargets;
+import io.hotpair.gateway.GatewayTargets;
 import io.hotpair.transport.TransportTargets;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -76,7 +77,8 @@ public final class Fuzzer {
             KeyTargets.all(),
             TextTargets.all(),
             SampleTargets.all(),
-            FixTargets.all())
+            FixTargets.all(),
+            GatewayTargets.all())
         .flatMap(List::stream)
         .toList();
   }

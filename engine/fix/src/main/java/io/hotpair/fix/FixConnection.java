@@ -10,7 +10,7 @@ import com.paritytrading.philadelphia.FIXValue;
 import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.fix.FixOperation.Kind;
-import io.hotpair.fix.PendingConnection.Authenticated;
+import io.hotpair.gateway.access.Accepted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
@@ -66,11 +66,11 @@ final class FixConnection implements AutoCloseable {
   private boolean isEnding;
   private volatile boolean isClosed;
 
-  FixConnection(FixGateway gateway, Authenticated authenticated, long nowNs) {
+  FixConnection(FixGateway gateway, Accepted<LogonReader.Logon> authenticated, long nowNs) {
     this.gateway = gateway;
     channel = authenticated.channel();
-    frames = authenticated.frames();
-    LogonRequest logon = authenticated.logon();
+    frames = authenticated.login().frames();
+    LogonRequest logon = authenticated.login().request();
     name = logon.compId();
     logonText = logon.text();
     logonSequence = logon.sequence();

@@ -9,8 +9,12 @@ import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.fix.FixOperation.Kind;
-import io.hotpair.fix.PendingConnection.Authenticated;
+import io.hotpair.gateway.access.Accepted;
+import io.hotpair.gateway.access.BackgroundThreads;
+import io.hotpair.gateway.access.LoginAcceptor;
+import io.hotpair.gateway.access.ThrottledLog;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +46,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   private final Settings settings;
   private final GatewayOptions options;
-  private final LogonAcceptor acceptor;
+  private final LoginAcceptor<LogonReader.Logon> acceptor;
   private final ExecutorService followerThread = BackgroundThreads.create("fix-followers");
   private final List<FixConnection> connections = new ArrayList<>();
   private final Long2ObjectHashMap<FixConnection> loggingOn = new Long2ObjectHashMap<>();
@@ -57,9 +61,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   private FixGateway(Settings settings, GatewayOptions options) throws IOException {
     this.settings = settings;
     this.options = options;
-    acceptor =
-        new LogonAcceptor(
-            options, LogonAcceptor.maxPending(options), System::nanoTime, FixGateway::log);
+    acceptor = new LoginAcceptor<>(acceptorOptions(options), System::nanoTime, FixGateway::log);
     try {
       client = connect();
     } catch (RuntimeException e) {
@@ -78,6 +80,15 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
    */
   public static FixGateway launch(Settings settings, GatewayOptions options) throws IOException {
     return new FixGateway(settings, options);
+  }
+
+  private static LoginAcceptor.Options<LogonReader.Logon> acceptorOptions(GatewayOptions options)
+      throws IOException {
+    return new LoginAcceptor.Options<>(
+        new InetSocketAddress(options.host(), options.port()),
+        options.access().load(),
+        LoginAcceptor.maxPending(options.sessions().size() + options.dropCopies().size()),
+        () -> new LogonReader(options));
   }
 
   private static void log(String line) {
@@ -114,7 +125,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     for (int i = connections.size() - 1; i >= 0; i--) {
       work += poll(connections.get(i), nowNs);
     }
-    Authenticated authenticated = isOpen() ? acceptor.poll() : null;
+    Accepted<LogonReader.Logon> authenticated = isOpen() ? acceptor.poll() : null;
     if (authenticated != null) {
       add(authenticated, nowNs);
       work++;
@@ -126,8 +137,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
    * Adds a connection. Only one Logon per CompID may be in progress, which bounds the number of
    * connections.
    */
-  private void add(Authenticated authenticated, long nowNs) {
-    String compId = authenticated.logon().compId();
+  private void add(Accepted<LogonReader.Logon> authenticated, long nowNs) {
+    String compId = authenticated.login().name();
     if (connections.stream().anyMatch(each -> each.compId().equals(compId) && each.isLoggingOn())) {
       refusalLog.log(compId + " is disconnected: another Logon of it is in progress", nowNs);
       CloseHelper.quietClose(authenticated.channel());

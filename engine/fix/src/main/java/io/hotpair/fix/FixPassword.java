@@ -1,11 +1,16 @@
 package io.hotpair.fix;
 
+import io.hotpair.gateway.access.Passwords;
 import java.io.IOException;
 import java.nio.CharBuffer;
+import java.nio.file.Path;
 
 /** A command that prints an entry for the password file ({@code fix.passwords}). */
 public final class FixPassword {
   private static final int MIN_LENGTH = 12;
+
+  /** A check takes about 50 ms of CPU time. */
+  private static final int ITERATIONS = 100_000;
 
   private FixPassword() {}
 
@@ -32,6 +37,14 @@ public final class FixPassword {
               + " printable ASCII characters");
       System.exit(2);
     }
-    System.out.println(Passwords.line(arguments[0], arguments[1], password));
+    System.out.println(line(arguments[0], arguments[1], password));
+  }
+
+  static String line(String compId, String user, char[] password) {
+    return Passwords.line(compId, user, password, ITERATIONS);
+  }
+
+  static Passwords file(Path path) throws IOException {
+    return new Passwords(path, "fix.passwords", FixPassword.class.getName());
   }
 }

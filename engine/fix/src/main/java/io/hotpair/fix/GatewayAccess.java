@@ -1,12 +1,10 @@
 package io.hotpair.fix;
 
+import io.hotpair.gateway.access.Access;
+import io.hotpair.gateway.access.Tls;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 
 /**
  * The gateway's authentication and TLS options.
@@ -35,23 +33,14 @@ public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword
     return value.isEmpty() ? null : Path.of(value);
   }
 
-  /** Returns the TLS context, or null for plain TCP. */
-  SSLContext tls() throws IOException {
-    if (keystore == null) {
-      return null;
-    }
+  /** Reads the files. */
+  Access load() throws IOException {
+    return new Access(passwords == null ? null : FixPassword.file(passwords), tls());
+  }
+
+  private Tls tls() throws IOException {
     try {
-      char[] password =
-          keystorePassword == null
-              ? new char[0]
-              : Files.readString(keystorePassword).lines().findFirst().orElse("").toCharArray();
-      KeyStore keys = KeyStore.getInstance(keystore.toFile(), password);
-      KeyManagerFactory managers =
-          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      managers.init(keys, password);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(managers.getKeyManagers(), null, null);
-      return context;
+      return keystore == null ? null : Tls.load(keystore, keystorePassword, null);
     } catch (IOException | GeneralSecurityException e) {
       throw new IOException(
           "fix.keystore "

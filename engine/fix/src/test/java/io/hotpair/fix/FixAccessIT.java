@@ -53,7 +53,7 @@ class FixAccessIT {
   @Test
   void shouldAcceptOnlyValidCredentials() throws Exception {
     Path passwords = directory.resolve("passwords");
-    Files.writeString(passwords, Passwords.line("AUDIT", "alice", PASSWORD.toCharArray()) + "\n");
+    Files.writeString(passwords, FixPassword.line("AUDIT", "alice", PASSWORD.toCharArray()) + "\n");
     makePassword(passwords, "ALICE");
     GatewayAccess tls = TestKeystore.create(directory);
     Path keystore = tls.keystore();

@@ -37,6 +37,6 @@ class FixPasswordIT {
     }
     assertEquals(0, process.waitFor());
     assertEquals(List.of("-echo", "echo"), Files.readAllLines(directory.resolve("calls")));
-    assertTrue(new Passwords(passwords).verify("ALICE", "alice", PASSWORD.toCharArray()));
+    assertTrue(FixPassword.file(passwords).verify("ALICE", "alice", PASSWORD.toCharArray()));
   }
 }

@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.fix.PendingConnection.Authenticated;
+import io.hotpair.gateway.access.Accepted;
+import io.hotpair.gateway.access.LoginAcceptor;
+import io.hotpair.gateway.access.ThrottledLog;
 import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -34,7 +37,7 @@ class LogonAcceptorTest {
   private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
   private final List<Socket> sockets = new ArrayList<>();
   private volatile boolean isOutOfDescriptors;
-  private LogonAcceptor acceptor;
+  private LoginAcceptor<LogonReader.Logon> acceptor;
 
   @BeforeEach
   void start() throws IOException {
@@ -47,10 +50,16 @@ class LogonAcceptorTest {
             Set.of(),
             LocalTime.MIDNIGHT,
             GatewayAccess.OPEN);
+    var listening =
+        new LoginAcceptor.Options<>(
+            new InetSocketAddress(options.host(), options.port()),
+            options.access().load(),
+            MAX_PENDING,
+            () -> new LogonReader(options));
     acceptor =
-        new LogonAcceptor(options, MAX_PENDING, nowNs::get, log::add) {
+        new LoginAcceptor<>(listening, nowNs::get, log::add) {
           @Override
-          SocketChannel accept() throws IOException {
+          protected SocketChannel accept() throws IOException {
             if (isOutOfDescriptors) {
               throw new IOException("Too many open files");
             }
@@ -76,9 +85,9 @@ class LogonAcceptorTest {
   }
 
   private void awaitAuthenticated() throws IOException {
-    Authenticated connection =
+    Accepted<LogonReader.Logon> connection =
         Await.THREADS.within(Duration.ofMinutes(1)).state(acceptor::poll, Objects::nonNull);
-    assertEquals("ALICE", connection.logon().compId());
+    assertEquals("ALICE", connection.login().name());
     connection.channel().close();
   }
 
@@ -100,7 +109,7 @@ class LogonAcceptorTest {
       assertEquals(-1, socket.getInputStream().read());
     }
     for (int i = 0; i < ThrottledLog.MAX_LINES; i++) {
-      assertLogged("too many connections have not logged on yet");
+      assertLogged("too many connections have not logged in yet");
     }
     nowNs.set(TimeUnit.SECONDS.toNanos(ThrottledLog.PERIOD_S));
     assertLogged((evicted - ThrottledLog.MAX_LINES) + " more connections were closed");
@@ -118,7 +127,7 @@ class LogonAcceptorTest {
     awaitAuthenticated();
     assertNull(log.peek());
     nowNs.set(TimeUnit.SECONDS.toNanos(11));
-    assertLogged("it sent no Logon within 10 s");
+    assertLogged("it sent no login within 10 s");
     assertEquals(-1, slow.getInputStream().read());
   }
 

@@ -286,6 +286,54 @@ public enum Setting {
       "",
       "Directory for archived journal segments.",
       "`hotpair.retention` is `archive`"),
+  GATEWAY_LISTEN(
+      Task.GATEWAY,
+      "hotpair.gateway.listen",
+      TEXT,
+      "127.0.0.1:9870",
+      "Address and port for SoupBinTCP clients. Any address but loopback needs passwords or client certificates."),
+  GATEWAY_USERS(
+      Task.GATEWAY,
+      "hotpair.gateway.users",
+      TEXT,
+      "",
+      "The users, as `user=session:NAME`, `user=stream:NAME` or `user=owner:ID` entries. A user name has at most six characters."),
+  GATEWAY_PASSWORDS(
+      Task.GATEWAY,
+      "hotpair.gateway.passwords",
+      PATH,
+      "",
+      "File with the hashes of the users' passwords. If it is empty, no password is checked."),
+  GATEWAY_KEYSTORE(
+      Task.GATEWAY,
+      "hotpair.gateway.keystore",
+      PATH,
+      "",
+      "PKCS12 file with the gateway's TLS key and certificate. If it is empty, the gateway uses plain TCP."),
+  GATEWAY_KEYSTORE_PASSWORD_FILE(
+      Task.GATEWAY,
+      "hotpair.gateway.keystore.password.file",
+      PATH,
+      "",
+      "File whose first line is the keystore's password."),
+  GATEWAY_CLIENT_CA(
+      Task.GATEWAY,
+      "hotpair.gateway.client.ca",
+      PATH,
+      "",
+      "PEM file with the certificates that sign client certificates. If it is set, each client needs a certificate whose common name is its user name."),
+  GATEWAY_CONNECTIONS_MAX(
+      Task.GATEWAY,
+      "hotpair.gateway.connections.max",
+      whole(1, 1024),
+      "256",
+      "Maximum number of authenticated connections."),
+  GATEWAY_STATUS_LISTEN(
+      Task.GATEWAY,
+      "hotpair.gateway.status.listen",
+      TEXT,
+      "127.0.0.1:9871",
+      "Address and port for `/status` and `/metrics` over HTTP, which has no login. With `off`, there is no HTTP server."),
   VOLUME_SINGLE(
       Task.EXPERT,
       "hotpair.volume.single",
@@ -575,6 +623,7 @@ public enum Setting {
     DURABILITY("Durability"),
     THREADS("Threads and cores"),
     DISK("Snapshots and disk"),
+    GATEWAY("SoupBinTCP gateway"),
     EXPERT("Advanced"),
     GONE("Retired");
 

@@ -17,7 +17,8 @@ final class CommandGroups {
   private static final List<Group> GROUPS =
       List.of(
           new Group(
-              "Run a cluster", List.of("doctor", "node", "watchdog", "key", "settings", "cache")),
+              "Run a cluster",
+              List.of("doctor", "node", "watchdog", "gateway", "key", "settings", "cache")),
           new Group("Monitor", List.of("status", "console", "follow")),
           new Group("Maintain", List.of("move", "drain", "snapshot", "backup", "journal")),
           new Group("Recover", List.of("promote", "accept", "restore", "skip", "rules", "wire")),

@@ -13,6 +13,7 @@ import io.hotpair.engine.operator.commands.BackupCommand;
 import io.hotpair.engine.operator.commands.ConsoleCommand;
 import io.hotpair.engine.operator.commands.DrainCommand;
 import io.hotpair.engine.operator.commands.FollowCommand;
+import io.hotpair.engine.operator.commands.GatewayCommand;
 import io.hotpair.engine.operator.commands.KeyCommand;
 import io.hotpair.engine.operator.commands.MoveCommand;
 import io.hotpair.engine.operator.commands.NodeCommand;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Command;
       SoakCommand.class,
       NodeCommand.class,
       WatchdogCommand.class,
+      GatewayCommand.class,
       LoadCommand.class,
       FollowCommand.class,
       StatusCommand.class,
@@ -79,7 +81,8 @@ import picocli.CommandLine.Command;
     })
 public final class Hotpair {
   private static final Set<String> SERVING = Set.of("node", "watchdog", "trial");
-  private static final Set<String> LATENCY_SENSITIVE = Set.of("node", "watchdog", "load");
+  private static final Set<String> LATENCY_SENSITIVE =
+      Set.of("node", "watchdog", "gateway", "load");
 
   /** Commands that print JSON or CSV, which the logging of a user's service must not corrupt. */
   private static final Set<String> PRINTING_DATA = Set.of("journal", "load");

@@ -42,9 +42,9 @@ public final class ConsoleServer implements AutoCloseable {
   /** The expected URLs of the consoles on the clusters' hosts. */
   private final List<String> consoles;
 
-  private ConsoleServer(HttpServer server, List<ShownPair> pairs) {
+  private ConsoleServer(HttpServer server, List<String> hosts) {
     this.server = server;
-    hosts = pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList();
+    this.hosts = hosts;
     int port = server.getAddress().getPort();
     consoles = hosts.stream().map(host -> "http://" + bracketed(host) + ":" + port).toList();
   }
@@ -63,33 +63,49 @@ public final class ConsoleServer implements AutoCloseable {
    */
   public static ConsoleServer start(
       InetSocketAddress address, Map<String, Settings> processes, List<ShownPair> pairs) {
-    // A stalled client must not occupy a thread forever.
-    System.setProperty("sun.net.httpserver.maxReqTime", "10");
-    System.setProperty("sun.net.httpserver.maxRspTime", "10");
-    HttpServer server;
-    try {
-      server = HttpServer.create(address, 0);
-    } catch (IOException e) {
-      throw new CommandException(
-          "the console cannot listen on "
-              + address.getHostString()
-              + " port "
-              + address.getPort()
-              + ": "
-              + e.getMessage()
-              + ". Give an address of this host with --listen, and a free port with --port",
-          e);
-    }
-    ConsoleServer console = new ConsoleServer(server, pairs);
+    ConsoleServer console =
+        new ConsoleServer(
+            listen(
+                address,
+                "the console",
+                "Give an address of this host with --listen, and a free port with --port"),
+            pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList());
     Console answers = new Console(processes, pairs, console.consoles);
     byte[] page = PageParts.read(ConsoleServer.class, "console.html");
     console.serve("/", "text/html; charset=utf-8", () -> page, console.policyOf(page));
     console.serve("/plots.js", "text/javascript; charset=utf-8", PageParts::plots, "");
-    console.serve("/status", "application/json", answers::status, "");
-    console.serve("/metrics", "text/plain; version=0.0.4; charset=utf-8", answers::metrics, "");
-    server.setExecutor(console.threads);
+    return console.start(answers::status, answers::metrics);
+  }
+
+  /** Starts a server that has no page for browsers. */
+  static ConsoleServer startForGateway(
+      InetSocketAddress address, Supplier<byte[]> status, Supplier<byte[]> metrics) {
+    String remedy = "Set hotpair.gateway.status.listen to an address of this host and a free port";
+    return new ConsoleServer(
+            listen(address, "the gateway's status server", remedy),
+            List.of(address.getHostString()))
+        .start(status, metrics);
+  }
+
+  private static HttpServer listen(InetSocketAddress address, String who, String remedy) {
+    // A stalled client must not occupy a thread forever.
+    System.setProperty("sun.net.httpserver.maxReqTime", "10");
+    System.setProperty("sun.net.httpserver.maxRspTime", "10");
+    try {
+      return HttpServer.create(address, 0);
+    } catch (IOException e) {
+      String where = address.getHostString() + " port " + address.getPort();
+      throw new CommandException(
+          who + " cannot listen on " + where + ": " + e.getMessage() + ". " + remedy, e);
+    }
+  }
+
+  private ConsoleServer start(Supplier<byte[]> status, Supplier<byte[]> metrics) {
+    serve("/status", "application/json", status, "");
+    serve("/metrics", "text/plain; version=0.0.4; charset=utf-8", metrics, "");
+    server.setExecutor(threads);
     server.start();
-    return console;
+    return this;
   }
 
   /**

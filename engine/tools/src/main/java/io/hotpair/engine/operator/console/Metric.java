@@ -2,7 +2,10 @@ package io.hotpair.engine.operator.console;
 
 import java.util.List;
 
-/** The metrics that the console exports. {@code docs/metrics.md} is generated from this enum. */
+/**
+ * The metrics that the console and the gateway export. {@code docs/metrics.md} is generated from
+ * this enum.
+ */
 public enum Metric {
   CLUSTER_NODES(
       Type.GAUGE,
@@ -134,7 +137,39 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_watchdog_node_patience_seconds",
       "Current failure-detection timeout for the node.",
-      List.of("cluster", "node"));
+      List.of("cluster", "node")),
+  GATEWAY_CONNECTIONS(
+      Type.GAUGE,
+      "hotpair_gateway_connections",
+      "Authenticated connections of the gateway.",
+      List.of("cluster")),
+  GATEWAY_WAITING(
+      Type.GAUGE,
+      "hotpair_gateway_waiting_connections",
+      "Connections that are logging in to the cluster, or that the cluster does not serve.",
+      List.of("cluster")),
+  GATEWAY_LOGINS(
+      Type.COUNTER, "hotpair_gateway_logins", "Authenticated logins.", List.of("cluster")),
+  GATEWAY_UNAUTHENTICATED(
+      Type.COUNTER,
+      "hotpair_gateway_unauthenticated",
+      "Connections that were closed before they were authenticated, including wrong passwords.",
+      List.of("cluster")),
+  GATEWAY_OPERATIONS(
+      Type.COUNTER,
+      "hotpair_gateway_operations",
+      "Operations that the gateway has passed to the cluster.",
+      List.of("cluster")),
+  GATEWAY_MESSAGES(
+      Type.COUNTER,
+      "hotpair_gateway_messages",
+      "Answers and outputs that the gateway has passed to clients.",
+      List.of("cluster")),
+  GATEWAY_ENDINGS(
+      Type.COUNTER,
+      "hotpair_gateway_endings",
+      "Authenticated connections that have ended.",
+      List.of("cluster", "reason"));
 
   /** A Prometheus metric type. */
   public enum Type {

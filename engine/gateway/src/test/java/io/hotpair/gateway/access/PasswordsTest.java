@@ -1,4 +1,4 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,18 +23,31 @@ class PasswordsTest {
     return Files.write(directory.resolve("passwords"), List.of(lines));
   }
 
+  private static Passwords open(Path file) throws IOException {
+    return new Passwords(file, "the.setting", "the command");
+  }
+
+  private static String line(String realm, String user, char[] password) {
+    return Passwords.line(realm, user, password, 100);
+  }
+
   @Test
-  @Tag("slow")
+  void shouldReadAFileThatWasSavedOnWindows() throws IOException {
+    Path file = file("\uFEFF" + line("ALICE", "alice", OLD) + "\r");
+    assertTrue(open(file).verify("ALICE", "alice", OLD));
+  }
+
+  @Test
   void shouldKnowTheNewPasswordAndTheOldOneWhileItsLineIsThere() throws IOException {
-    String old = Passwords.line("ALICE", "alice", OLD);
-    Passwords passwords = new Passwords(file("# traders", "", old));
+    String old = line("ALICE", "alice", OLD);
+    Passwords passwords = open(file("# traders", "", old));
     assertTrue(passwords.verify("ALICE", "alice", OLD));
     assertFalse(passwords.verify("ALICE", "alice", NEW));
     assertFalse(passwords.verify("ALICE", "alice", new char[0]));
     assertFalse(passwords.verify("BOB", "alice", OLD));
     assertFalse(passwords.verify("ALICE", "bob", OLD));
 
-    String changed = Passwords.line("ALICE", "alice", NEW);
+    String changed = line("ALICE", "alice", NEW);
     file(old, changed);
     assertTrue(passwords.verify("ALICE", "alice", OLD));
     assertTrue(passwords.verify("ALICE", "alice", NEW));
@@ -45,20 +57,20 @@ class PasswordsTest {
 
   @Test
   void shouldSaltEachLine() {
-    assertNotEquals(Passwords.line("A", "a", OLD), Passwords.line("A", "a", OLD));
+    assertNotEquals(line("A", "a", OLD), line("A", "a", OLD));
   }
 
   @Test
   void shouldRefuseALineThatProtectsNothing() throws IOException {
     Path file = file("ALICE alice 0 c2FsdA== aGFzaA==");
-    IOException refused = assertThrows(IOException.class, () -> new Passwords(file));
+    IOException refused = assertThrows(IOException.class, () -> open(file));
     assertTrue(refused.getMessage().contains("no iterations or no salt"), refused.getMessage());
   }
 
   @Test
   void shouldNotQuoteAPasswordThatWasWrittenIntoTheFile() throws IOException {
     Path file = file("ALICE alice correct horse battery");
-    Throwable error = assertThrows(IOException.class, () -> new Passwords(file));
+    Throwable error = assertThrows(IOException.class, () -> open(file));
     for (; error != null; error = error.getCause()) {
       assertFalse(error.getMessage().contains("correct"), error.getMessage());
     }
@@ -68,9 +80,9 @@ class PasswordsTest {
   void shouldNameTheLineThatItCannotRead() throws IOException {
     Path file = file("# traders", "ALICE alice secret");
     assertEquals(
-        "line 2 of fix.passwords "
+        "line 2 of the.setting "
             + file
-            + ": it has 3 fields instead of 5. Create the line with io.hotpair.fix.FixPassword",
-        assertThrows(IOException.class, () -> new Passwords(file)).getMessage());
+            + ": it has 3 fields instead of 5. Create the line with the command",
+        assertThrows(IOException.class, () -> open(file)).getMessage());
   }
 }

@@ -1,4 +1,4 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,19 +10,19 @@ import java.util.concurrent.Executor;
 
 /**
  * Runs the deliberately slow password checks one at a time, so that they use at most one core.
- * Combinations of address and CompID take turns, so a flood of guesses delays another counterparty
- * by only one check. Call this class only on the acceptor's thread.
+ * Combinations of address and name take turns, so a flood of guesses delays another client by only
+ * one check. Call this class only on the acceptor's thread.
  */
 final class PasswordChecker {
   /** Checks one password; see {@link Passwords#verify}. */
   @FunctionalInterface
   interface Verifier {
-    boolean verify(String compId, String user, char[] password) throws IOException;
+    boolean verify(String realm, String user, char[] password) throws IOException;
   }
 
-  private record Check(InetAddress from, LogonRequest logon, CompletableFuture<Boolean> result) {
+  private record Check(InetAddress from, Login login, CompletableFuture<Boolean> result) {
     boolean hasOriginOf(Check other) {
-      return from.equals(other.from) && logon.compId().equals(other.logon.compId());
+      return from.equals(other.from) && login.name().equals(other.login.name());
     }
   }
 
@@ -37,8 +37,8 @@ final class PasswordChecker {
   }
 
   /** Queues a check. Cancel the result to withdraw it. */
-  CompletableFuture<Boolean> submit(InetAddress from, LogonRequest logon) {
-    Check check = new Check(from, logon, new CompletableFuture<>());
+  CompletableFuture<Boolean> submit(InetAddress from, Login login) {
+    Check check = new Check(from, login, new CompletableFuture<>());
     waiting.add(check);
     return check.result;
   }
@@ -57,10 +57,10 @@ final class PasswordChecker {
   }
 
   private void run(Check check, Runnable onDone) {
-    LogonRequest logon = check.logon;
+    Login login = check.login;
     try {
       check.result.complete(
-          verifier.verify(logon.compId(), logon.username(), logon.password().toCharArray()));
+          verifier.verify(login.realm(), login.user(), login.password().toCharArray()));
     } catch (IOException | RuntimeException | Error e) {
       check.result.completeExceptionally(e);
     } finally {

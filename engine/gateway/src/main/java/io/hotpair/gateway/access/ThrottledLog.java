@@ -1,22 +1,22 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Limits the log lines that unauthenticated peers can cause, so they cannot fill a disk. */
-final class ThrottledLog {
-  static final int MAX_LINES = 20;
-  static final long PERIOD_S = 10;
+public final class ThrottledLog {
+  public static final int MAX_LINES = 20;
+  public static final long PERIOD_S = 10;
 
   private final Consumer<String> out;
   private long periodStartNs;
   private long lines;
 
-  ThrottledLog(Consumer<String> out) {
+  public ThrottledLog(Consumer<String> out) {
     this.out = out;
   }
 
-  void log(String line, long nowNs) {
+  public void log(String line, long nowNs) {
     poll(nowNs);
     if (lines == 0) {
       periodStartNs = nowNs;
@@ -27,10 +27,10 @@ final class ThrottledLog {
   }
 
   /** Reports the number of omitted lines once their period is over. */
-  void poll(long nowNs) {
+  public void poll(long nowNs) {
     if (nowNs - periodStartNs >= TimeUnit.SECONDS.toNanos(PERIOD_S)) {
       if (lines > MAX_LINES) {
-        out.accept((lines - MAX_LINES) + " more connections were closed before they logged on");
+        out.accept((lines - MAX_LINES) + " more connections were closed before they logged in");
       }
       lines = 0;
     }

@@ -1,7 +1,6 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.hotpair.fix.PendingConnection.Authenticated;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -12,7 +11,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,75 +19,86 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts connections and authenticates their Logons on a dedicated thread, so that unauthenticated
+ * Accepts connections and authenticates their logins on a dedicated thread, so that unauthenticated
  * peers cannot slow down the thread that serves the sessions. Both the number of unauthenticated
- * peers and the time allowed for a Logon are bounded.
+ * peers and the time allowed for a login are bounded.
  */
-class LogonAcceptor implements AutoCloseable {
+public class LoginAcceptor<L extends Login> implements AutoCloseable {
   private static final int SPARE_PENDING = 256;
   private static final int BACKLOG = 1024;
   private static final int ACCEPTS_PER_ROUND = 16;
   private static final int HANDOVER_CAPACITY = 16;
   private static final long TICK_MS = 100;
 
+  /**
+   * Where to listen, and whom to accept.
+   *
+   * @param maxPending the limit on unauthenticated connections; see {@link #maxPending(int)}
+   * @param readers creates the reader for each connection
+   */
+  public record Options<L extends Login>(
+      InetSocketAddress address, Access access, int maxPending, Supplier<LoginReader<L>> readers) {}
+
   /** Connections that compete with each other for room; see {@link #evict}. */
-  private record Group(InetAddress from, boolean hasLogon) {
-    static Group of(PendingConnection connection) {
-      return new Group(connection.from(), connection.hasLogon());
+  private record Group(InetAddress from, boolean hasLogin) {
+    static Group of(PendingConnection<?> connection) {
+      return new Group(connection.from(), connection.hasLogin());
     }
   }
 
-  private final GatewayOptions options;
+  private final Supplier<LoginReader<L>> readers;
   private final int maxPending;
   private final NanoClock clock;
   private final ThrottledLog connectionLog;
   private final Consumer<String> log;
-  private final SSLContext tls;
-  private final PasswordChecker passwords;
-  private final ExecutorService passwordThread = BackgroundThreads.create("fix-passwords");
-  private final ExecutorService thread = BackgroundThreads.create("fix-logons");
+  private final @Nullable Tls tls;
+  private final @Nullable PasswordChecker passwords;
+  private final ExecutorService passwordThread = BackgroundThreads.create("gateway-passwords");
+  private final ExecutorService thread = BackgroundThreads.create("gateway-logins");
   private final Selector selector;
   private final ServerSocketChannel server;
   private final SelectionKey serverKey;
 
   /** The unauthenticated connections, oldest first. */
-  private final List<PendingConnection> pending = new ArrayList<>();
+  private final List<PendingConnection<L>> pending = new ArrayList<>();
 
-  private final Queue<Authenticated> authenticated =
+  private final Queue<Accepted<L>> authenticated =
       new OneToOneConcurrentArrayQueue<>(HANDOVER_CAPACITY);
+  private final AtomicLong dropped = new AtomicLong();
   private long nextAcceptNs;
   private long nextAcceptErrorNs;
   private volatile boolean isAccepting;
   private volatile boolean isClosed;
-  private volatile Throwable failure;
+  private volatile @Nullable Throwable failure;
 
   /** Binds the port. Call {@link #start} next. */
-  LogonAcceptor(GatewayOptions options, int maxPending, NanoClock clock, Consumer<String> log)
+  public LoginAcceptor(Options<L> options, NanoClock clock, Consumer<String> log)
       throws IOException {
-    this.options = options;
-    this.maxPending = maxPending;
+    readers = options.readers();
+    maxPending = options.maxPending();
     this.clock = clock;
     this.log = log;
     connectionLog = new ThrottledLog(log);
     nextAcceptNs = clock.nanoTime();
     nextAcceptErrorNs = nextAcceptNs;
     tls = options.access().tls();
-    Path file = options.access().passwords();
-    passwords =
-        file == null ? null : new PasswordChecker(new Passwords(file)::verify, passwordThread);
+    Passwords file = options.access().passwords();
+    passwords = file == null ? null : new PasswordChecker(file::verify, passwordThread);
     selector = Selector.open();
     ServerSocketChannel opened = null;
     try {
       opened = ServerSocketChannel.open();
       opened.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      opened.bind(new InetSocketAddress(options.host(), options.port()), BACKLOG);
+      opened.bind(options.address(), BACKLOG);
       opened.configureBlocking(false);
       serverKey = opened.register(selector, 0);
     } catch (IOException | RuntimeException e) {
@@ -100,12 +109,11 @@ class LogonAcceptor implements AutoCloseable {
   }
 
   /**
-   * Returns the limit on unauthenticated connections. The limit lets all counterparties connect at
-   * once, but is at most a quarter of the process's file descriptors, because sessions need the
-   * rest.
+   * Returns the limit on unauthenticated connections. The limit lets all clients connect at once,
+   * but is at most a quarter of the process's file descriptors, because sessions need the rest.
    */
-  static int maxPending(GatewayOptions options) {
-    int wanted = SPARE_PENDING + options.sessions().size() + options.dropCopies().size();
+  public static int maxPending(int clients) {
+    int wanted = SPARE_PENDING + clients;
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
         && unix.getMaxFileDescriptorCount() > 0) {
       return (int) Math.min(wanted, unix.getMaxFileDescriptorCount() / 4);
@@ -113,11 +121,11 @@ class LogonAcceptor implements AutoCloseable {
     return wanted;
   }
 
-  void start() {
+  public void start() {
     thread.execute(this::run);
   }
 
-  int port() {
+  public int port() {
     return server.socket().getLocalPort();
   }
 
@@ -125,7 +133,7 @@ class LogonAcceptor implements AutoCloseable {
    * Turns accepting on or off. It is off initially. While it is off, new connections wait in the
    * kernel's backlog.
    */
-  void accepting(boolean isOn) {
+  public void accepting(boolean isOn) {
     if (isAccepting != isOn) {
       isAccepting = isOn;
       selector.wakeup();
@@ -138,11 +146,16 @@ class LogonAcceptor implements AutoCloseable {
    * @return null if there is none.
    * @throws IOException if the acceptor's thread has failed.
    */
-  Authenticated poll() throws IOException {
+  public @Nullable Accepted<L> poll() throws IOException {
     if (failure != null) {
       throw new IOException("the gateway can no longer accept connections; restart it", failure);
     }
     return authenticated.poll();
+  }
+
+  /** Returns how many connections were closed before they were authenticated. Thread-safe. */
+  public long dropped() {
+    return dropped.get();
   }
 
   private void run() {
@@ -174,7 +187,7 @@ class LogonAcceptor implements AutoCloseable {
   /**
    * Accepts a connection. Tests override this method to simulate running out of file descriptors.
    */
-  SocketChannel accept() throws IOException {
+  protected SocketChannel accept() throws IOException {
     return server.accept();
   }
 
@@ -202,7 +215,7 @@ class LogonAcceptor implements AutoCloseable {
       log.accept(
           "cannot accept a connection: "
               + cause.getMessage()
-              + ". Sessions that are logged on continue, and the gateway retries. If it is out of"
+              + ". Sessions that are logged in continue, and the gateway retries. If it is out of"
               + " file descriptors, raise its limit (ulimit -n, LimitNOFILE).");
     }
     if (!pending.isEmpty()) {
@@ -221,34 +234,34 @@ class LogonAcceptor implements AutoCloseable {
       socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
       ByteChannel channel = tls == null ? socket : new EncryptedChannel(socket, tls);
       SelectionKey key = socket.register(selector, SelectionKey.OP_READ);
-      pending.add(new PendingConnection(channel, key, from, nowNs));
+      pending.add(new PendingConnection<>(channel, key, readers.get(), nowNs));
     } catch (IOException e) {
-      logClosed("a counterparty", e.getMessage(), from, nowNs);
+      logClosed("a client", e.getMessage(), from, nowNs);
       CloseHelper.quietClose(socket);
     }
   }
 
   /**
    * Closes the oldest connection of the largest group. Refusing the newcomer instead would let idle
-   * connections lock every counterparty out.
+   * connections lock every client out.
    */
   private void evict(long nowNs) {
     Map<Group, Integer> sizes = new HashMap<>();
     pending.forEach(connection -> sizes.merge(Group.of(connection), 1, Integer::sum));
     int largest = Collections.max(sizes.values());
-    PendingConnection victim =
+    PendingConnection<L> victim =
         pending.stream()
             .filter(connection -> sizes.get(Group.of(connection)) == largest)
             .findFirst()
             .orElseThrow();
     pending.remove(victim);
-    drop(victim, "too many connections have not logged on yet", nowNs);
+    drop(victim, "too many connections have not logged in yet", nowNs);
   }
 
   /** Returns whether the connection is no longer pending. */
-  private boolean advance(PendingConnection connection, long nowNs) {
+  private boolean advance(PendingConnection<L> connection, long nowNs) {
     try {
-      Authenticated result = connection.poll(options, passwords, nowNs);
+      Accepted<L> result = connection.poll(passwords, nowNs);
       return result != null && authenticated.offer(result);
     } catch (IOException e) {
       drop(connection, e.getMessage(), nowNs);
@@ -259,16 +272,16 @@ class LogonAcceptor implements AutoCloseable {
     return true;
   }
 
-  private void drop(PendingConnection connection, String reason, long nowNs) {
+  private void drop(PendingConnection<L> connection, String reason, long nowNs) {
     logClosed(connection.toString(), reason, connection.from(), nowNs);
     connection.close();
   }
 
   private void logClosed(String who, String reason, InetAddress from, long nowNs) {
-    // A TLS error may quote the peer's bytes.
-    String printable = String.valueOf(reason).replaceAll("\\p{Cc}", "?");
-    connectionLog.log(
-        who + " is disconnected: " + printable + ", from " + from.getHostAddress(), nowNs);
+    dropped.incrementAndGet();
+    String line = who + " is disconnected: " + reason + ", from " + from.getHostAddress();
+    // The name and a TLS error may quote the peer's bytes.
+    connectionLog.log(line.replaceAll("\\p{Cc}", "?"), nowNs);
   }
 
   @Override
@@ -280,7 +293,7 @@ class LogonAcceptor implements AutoCloseable {
     selector.wakeup();
     BackgroundThreads.finish(thread);
     passwordThread.shutdownNow();
-    for (Authenticated left = authenticated.poll(); left != null; left = authenticated.poll()) {
+    for (Accepted<L> left = authenticated.poll(); left != null; left = authenticated.poll()) {
       CloseHelper.quietClose(left.channel());
     }
     CloseHelper.quietCloseAll(server, selector);

@@ -1,17 +1,17 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Threads for work that must not delay the gateway's own thread. */
-final class BackgroundThreads {
+public final class BackgroundThreads {
   private static final long FINISH_TIMEOUT_S = 10;
 
   private BackgroundThreads() {}
 
   /** Creates an executor with one daemon thread, which starts with the first task. */
-  static ExecutorService create(String name) {
+  public static ExecutorService create(String name) {
     return Executors.newSingleThreadExecutor(
         task -> {
           Thread thread = new Thread(task, name);
@@ -21,7 +21,7 @@ final class BackgroundThreads {
   }
 
   /** Waits a bounded time for the submitted tasks, and ends the thread. */
-  static void finish(ExecutorService thread) {
+  public static void finish(ExecutorService thread) {
     thread.shutdown();
     try {
       thread.awaitTermination(FINISH_TIMEOUT_S, TimeUnit.SECONDS);

@@ -1,4 +1,4 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,10 +8,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tlschannel.ClientTlsChannel;
@@ -70,16 +68,13 @@ class EncryptedChannelIT {
 
   @Test
   void shouldDeliverEachByteOnceToASlowReaderBeforeItCountsAsWritten() throws Exception {
-    GatewayAccess access = TestKeystore.create(directory);
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(
-        KeyStore.getInstance(
-            access.keystore().toFile(), Counterparty.STORE_PASSWORD.toCharArray()));
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
+    TestIdentity gateway = TestIdentity.create(directory, "localhost");
+    SSLContext context = gateway.context(gateway);
     ByteBuffer up = ByteBuffer.allocate(3_000);
     ByteBuffer down = ByteBuffer.allocate(3_000);
-    EncryptedChannel server = new EncryptedChannel(new End(up, down), access.tls());
+    EncryptedChannel server =
+        new EncryptedChannel(
+            new End(up, down), Tls.load(gateway.keystore(), gateway.password(), null));
     TlsChannel client = ClientTlsChannel.newBuilder(new End(down, up), context).build();
 
     byte[] sent = new byte[100_000];

@@ -1,9 +1,11 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
-import javax.net.ssl.SSLContext;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLEngine;
 import tlschannel.ServerTlsChannel;
 import tlschannel.TlsChannel;
 import tlschannel.TlsChannelFlowControlException;
@@ -53,8 +55,27 @@ final class EncryptedChannel implements ByteChannel {
   /** Bytes that are already encrypted, but that the caller will pass again: 0 or 1. */
   private int heldBack;
 
-  EncryptedChannel(ByteChannel socket, SSLContext context) {
-    tls = ServerTlsChannel.newBuilder(new ReadLimitedSocket(socket), context).build();
+  EncryptedChannel(ByteChannel socket, Tls server) {
+    tls =
+        ServerTlsChannel.newBuilder(new ReadLimitedSocket(socket), server.context())
+            .withEngineFactory(context -> server.newEngine())
+            .build();
+  }
+
+  /** Returns false if a client certificate is required, and its common name is not this user. */
+  boolean mayLogInAs(String user) throws IOException {
+    SSLEngine engine = tls.getSslEngine();
+    if (!engine.getNeedClientAuth()) {
+      return true;
+    }
+    try {
+      return new LdapName(engine.getSession().getPeerPrincipal().getName())
+          .getRdns().stream()
+              .filter(part -> part.getType().equalsIgnoreCase("CN"))
+              .anyMatch(part -> String.valueOf(part.getValue()).equalsIgnoreCase(user));
+    } catch (InvalidNameException e) {
+      return false;
+    }
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -17,15 +17,17 @@ class PasswordCheckerTest {
   private final Map<String, CompletableFuture<Boolean>> results = new HashMap<>();
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final PasswordChecker checker =
-      new PasswordChecker((compId, user, password) -> checked.add(user), tasks::add);
+      new PasswordChecker((realm, user, password) -> checked.add(user), tasks::add);
 
-  private void submit(int host, String compId, String user) throws IOException {
-    String body = "35=A|49=" + compId + "|56=HOTPAIR|553=" + user + "|";
+  private record Attempt(String name, String realm, String user, String password)
+      implements Login {}
+
+  private void submit(int host, String name, String user) throws IOException {
     results.put(
         user,
         checker.submit(
             InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) host}),
-            LogonRequest.parse(FixText.bytes(body), 0, body.length())));
+            new Attempt(name, name, user, "")));
   }
 
   @Test

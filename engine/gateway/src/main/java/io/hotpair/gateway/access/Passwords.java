@@ -1,4 +1,4 @@
-package io.hotpair.fix;
+package io.hotpair.gateway.access;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,27 +14,36 @@ import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Checks credentials against a file with one salted hash per line. The file is reread for each
- * Logon, so changing a password needs no restart. While the file has both the old and the new line,
+ * login, so changing a password needs no restart. While the file has both the old and the new line,
  * both passwords are accepted.
  */
-final class Passwords {
+public final class Passwords {
   private static final String KDF = "PBKDF2WithHmacSHA256";
-  private static final int ITERATIONS = 100_000;
   private static final int SALT_BYTES = 16;
   private static final int HASH_BITS = 256;
   private static final int FIELDS = 5;
 
   private final Path file;
+  private final String setting;
+  private final String command;
 
-  /** Reads the file once, so that an unreadable or malformed file is reported at startup. */
-  Passwords(Path file) throws IOException {
+  /**
+   * Reads the file once, so that an unreadable or malformed file is reported at startup.
+   *
+   * @param setting the setting that names the file, for error messages
+   * @param command the command that creates a line, for error messages
+   */
+  public Passwords(Path file, String setting, String command) throws IOException {
     this.file = file;
+    this.setting = setting;
+    this.command = command;
     entries();
   }
 
-  private record Entry(String compId, String user, int iterations, byte[] salt, byte[] hash) {
+  @SuppressWarnings("ArrayRecordComponent") // entries are never compared
+  private record Entry(String realm, String user, int iterations, byte[] salt, byte[] hash) {
     static Entry of(String line) {
-      String[] fields = line.strip().split("\\s+");
+      String[] fields = line.strip().split("\\s+", -1);
       if (fields.length != FIELDS) {
         throw new IllegalArgumentException("it has " + fields.length + " fields instead of 5");
       }
@@ -65,17 +74,17 @@ final class Passwords {
   }
 
   /** Returns a line for the password file, with a new random salt. */
-  static String line(String compId, String user, char[] password) {
+  public static String line(String realm, String user, char[] password, int iterations) {
     byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
     Base64.Encoder base64 = Base64.getEncoder();
     return String.join(
         " ",
-        compId,
+        realm,
         user,
-        Integer.toString(ITERATIONS),
+        Integer.toString(iterations),
         base64.encodeToString(salt),
-        base64.encodeToString(derived(password, salt, ITERATIONS)));
+        base64.encodeToString(derived(password, salt, iterations)));
   }
 
   private static byte[] derived(char[] password, byte[] salt, int iterations) {
@@ -90,9 +99,11 @@ final class Passwords {
   private List<Entry> entries() throws IOException {
     List<String> lines;
     try {
-      lines = Files.readAllLines(file);
+      // An editor may have added a byte order mark.
+      lines = Files.readString(file).replace("\uFEFF", "").lines().toList();
     } catch (IOException e) {
-      throw new IOException("fix.passwords " + file + " cannot be read: " + e.getMessage(), e);
+      throw new IOException(
+          setting + " " + file + " cannot be read (" + e + "). Create it with " + command, e);
     }
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
@@ -103,11 +114,14 @@ final class Passwords {
           throw new IOException(
               "line "
                   + (i + 1)
-                  + " of fix.passwords "
+                  + " of "
+                  + setting
+                  + " "
                   + file
                   + ": "
                   + e.getMessage()
-                  + ". Create the line with io.hotpair.fix.FixPassword",
+                  + ". Create the line with "
+                  + command,
               e);
         }
       }
@@ -115,13 +129,10 @@ final class Passwords {
     return entries;
   }
 
-  /**
-   * Returns whether the credentials match an entry. This deliberately takes about 50 ms of CPU
-   * time.
-   */
-  boolean verify(String compId, String user, char[] password) throws IOException {
+  /** Returns whether the credentials match an entry. This is deliberately slow. */
+  public boolean verify(String realm, String user, char[] password) throws IOException {
     for (Entry entry : entries()) {
-      if (entry.compId.equals(compId) && entry.user.equals(user) && entry.fits(password)) {
+      if (entry.realm.equals(realm) && entry.user.equals(user) && entry.fits(password)) {
         return true;
       }
     }

@@ -1,0 +1,231 @@
+"""A client for Hotpair's SoupBinTCP gateway. docs/gateway.md specifies the protocol.
+
+The client reconnects across a list of gateways. Each operation is applied once, and each message
+arrives once and in order. It needs Python 3.9 or later, and is not thread-safe.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import enum
+import selectors
+import socket
+import ssl
+import struct
+import time
+from collections import deque
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+MAX_OPERATION_LENGTH = 65_526
+_HEARTBEAT_S = 1.0
+_SILENCE_S = 3.0  # A gateway sends at least one packet a second.
+_LOGIN_S = 15.0
+_RETRY_S = 0.1
+_WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
+
+
+class Status(enum.Enum):
+    OK = b"K"
+    UNAVAILABLE = b"G"  # The operation was applied, but the cluster does not have its answer.
+    TOO_LONG = b"L"
+
+
+@dataclass(frozen=True)
+class Position:
+    """Where to continue. Store it in one transaction with the effect of the last message."""
+
+    token: bytes = b""  # Without a token, the login takes the session over, and checks no history.
+    next_number: int = 0  # 0 means the next new message.
+
+
+@dataclass(frozen=True)
+class Message:
+    """The answer to the operation with this number, or the output with this number."""
+
+    number: int
+    status: Status
+    data: bytes
+
+
+@dataclass(frozen=True)
+class Login:
+    user: str
+    password: str = field(default="", repr=False)
+    tls: ssl.SSLContext | None = None
+
+
+class SessionEndedError(Exception):
+    """The gateway has refused the login or ended the session. Reconnecting would not help."""
+
+
+def _packet(kind: bytes, payload: bytes = b"") -> bytes:
+    return struct.pack(">H", 1 + len(payload)) + kind + payload
+
+
+class _Connection:
+    """One TCP connection. It never blocks in a write, because the gateway may wait for a read."""
+
+    def __init__(self, address: tuple[str, int], tls: ssl.SSLContext | None) -> None:
+        plain = socket.create_connection(address, timeout=_SILENCE_S)
+        plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self._socket = tls.wrap_socket(plain, server_hostname=address[0]) if tls else plain
+        self._socket.setblocking(False)
+        self._selector = selectors.DefaultSelector()
+        self._selector.register(self._socket, selectors.EVENT_READ)
+        self._input = bytearray()
+        self._output = bytearray()
+        self._sent_at = self._heard_at = time.monotonic()
+        self._reason = ""
+
+    def send(self, packet: bytes) -> None:
+        self._output += packet
+        self._sent_at = time.monotonic()
+        self._write()
+
+    def receive(self, deadline: float, silence_s: float) -> tuple[bytes, bytes] | None:
+        """Returns the type and payload of the next data or login packet, or None at the deadline."""
+        while True:
+            if time.monotonic() - self._sent_at >= _HEARTBEAT_S:
+                self.send(_packet(b"R"))
+            end = 2 + int.from_bytes(self._input[:2], "big")
+            if len(self._input) >= end:
+                kind, payload = bytes(self._input[2:3]), bytes(self._input[3:end])
+                del self._input[:end]
+                if kind == b"+":
+                    self._reason = payload.decode("ascii", "replace")
+                elif kind in (b"J", b"Z"):
+                    raise SessionEndedError(self._reason or "The user or the password is wrong.")
+                elif kind != b"H":
+                    return kind, payload
+            elif not self._read():
+                now = time.monotonic()
+                if now - self._heard_at > silence_s:
+                    raise ConnectionError("The gateway is silent.")
+                if now >= deadline:
+                    return None
+                events = selectors.EVENT_READ | (selectors.EVENT_WRITE if self._output else 0)
+                self._selector.modify(self._socket, events)
+                self._selector.select(min(deadline - now, _HEARTBEAT_S / 2))
+
+    def _write(self) -> None:
+        # After an error, the next read returns the gateway's last packets, and then fails too.
+        with contextlib.suppress(OSError):
+            del self._output[: self._socket.send(self._output)]
+
+    def _read(self) -> bool:
+        if self._output:
+            self._write()
+        try:
+            data = self._socket.recv(1 << 16)
+        except _WOULD_BLOCK:
+            return False
+        if not data:
+            raise ConnectionError(self._reason or "The gateway has closed the connection.")
+        self._input += data
+        self._heard_at = time.monotonic()
+        return True
+
+    def close(self) -> None:
+        self._selector.close()
+        self._socket.close()
+
+
+class Client:
+    """A session or a subscription. Call receive at least once a second: it sends the heartbeats.
+
+    With a stored position, receive first returns the answers that the earlier process has missed.
+    Its operations from next_operation on were not applied, and never will be.
+
+    The constructor and receive raise ConnectionError if no gateway accepts the login within
+    connect_timeout seconds. After that error, receive may be called again.
+    """
+
+    def __init__(
+        self,
+        gateways: Sequence[tuple[str, int]],
+        login: Login,
+        position: Position | None = None,
+        connect_timeout: float = 60.0,
+    ) -> None:
+        if not gateways or len(login.user) > 6 or len(login.password) > 10:
+            raise ValueError("Give a gateway, a user of up to 6 characters and a password of 10.")
+        self.logins = 0
+        self._gateways = deque(gateways)
+        self._login = login
+        self._connect_timeout = connect_timeout
+        self._unanswered: deque[bytes] = deque()
+        # An earlier process may have used numbers beyond its stored position, so ask for the next one.
+        self.position = Position(position.token) if position else Position()
+        self._connection: _Connection | None = self._connect()
+        self.next_operation = self.position.next_number
+        if position and position.next_number:
+            self.close()
+            self.position = position
+            self._connection = self._connect()
+
+    @property
+    def unanswered(self) -> int:
+        return len(self._unanswered)
+
+    def send(self, operation: bytes) -> int:
+        """Queues an operation without blocking, and returns the number that its answer will have."""
+        if len(operation) > MAX_OPERATION_LENGTH:
+            raise ValueError(f"An operation has at most {MAX_OPERATION_LENGTH} bytes.")
+        number, self.next_operation = self.next_operation, self.next_operation + 1
+        self._unanswered.append(_packet(b"U", struct.pack(">Q", number) + operation))
+        if self._connection:
+            self._connection.send(self._unanswered[-1])
+        return number
+
+    def receive(self, timeout: float = float("inf")) -> Message | None:
+        """Returns the next message, or None after the timeout. Reconnecting may take longer."""
+        deadline = time.monotonic() + timeout
+        while True:
+            self._connection = self._connection or self._connect()
+            try:
+                packet = self._connection.receive(deadline, _SILENCE_S)
+            except OSError:
+                self.close()
+                self._gateways.rotate(-1)
+                continue
+            if packet is None:
+                return None
+            payload, number = packet[1], self.position.next_number
+            self.position = Position(payload[1:11], number + 1)
+            if self._unanswered and number == self.next_operation - len(self._unanswered):
+                self._unanswered.popleft()
+            return Message(number, Status(payload[:1]), payload[11:])
+
+    def _connect(self) -> _Connection:
+        deadline = time.monotonic() + self._connect_timeout
+        while True:
+            try:
+                return self._log_in()
+            except OSError as error:
+                if time.monotonic() >= deadline:
+                    raise ConnectionError(f"No gateway accepts the login: {error}") from error
+                self._gateways.rotate(-1)
+                time.sleep(_RETRY_S)
+
+    def _log_in(self) -> _Connection:
+        login, position = self._login, self.position
+        text = f"{login.user:<6}{login.password:<10}{position.token.decode():>10}"
+        connection = _Connection(self._gateways[0], login.tls)
+        with contextlib.ExitStack() as on_failure:
+            on_failure.callback(connection.close)
+            connection.send(_packet(b"L", f"{text}{position.next_number:>20}".encode("ascii")))
+            packet = connection.receive(time.monotonic() + _LOGIN_S, _LOGIN_S)
+            if packet is None or packet[0] != b"A":
+                raise ConnectionError("The gateway does not answer the login.")
+            on_failure.pop_all()
+        self.position = Position(packet[1][:10], int(packet[1][10:30]))
+        self.logins += 1
+        connection.send(b"".join(self._unanswered))
+        return connection
+
+    def close(self) -> None:
+        """Disconnects. Unanswered operations may still be applied. receive would reconnect."""
+        if self._connection:
+            self._connection.close()
+            self._connection = None

@@ -1,0 +1,199 @@
+package io.hotpair.gateway;
+
+import io.hotpair.gateway.access.Accepted;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.SelectionKey;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/** Serves one authenticated client. Used on the gateway's thread. */
+final class Connection implements AutoCloseable {
+  private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** How long the client has to read the last packets. */
+  private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final String NO_CLUSTER =
+      "No node responds. Check that the watchdog and the nodes are running, and that they use the"
+          + " same cluster, channel, group, ports and interface as the gateway.";
+
+  private enum State {
+    SERVING,
+    /** No more packets are accepted, but the answers to earlier operations are still due. */
+    DRAINING,
+    /** The cluster's client is closed, and the last packets are being written. */
+    FLUSHING,
+    /** Input is discarded until the client closes, because a reset could destroy those packets. */
+    LINGERING,
+    CLOSED
+  }
+
+  private final Accepted<LoginRequest> accepted;
+  private final SelectionKey key;
+  private final Downstream downstream;
+  private final Upstream upstream;
+  private final PacketReader packets = new PacketReader();
+  private final Liveness liveness;
+  private State state = State.SERVING;
+  private @Nullable Ending afterDraining;
+
+  /** Stays set until a read finds nothing, because TLS keeps bytes that no selector reports. */
+  private boolean isReadable = true;
+
+  private long nextTickNs;
+  private long closeAtNs;
+
+  Connection(
+      Accepted<LoginRequest> accepted,
+      SelectionKey key,
+      Downstream downstream,
+      Upstream upstream,
+      long nowNs) {
+    this.accepted = accepted;
+    this.key = key;
+    this.downstream = downstream;
+    this.upstream = upstream;
+    liveness = new Liveness(nowNs);
+    nextTickNs = nowNs;
+  }
+
+  void onSelected() {
+    isReadable |= key.isReadable();
+    if (key.isWritable()) {
+      downstream.onWritable();
+    }
+  }
+
+  /** Runs one duty cycle, and returns the amount of work done. */
+  int poll(long nowNs) {
+    try {
+      int work = 0;
+      if (state == State.SERVING || state == State.DRAINING) {
+        work = serve(nowNs);
+      } else {
+        finish(nowNs);
+      }
+      if (state != State.CLOSED) {
+        key.interestOps(downstream.isBlocked() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
+      }
+      return work;
+    } catch (IOException | RuntimeException e) {
+      // The TLS libraries report some malformed records with unchecked exceptions.
+      String why = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
+      downstream.end(new Ending(Ending.Code.DISCONNECTED, why));
+      close();
+      return 1;
+    }
+  }
+
+  private int serve(long nowNs) throws IOException {
+    boolean isTick = nowNs - nextTickNs >= 0;
+    int work = 0;
+    if (!downstream.isBlocked()) {
+      work = receive(nowNs) + pollUpstream();
+    } else if (isTick) {
+      work = pollUpstream(); // keeps a slow reader's session alive
+    }
+    if (isTick) {
+      nextTickNs = nowNs + TICK_NS;
+      if (downstream.isBlocked() || packets.hasPacket() || state == State.DRAINING) {
+        liveness.onHeard(nowNs);
+      }
+      liveness.onTick(downstream, problem(), nowNs);
+      downstream.onWritable(); // the selector reports room only once there is much of it
+    }
+    if (afterDraining != null && upstream.isSettled()) {
+      downstream.end(afterDraining);
+    }
+    downstream.flush();
+    if (downstream.ending() != null) {
+      state = State.FLUSHING;
+      closeAtNs = nowNs + CLOSE_TIMEOUT_NS;
+      upstream.close();
+    }
+    return work;
+  }
+
+  private int pollUpstream() {
+    try {
+      return upstream.poll();
+    } catch (Downstream.NoRoomException e) {
+      return downstream.isBlocked() ? 0 : 1;
+    }
+  }
+
+  private int receive(long nowNs) throws IOException {
+    int work = 0;
+    try {
+      work += handlePackets();
+      if (state == State.SERVING && isReadable && !packets.hasPacket()) {
+        int count = packets.read(accepted.channel());
+        if (count < 0) {
+          throw new EOFException("The client has closed the connection.");
+        }
+        isReadable = count > 0;
+        if (isReadable) {
+          liveness.onHeard(nowNs);
+          work += 1 + handlePackets();
+        }
+      }
+    } catch (RefusedException e) {
+      state = State.DRAINING;
+      afterDraining = e.ending();
+    }
+    return work;
+  }
+
+  private int handlePackets() throws RefusedException {
+    int count = 0;
+    for (; state == State.SERVING && packets.hasPacket() && packets.handle(upstream); count++) {
+      packets.take();
+    }
+    return count;
+  }
+
+  private void finish(long nowNs) throws IOException {
+    downstream.flush();
+    if (state == State.FLUSHING && downstream.isEmpty()) {
+      state = State.LINGERING;
+      accepted.socket().shutdownOutput();
+    }
+    boolean hasLeft = state == State.LINGERING && packets.discard(accepted.socket()) < 0;
+    if (hasLeft || nowNs - closeAtNs > 0) {
+      close();
+    }
+  }
+
+  /** Returns why the cluster does not serve this connection, or null. */
+  @Nullable String problem() {
+    if (downstream.ending() != null) {
+      return null;
+    }
+    String problem = upstream.problem();
+    return problem == null && !downstream.isAccepted() ? NO_CLUSTER : problem;
+  }
+
+  Accepted<LoginRequest> accepted() {
+    return accepted;
+  }
+
+  Downstream downstream() {
+    return downstream;
+  }
+
+  long operations() {
+    return upstream.operations();
+  }
+
+  boolean isClosed() {
+    return state == State.CLOSED;
+  }
+
+  @Override
+  public void close() {
+    state = State.CLOSED;
+    CloseHelper.quietCloseAll(upstream, accepted.channel(), accepted.socket());
+  }
+}

@@ -1,0 +1,154 @@
+package io.hotpair.gateway;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.util.Locale;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The packets from the gateway to one client, in a buffer of fixed size. Messages allocate nothing.
+ * Not thread-safe.
+ */
+final class Downstream {
+  static final byte OK = 'K';
+  static final byte UNAVAILABLE = 'G';
+  static final byte TOO_LONG = 'L';
+
+  /** A message begins with its status and its history token. */
+  private static final int PREFIX_LENGTH = 1 + HistoryToken.LENGTH;
+
+  static final int MAX_CONTENT_LENGTH = Soup.MAX_PAYLOAD_LENGTH - PREFIX_LENGTH;
+  private static final int CAPACITY = 2 * Soup.MAX_PACKET_LENGTH;
+
+  /**
+   * Refuses a message for now. Hotpair's clients repeat a listener call that throws, and receive
+   * nothing more until the call succeeds.
+   */
+  static final class NoRoomException extends RuntimeException {
+    NoRoomException() {
+      super(null, null, false, false);
+    }
+  }
+
+  private final WritableByteChannel channel;
+  private final ByteBuffer bytes = ByteBuffer.allocate(CAPACITY + Ending.MAX_LENGTH);
+
+  /** The number of the next message, or 0 until the login is accepted. */
+  private long next;
+
+  private long first;
+  private long written;
+  private boolean isBlocked;
+  private @Nullable Ending ending;
+
+  Downstream(WritableByteChannel channel) {
+    this.channel = channel;
+  }
+
+  void accept(long token, long firstNumber) {
+    String number = String.format(Locale.ROOT, "%20d", firstNumber);
+    bytes.put(Soup.packet(Soup.LOGIN_ACCEPTED, HistoryToken.text(token) + number));
+    first = firstNumber;
+    next = firstNumber;
+  }
+
+  /** Sends a message with content, or its number alone if the content does not fit a packet. */
+  void send(long token, DirectBuffer content, int offset, int length) {
+    if (length > MAX_CONTENT_LENGTH) {
+      sendError(TOO_LONG, token);
+    } else if (begin(OK, token, length)) {
+      content.getBytes(offset, bytes.array(), bytes.position(), length);
+      bytes.position(bytes.position() + length);
+    }
+  }
+
+  void sendError(byte status, long token) {
+    begin(status, token, 0);
+  }
+
+  /** Returns false if the connection has ended. Throws {@link NoRoomException}. */
+  private boolean begin(byte status, long token, int length) {
+    int needed = Soup.HEADER_LENGTH + PREFIX_LENGTH + length;
+    if (bytes.position() + needed > CAPACITY) {
+      flush();
+    }
+    if (ending != null) {
+      return false;
+    }
+    if (bytes.position() + needed > CAPACITY) {
+      throw new NoRoomException();
+    }
+    bytes.putShort((short) (1 + PREFIX_LENGTH + length)).put(Soup.SEQUENCED_DATA).put(status);
+    HistoryToken.put(token, bytes.array(), bytes.position());
+    bytes.position(bytes.position() + HistoryToken.LENGTH);
+    next++;
+    return true;
+  }
+
+  /** Sends a heartbeat, unless other bytes are waiting. */
+  void heartbeat() {
+    if (isEmpty() && ending == null) {
+      bytes.putShort((short) 1).put(Soup.SERVER_HEARTBEAT);
+    }
+  }
+
+  /** Appends the last packets. Only the first call has an effect. */
+  void end(Ending why) {
+    if (ending == null) {
+      ending = why;
+      bytes.put(why.packets(isAccepted()));
+    }
+  }
+
+  /** Writes what the socket accepts. After an error, the connection has ended. */
+  void flush() {
+    if (isEmpty() || isBlocked) {
+      return;
+    }
+    try {
+      written += channel.write(bytes.flip());
+      isBlocked = bytes.hasRemaining();
+      bytes.compact();
+    } catch (IOException e) {
+      bytes.clear(); // makes room for the packets of the ending, which nobody will read
+      end(new Ending(Ending.Code.DISCONNECTED, String.valueOf(e.getMessage())));
+      bytes.clear();
+    }
+  }
+
+  /** Returns whether the socket is full, until {@link #onWritable} is called. */
+  boolean isBlocked() {
+    return isBlocked;
+  }
+
+  void onWritable() {
+    isBlocked = false;
+  }
+
+  boolean isEmpty() {
+    return bytes.position() == 0;
+  }
+
+  boolean isAccepted() {
+    return next > 0;
+  }
+
+  long next() {
+    return next;
+  }
+
+  long messages() {
+    return next - first;
+  }
+
+  /** Returns the number of bytes that the socket has accepted. */
+  long written() {
+    return written;
+  }
+
+  @Nullable Ending ending() {
+    return ending;
+  }
+}

@@ -1,0 +1,64 @@
+package io.hotpair.gateway;
+
+import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
+
+/**
+ * Converts between 64 bits and the ten characters of a login's session field. Clients store tokens,
+ * so the encoding must not change.
+ */
+final class HistoryToken {
+  static final int LENGTH = 10;
+
+  /** The digits are the characters from '!' to 'u', so a token has no spaces. */
+  private static final int BASE = 85;
+
+  private static final char ZERO = '!';
+
+  private HistoryToken() {}
+
+  static void put(long token, byte[] to, int offset) {
+    long rest = token;
+    for (int i = LENGTH - 1; i >= 0; i--) {
+      long quotient = Long.divideUnsigned(rest, BASE);
+      to[offset + i] = (byte) (ZERO + (rest - quotient * BASE));
+      rest = quotient;
+    }
+  }
+
+  static String text(long token) {
+    byte[] bytes = new byte[LENGTH];
+    put(token, bytes, 0);
+    return new String(bytes, StandardCharsets.US_ASCII);
+  }
+
+  /** Returns nothing if the text is not a token. */
+  static OptionalLong parse(String text) {
+    long token = text.chars().asLongStream().reduce(0, (sum, digit) -> sum * BASE + digit - ZERO);
+    return text(token).equals(text) ? OptionalLong.of(token) : OptionalLong.empty();
+  }
+
+  /**
+   * Returns the token of an output. It is the output's epoch, masked with the rest of the position.
+   * With another number or in an unrelated cluster, the token yields an epoch that the stream does
+   * not have. The nodes then refuse the subscriber (O6).
+   */
+  static long ofOutput(int lineage, long number, long epoch) {
+    return epoch ^ mask(lineage, number);
+  }
+
+  static long epochOf(long token, int lineage, long number) {
+    return (token ^ mask(lineage, number)) & Long.MAX_VALUE;
+  }
+
+  private static long mask(int lineage, long number) {
+    return mix(mix(lineage) + number);
+  }
+
+  /** The finalizer of SplitMix64. */
+  private static long mix(long value) {
+    long bits = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
+    bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
+    return bits ^ (bits >>> 31);
+  }
+}

@@ -1,0 +1,56 @@
+package io.hotpair.gateway;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A connection's timers: when a heartbeat is due, and when to give the connection up. */
+final class Liveness {
+  /** Below a second, so that the timer's tick cannot make a heartbeat late. */
+  static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(800);
+
+  static final long CLIENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+
+  /** Far above a failover. After this time, the client may have more luck at another gateway. */
+  static final long CLUSTER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private long heardNs;
+  private long wroteNs;
+  private long servedNs;
+  private long written;
+
+  Liveness(long nowNs) {
+    heardNs = nowNs;
+    wroteNs = nowNs;
+    servedNs = nowNs;
+  }
+
+  /** Notes that the client has sent bytes, or that its bytes wait for the gateway. */
+  void onHeard(long nowNs) {
+    heardNs = nowNs;
+  }
+
+  /**
+   * Sends a heartbeat if one is due, and ends the downstream after a timeout.
+   *
+   * @param problem why the cluster does not serve the connection, or null.
+   */
+  void onTick(Downstream downstream, @Nullable String problem, long nowNs) {
+    if (downstream.written() != written) {
+      written = downstream.written();
+      wroteNs = nowNs;
+    }
+    if (problem == null) {
+      servedNs = nowNs;
+    }
+    if (nowNs - wroteNs > CLIENT_TIMEOUT_NS && downstream.isBlocked()) {
+      downstream.end(new Ending(Ending.Code.SLOW_READER, "The client has read nothing for 15 s."));
+    } else if (nowNs - heardNs > CLIENT_TIMEOUT_NS) {
+      downstream.end(
+          new Ending(Ending.Code.CLIENT_SILENT, "Send a heartbeat at least once a second."));
+    } else if (problem != null && nowNs - servedNs > CLUSTER_TIMEOUT_NS) {
+      downstream.end(new Ending(Ending.Code.CLUSTER_UNAVAILABLE, problem));
+    } else if (nowNs - wroteNs >= HEARTBEAT_NS && downstream.isAccepted()) {
+      downstream.heartbeat();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.hotpair.gateway;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Splits a connection's bytes into packets. It does not allocate. Not thread-safe. */
+final class PacketReader {
+  /** Receives the operations of Unsequenced Data packets. */
+  interface OperationHandler {
+    /** Returns false if the operation must be offered again later. */
+    boolean offer(long number, DirectBuffer buffer, int offset, int length) throws RefusedException;
+  }
+
+  private final ByteBuffer bytes = ByteBuffer.allocate(Soup.MAX_PACKET_LENGTH);
+  private final UnsafeBuffer view = new UnsafeBuffer(bytes);
+
+  /** The index of the first packet that was not taken. */
+  private int start;
+
+  /** Returns the number of bytes read, or -1 at the end of the stream. */
+  int read(ReadableByteChannel channel) throws IOException {
+    if (start > 0) {
+      bytes.limit(bytes.position()).position(start).compact();
+      start = 0;
+    }
+    return bytes.hasRemaining() ? channel.read(bytes) : 0;
+  }
+
+  /** Like {@link #read}, but keeps nothing. */
+  int discard(ReadableByteChannel channel) throws IOException {
+    start = 0;
+    int count = channel.read(bytes.clear());
+    bytes.clear();
+    return count;
+  }
+
+  boolean hasPacket() {
+    int available = bytes.position() - start;
+    return available >= Short.BYTES && available >= Short.BYTES + bytes.getChar(start);
+  }
+
+  /**
+   * Handles the first packet. Returns false if the packet must wait.
+   *
+   * @throws RefusedException if the packet is invalid, or is a logout.
+   */
+  boolean handle(OperationHandler handler) throws RefusedException {
+    int length = bytes.getChar(start) - 1;
+    byte type = length < 0 ? 0 : bytes.get(start + Short.BYTES);
+    if (type == Soup.CLIENT_HEARTBEAT || type == Soup.DEBUG) {
+      return true;
+    }
+    if (type == Soup.LOGOUT_REQUEST) {
+      throw new RefusedException(Ending.Code.LOGOUT, "The client has logged out.");
+    }
+    if (type != Soup.UNSEQUENCED_DATA || length < Long.BYTES) {
+      throw new RefusedException(
+          Ending.Code.PROTOCOL_ERROR,
+          "After the login, send only the packets R, O, + and U. U begins with a number of 8 bytes.");
+    }
+    int payload = start + Soup.HEADER_LENGTH;
+    return handler.offer(bytes.getLong(payload), view, payload + Long.BYTES, length - Long.BYTES);
+  }
+
+  void take() {
+    start += Short.BYTES + bytes.getChar(start);
+  }
+}

@@ -1,0 +1,21 @@
+package io.hotpair.gateway;
+
+import org.jspecify.annotations.Nullable;
+
+/** A connection's client of the cluster. It passes what it receives to a {@link Downstream}. */
+interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
+  /** Returns the amount of work done. May throw {@link Downstream.NoRoomException}. */
+  int poll();
+
+  /** Returns the number of operations that were passed to the cluster. */
+  long operations();
+
+  /** Returns whether every operation's answer has reached the downstream. */
+  boolean isSettled();
+
+  /** Returns why the cluster does not serve this client, or null if no cause is known. */
+  @Nullable String problem();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,9 @@
+/**
+ * Accepts TCP connections, and authenticates them with TLS and passwords, for the SoupBinTCP and
+ * FIX gateways. This package knows neither protocol, and never contacts a cluster. It is not part
+ * of the public API.
+ */
+@NullMarked
+package io.hotpair.gateway.access;
+
+import org.jspecify.annotations.NullMarked;

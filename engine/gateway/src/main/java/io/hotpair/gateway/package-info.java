@@ -1,0 +1,9 @@
+/**
+ * A SoupBinTCP gateway, through which clients in any language submit operations and subscribe to
+ * outputs. The gateway stores nothing, and uses only Hotpair's public API. docs/gateway.md
+ * specifies the protocol.
+ */
+@NullMarked
+package io.hotpair.gateway;
+
+import org.jspecify.annotations.NullMarked;

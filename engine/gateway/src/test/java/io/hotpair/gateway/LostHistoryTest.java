@@ -1,0 +1,99 @@
+package io.hotpair.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.backup.Backup;
+import io.hotpair.engine.backup.BackupContext;
+import io.hotpair.engine.backup.Restore;
+import io.hotpair.engine.backup.RestoreContext;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.replica.Replica;
+import io.hotpair.engine.replica.ReplicaContext;
+import io.hotpair.engine.watchdog.Watchdog;
+import io.hotpair.testing.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** No client may continue silently in a history other than the one that it has seen (O6). */
+class LostHistoryTest extends GatewayFixture {
+  private String traderToken;
+  private String tokenInBackup;
+  private String tokenAfterBackup;
+
+  @BeforeEach
+  void countToFiveWithABackupAtThree() throws IOException {
+    start(Map.of());
+    NassauClient trader = gateway.open("alice", 1);
+    NassauClient subscriber = gateway.open("md", 1);
+    count(trader, 1, 3);
+    expectTotals(subscriber, 1, 3);
+    tokenInBackup = subscriber.token();
+    pair.awaitLevel();
+    var context = new BackupContext().settings(node("cluster", 0)).to(directory.resolve("backup"));
+    try (Backup backup = Backup.open(context)) {
+      backup.run();
+    }
+    count(trader, 4, 5);
+    expectTotals(subscriber, 4, 5);
+    traderToken = trader.token();
+    tokenAfterBackup = subscriber.token();
+    pair.awaitLevel();
+    assertEquals(tokenAfterBackup, gateway.open("md", 6).token(), "even before its first message");
+  }
+
+  private Settings node(String cluster, int id) {
+    Path own = directory.resolve(cluster).resolve("node-" + id);
+    return pair.settings().with(Setting.NODE_ID, id).with(Setting.DIR, own);
+  }
+
+  private static Replica launch(Settings node) {
+    return Replica.launch(new ReplicaContext().settings(node).serviceFactory(Totals::new));
+  }
+
+  @Test
+  @SuppressWarnings("try") // the processes only need to run
+  void shouldStopOnlyTheClientsBeyondARestorePoint() throws IOException {
+    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("restored/watchdog"));
+    Settings nodeA = node("restored", 0);
+    Settings nodeB = node("restored", 1);
+    pair.close();
+    RestoreContext restore = new RestoreContext().from(directory.resolve("backup"));
+    Restore.run(restore.node(nodeA).node(nodeB).watchdog(watchdog));
+
+    try (Watchdog arbiter = Watchdog.launch(watchdog);
+        Replica one = launch(nodeA);
+        Replica other = launch(nodeB)) {
+      Await.await(
+          "a primary", () -> one.role() == ReplicaRole.HOT || other.role() == ReplicaRole.HOT);
+      NassauClient trader = gateway.logIn("alice", traderToken, 6);
+      trader.expect("rejected S");
+      trader.close();
+      gateway.awaitLogged("HISTORY_DIFFERS: The cluster has LOST the operations from 4 on");
+      gateway.logIn("md", tokenAfterBackup, 6).expect("accepted 6", "end");
+
+      // The new history overtakes the old one, so the numbers alone would look right.
+      NassauClient successor = gateway.logIn("alice", "", 0);
+      successor.expect("accepted 4");
+      count(successor, 4, 7);
+      gateway.logIn("alice", traderToken, 6).expect("rejected S");
+      gateway.logIn("md", tokenAfterBackup, 6).expect("accepted 6", "end");
+      gateway.logIn("md", tokenInBackup, 4).expect("accepted 4", "K 4", "K 5");
+    }
+  }
+
+  @Test
+  void shouldStopTheClientsOfAnUnrelatedClusterWithTheSameEpochs() throws IOException {
+    stop();
+    directory = directory.resolve("new");
+    start(Map.of());
+    count(gateway.open("alice", 1), 1, 7);
+
+    gateway.logIn("alice", traderToken, 6).expect("rejected S");
+    gateway.logIn("md", tokenAfterBackup, 6).expect("accepted 6", "end");
+  }
+}

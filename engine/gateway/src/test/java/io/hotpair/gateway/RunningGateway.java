@@ -1,0 +1,104 @@
+package io.hotpair.gateway;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.testing.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
+
+/** A gateway on a thread of its own, whose clock the test can advance. */
+final class RunningGateway implements AutoCloseable {
+  static final String USERS =
+      "alice=session:alice, bob=session:bob, md=stream:totals, fills=owner:7, typo=stream:none";
+
+  private final Queue<String> log = new ConcurrentLinkedQueue<>();
+  private final AtomicLong aheadNs = new AtomicLong();
+  private final List<NassauClient> clients = new ArrayList<>();
+  private final SoupGateway gateway;
+  private final Thread thread = new Thread(this::run, "gateway");
+  private volatile boolean isClosed;
+
+  RunningGateway(Settings cluster) throws IOException {
+    Settings settings =
+        cluster.isGiven(Setting.GATEWAY_USERS)
+            ? cluster
+            : cluster.with(Setting.GATEWAY_USERS, USERS);
+    gateway =
+        new SoupGateway(
+            settings.with(Setting.GATEWAY_LISTEN, "127.0.0.1:0"),
+            () -> System.nanoTime() + aheadNs.get(),
+            log::add);
+    thread.start();
+  }
+
+  private void run() {
+    IdleStrategy idle = new SleepingIdleStrategy(100_000);
+    try (gateway) {
+      while (!isClosed) {
+        idle.idle(gateway.poll());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  InetSocketAddress address() {
+    return gateway.address();
+  }
+
+  GatewayStatus status() {
+    return gateway.status().orTimeout(2, TimeUnit.MINUTES).join();
+  }
+
+  NassauClient logIn(String user, String token, long next) throws IOException {
+    return logIn(user, "", token, next);
+  }
+
+  NassauClient logIn(String user, String password, String token, long next) throws IOException {
+    NassauClient client = new NassauClient(address());
+    clients.add(client);
+    client.logIn(user, password, token, next);
+    return client;
+  }
+
+  /** Logs in with a blank session field, and waits until the login is accepted. */
+  NassauClient open(String user, long next) throws IOException {
+    NassauClient client = logIn(user, "", next);
+    client.expect("accepted " + next);
+    return client;
+  }
+
+  void advance(long ns) {
+    aheadNs.addAndGet(ns);
+  }
+
+  boolean hasLogged(String part) {
+    return log.stream().anyMatch(line -> line.contains(part));
+  }
+
+  void awaitLogged(String part) {
+    Await.THREADS.until(() -> part + " in " + log, () -> hasLogged(part));
+  }
+
+  long allocatedBytes() {
+    var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+    return threads.getThreadAllocatedBytes(thread.getId());
+  }
+
+  @Override
+  public void close() {
+    clients.forEach(NassauClient::close);
+    isClosed = true;
+    Await.await("the gateway has stopped", () -> !thread.isAlive());
+  }
+}

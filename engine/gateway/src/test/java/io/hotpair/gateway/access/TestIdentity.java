@@ -1,0 +1,42 @@
+package io.hotpair.gateway.access;
+
+import io.hotpair.testing.Program;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+
+/** A key with a self-signed certificate, for a gateway or a client. */
+public record TestIdentity(Path keystore, Path password, Path certificate) {
+  private static final String SECRET = "test-secret";
+
+  public static TestIdentity create(Path directory, String name) throws Exception {
+    Path keystore = Files.createTempDirectory(directory, name).resolve("keys.p12");
+    Program.of(
+            Program.JAVA.resolveSibling("keytool"),
+            "-J-XX:TieredStopAtLevel=1",
+            List.of("-genkeypair", "-alias", "key", "-keyalg", "EC", "-dname", "CN=" + name),
+            List.of("-storetype", "PKCS12", "-storepass", SECRET, "-keystore", keystore))
+        .expect(0);
+    byte[] encoded = open(keystore).getCertificate("key").getEncoded();
+    String pem =
+        "-----BEGIN CERTIFICATE-----\n"
+            + Base64.getMimeEncoder().encodeToString(encoded)
+            + "\n-----END CERTIFICATE-----\n";
+    return new TestIdentity(
+        keystore,
+        Files.writeString(keystore.resolveSibling("password"), SECRET + "\n"),
+        Files.writeString(keystore.resolveSibling("certificate.pem"), pem));
+  }
+
+  private static KeyStore open(Path keystore) throws Exception {
+    return KeyStore.getInstance(keystore.toFile(), SECRET.toCharArray());
+  }
+
+  /** Returns a context that presents this identity, and trusts only the peer. */
+  public SSLContext context(TestIdentity peer) throws Exception {
+    return Tls.load(keystore, password, Tls.certificates(peer.certificate)).context();
+  }
+}

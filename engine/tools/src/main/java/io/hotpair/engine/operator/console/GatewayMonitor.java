@@ -1,0 +1,82 @@
+package io.hotpair.engine.operator.console;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.report.Json;
+import io.hotpair.gateway.Addresses;
+import io.hotpair.gateway.GatewayStatus;
+import io.hotpair.gateway.SoupGateway;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a gateway's status and metrics over HTTP. */
+public final class GatewayMonitor {
+  private static final long TIMEOUT_S = 5;
+
+  private final SoupGateway gateway;
+  private final String cluster;
+
+  private GatewayMonitor(SoupGateway gateway, String cluster) {
+    this.gateway = gateway;
+    this.cluster = cluster;
+  }
+
+  /** Starts the server, or returns null if the settings turn it off. */
+  public static @Nullable ConsoleServer start(Settings settings, SoupGateway gateway) {
+    if (settings.get(Setting.GATEWAY_STATUS_LISTEN).equalsIgnoreCase("off")) {
+      return null;
+    }
+    GatewayMonitor monitor = new GatewayMonitor(gateway, settings.get(Setting.CLUSTER));
+    return ConsoleServer.startForGateway(
+        Addresses.parse(settings, Setting.GATEWAY_STATUS_LISTEN), monitor::json, monitor::metrics);
+  }
+
+  /** Fails if the gateway's thread hangs, so that a health check notices. */
+  private GatewayStatus status() {
+    return gateway.status().orTimeout(TIMEOUT_S, TimeUnit.SECONDS).join();
+  }
+
+  private byte[] json() {
+    GatewayStatus status = status();
+    Json json =
+        new Json()
+            .put("cluster", cluster)
+            .put("logins", status.logins())
+            .put("unauthenticated", status.unauthenticated())
+            .put("operations", status.operations())
+            .put("messages", status.messages())
+            .put("endings", Json.of(status.endings(), count -> count))
+            .put("clients", status.clients().stream().map(GatewayMonitor::json).toList());
+    return (json + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static Json json(GatewayStatus.Client client) {
+    return new Json()
+        .put("user", client.user())
+        .put("target", client.target())
+        .put("address", client.address())
+        .put("next", client.next())
+        .put("problem", client.problem());
+  }
+
+  private byte[] metrics() {
+    GatewayStatus status = status();
+    Labels labels = Labels.of("cluster", cluster);
+    Metrics metrics = new Metrics();
+    metrics.add(Metric.GATEWAY_CONNECTIONS, labels, status.clients().size());
+    long waiting = status.clients().stream().filter(client -> client.problem() != null).count();
+    metrics.add(Metric.GATEWAY_WAITING, labels, (double) waiting);
+    metrics.add(Metric.GATEWAY_LOGINS, labels, (double) status.logins());
+    metrics.add(Metric.GATEWAY_UNAUTHENTICATED, labels, (double) status.unauthenticated());
+    metrics.add(Metric.GATEWAY_OPERATIONS, labels, (double) status.operations());
+    metrics.add(Metric.GATEWAY_MESSAGES, labels, (double) status.messages());
+    status
+        .endings()
+        .forEach(
+            (code, count) ->
+                metrics.add(Metric.GATEWAY_ENDINGS, labels.add("reason", code), (double) count));
+    return metrics.text();
+  }
+}
