@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
       RigCommand.Replay.class,
       RateCommand.Embedded.class,
       RateCommand.Futures.class,
+      RateCommand.Gateway.class,
       RigCommand.Failover.class,
       RigCommand.Burst.class,
       RigCommand.Idle.class,

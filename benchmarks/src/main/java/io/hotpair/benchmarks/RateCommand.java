@@ -6,6 +6,7 @@ import io.hotpair.benchmarks.system.BarePart;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.CountingService;
 import io.hotpair.benchmarks.system.FuturesSystem;
+import io.hotpair.benchmarks.system.GatewaySystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.PublishingService;
 import io.hotpair.engine.config.Setting;
@@ -13,6 +14,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,6 +37,13 @@ abstract class RateCommand extends RigCommand {
   final void latency(List<BenchSystem> systems, boolean measuresCost) {
     LoadOptions options = load.options(systems.size() * rates.size());
     measure(systems, new LatencyRig(options, rates, measuresCost));
+  }
+
+  final void besidePollingClient(Function<HotpairSystem, BenchSystem> other) {
+    rates = new ArrayList<>(rates);
+    rates.add(LatencyRig.HIGHEST);
+    HotpairSystem cluster = load.hotpair();
+    latency(List.of(other.apply(cluster), cluster.variant("polling", Map.of())), false);
   }
 
   @Command(
@@ -146,10 +155,19 @@ abstract class RateCommand extends RigCommand {
   static final class Futures extends RateCommand {
     @Override
     public void run() {
-      rates = new ArrayList<>(rates);
-      rates.add(LatencyRig.HIGHEST);
-      HotpairSystem cluster = load.hotpair();
-      latency(List.of(new FuturesSystem(cluster), cluster.variant("polling", Map.of())), false);
+      besidePollingClient(FuturesSystem::new);
+    }
+  }
+
+  @Command(
+      name = "gateway",
+      description =
+          "Compares a TCP client of the SoupBinTCP gateway with the polling client, in turn: latency"
+              + " at the given rates, then the highest rate (answers/s).")
+  static final class Gateway extends RateCommand {
+    @Override
+    public void run() {
+      besidePollingClient(GatewaySystem::new);
     }
   }
 }
