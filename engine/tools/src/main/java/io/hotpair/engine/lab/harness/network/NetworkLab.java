@@ -3,7 +3,9 @@ package io.hotpair.engine.lab.harness.network;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -80,9 +82,11 @@ public final class NetworkLab implements AutoCloseable {
    * that namespace.
    */
   private void addHosts(IntFunction<String> wiring) {
+    // A process can have several labs. The name also serves for a device, which allows 15 bytes.
+    String prefix = "hp" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + "t";
     try {
       for (int i = 0; i < hosts.size(); i++) {
-        String namespace = "hp" + ProcessHandle.current().pid() + "t" + i;
+        String namespace = prefix + i;
         ip("netns", "add", namespace);
         namespaces.add(namespace);
         String device = wiring.apply(i);
