@@ -95,7 +95,9 @@ class _Connection:
                 if kind == b"+":
                     self._reason = payload.decode("ascii", "replace")
                 elif kind in (b"J", b"Z"):
-                    raise SessionEndedError(self._reason or "The user or the password is wrong.")
+                    raise SessionEndedError(
+                        self._reason or "The credentials are wrong. See the gateway's log."
+                    )
                 elif kind != b"H":
                     return kind, payload
             elif not self._read():

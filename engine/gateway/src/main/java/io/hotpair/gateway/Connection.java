@@ -172,7 +172,10 @@ final class Connection implements AutoCloseable {
       return null;
     }
     String problem = upstream.problem();
-    return problem == null && !downstream.isAccepted() ? NO_CLUSTER : problem;
+    if (problem != null) {
+      return "The gateway's own client of the cluster reports: " + problem;
+    }
+    return downstream.isAccepted() ? null : NO_CLUSTER;
   }
 
   Accepted<LoginRequest> accepted() {

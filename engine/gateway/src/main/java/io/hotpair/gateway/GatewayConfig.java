@@ -62,7 +62,12 @@ record GatewayConfig(
             Setting.GATEWAY_USERS,
             "needs entries like alice=session:alice, md=stream:trades or fills=owner:7, with user"
                 + " names of 1 to 6 letters or digits"
-                + (entry.isEmpty() ? "" : ". Correct '" + entry + "'"));
+                + (entry.isEmpty() ? "" : ". The entry '" + entry + "' is invalid"));
+      }
+      if (target.get().kind() != UserTarget.Kind.STREAM && users.containsValue(target.get())) {
+        throw settings.refuse(
+            Setting.GATEWAY_USERS,
+            "gives " + target.get() + " to two users, who would disconnect each other");
       }
       if (users.put(parts[0].toUpperCase(Locale.ROOT), target.get()) != null) {
         throw settings.refuse(Setting.GATEWAY_USERS, "lists " + parts[0] + " twice");

@@ -2,6 +2,7 @@ package io.hotpair.gateway;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Passwords;
 import java.io.IOException;
 import java.nio.file.Files;

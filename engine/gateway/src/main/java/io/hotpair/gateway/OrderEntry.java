@@ -122,7 +122,8 @@ final class OrderEntry implements Upstream, AnswerListener {
       end(
           Ending.Code.HISTORY_DIFFERS,
           "This token is not the session's. Another client has taken the session over, or the"
-              + " cluster has lost history. A login with a blank session field takes it back.");
+              + " cluster has LOST history. If this client should continue, reconcile its state,"
+              + " then log in with a blank session field.");
     } else {
       end(Ending.Code.FENCED, "Another connection has logged in to this session.");
     }

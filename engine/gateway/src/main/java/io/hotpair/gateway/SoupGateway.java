@@ -4,6 +4,7 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.LoginAcceptor;
 import java.io.IOException;
