@@ -109,7 +109,7 @@ final class OrderEntry implements Upstream, AnswerListener {
     downstream.sendError(Downstream.UNAVAILABLE, token);
   }
 
-  /** The cached answers wait for the messages about the answers that are no longer cached. */
+  /** A cached answer waits until each older answer has been reported as unavailable. */
   private void requireTurn() {
     if (isBeforeCache()) {
       throw new Downstream.NoRoomException();

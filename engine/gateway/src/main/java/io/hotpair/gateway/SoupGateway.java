@@ -89,7 +89,7 @@ public final class SoupGateway implements AutoCloseable {
    * Runs one duty cycle.
    *
    * @return the amount of work done. The result is 0 if the caller may idle.
-   * @throws IOException if the gateway can no longer accept connections.
+   * @throws IOException if the thread that accepts connections has failed.
    */
   public int poll() throws IOException {
     int work = driver.poll();
