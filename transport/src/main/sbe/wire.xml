@@ -5,14 +5,15 @@
   Every frame begins with the message header. A frame is rejected and counted if it belongs to another
   schema, or if its length is wrong for its version.
   A new version may append fields (sinceVersion) and add messages, so that builds of adjacent versions
-  understand each other.
+  understand each other. A message that is unchanged since version 6 is sent as version 6, which builds
+  of version 5 accept. Appending a field to such a message would cut them off: add a message instead.
   Message ids are multiples of 257, so that one corrupt byte never turns one message into another.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="6"
-                   semanticVersion="6.0"
+                   version="7"
+                   semanticVersion="7.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">

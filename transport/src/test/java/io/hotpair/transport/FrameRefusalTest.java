@@ -1,9 +1,11 @@
 package io.hotpair.transport;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.frame.FrameSamples;
@@ -57,8 +59,8 @@ class FrameRefusalTest {
     return FrameSamples.all().entrySet().stream();
   }
 
-  static Stream<Map.Entry<String, byte[]>> version5Frames() {
-    return FrameSamples.ofVersion5().entrySet().stream();
+  static Stream<Map.Entry<String, byte[]>> releasedFrames() {
+    return Stream.of(5, 6).flatMap(version -> FrameSamples.ofVersion(version).entrySet().stream());
   }
 
   @ParameterizedTest
@@ -95,8 +97,8 @@ class FrameRefusalTest {
       for (int change = 1; change < 256; change++) {
         byte[] frame = sample.getValue().clone();
         frame[i] ^= (byte) change;
-        if (i == VERSION_OFFSET && Math.abs(frame[i] - sample.getValue()[i]) == 1) {
-          continue; // an adjacent version may have the same layout
+        if (i == VERSION_OFFSET && frame[i] >= 5 && frame[i] <= sample.getValue()[i] + 1) {
+          continue; // another supported version may have the same layout
         }
         deliver(sample.getKey(), frame);
         changes++;
@@ -122,8 +124,8 @@ class FrameRefusalTest {
   }
 
   @ParameterizedTest
-  @MethodSource("version5Frames")
-  void shouldAcceptAVersion5FrameOnlyWithItsExactLayout(Map.Entry<String, byte[]> sample) {
+  @MethodSource("releasedFrames")
+  void shouldAcceptAReleasedFrameOnlyWithItsExactLayout(Map.Entry<String, byte[]> sample) {
     byte[] frame = sample.getValue();
     deliver(sample.getKey(), frame);
     assertEquals(1, listener.heard);
@@ -137,6 +139,15 @@ class FrameRefusalTest {
     }
     assertEquals(1, listener.heard);
     assertEquals(frame.length - HEADER_LENGTH, rejections.total());
+  }
+
+  @Test
+  void shouldKeepEveryMessageOfVersion5ReadableForThatVersion() {
+    for (String name : FrameSamples.ofVersion(5).keySet()) {
+      byte[] frame = FrameSamples.all().get(name);
+      FrameCheck.markCompatible(new UnsafeBuffer(frame));
+      assertArrayEquals(FrameSamples.ofVersion(6).get(name), frame, name);
+    }
   }
 
   @Test

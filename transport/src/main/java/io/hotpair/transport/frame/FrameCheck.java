@@ -13,15 +13,15 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>Builds with adjacent wire versions understand each other, which allows rolling upgrades.
  * Fields that a newer version appends are skipped. Decoders receive the frame's version, so they
- * know which fields an older frame lacks. Frames of the current version and of version 5 ({@link
- * Version5Layout}) must have exactly the expected sizes.
+ * know which fields an older frame lacks. Frames of the current version and of released versions
+ * ({@link ReleasedLayout}) must have exactly the expected sizes.
  */
 public final class FrameCheck {
   public static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
   public static final int NO_TEMPLATE = -1;
   static final int VERSION = MessageHeaderDecoder.SCHEMA_VERSION;
 
-  static final int OLDEST_VERSION = VERSION - 1;
+  static final int OLDEST_VERSION = ReleasedLayout.OLDEST;
   static final int NEWEST_VERSION = VERSION + 1;
 
   private static final int GROUP_HEADER_LENGTH = 4;
@@ -31,8 +31,8 @@ public final class FrameCheck {
   private int version;
   private int blockLength;
 
-  /** The sizes that the frame must have if it is of version 5; null for other versions. */
-  private Version5Layout released;
+  /** The sizes that the frame must have if it is of a released version, or null. */
+  private ReleasedLayout released;
 
   public FrameCheck(FrameRejections rejections) {
     this.rejections = rejections;
@@ -64,8 +64,8 @@ public final class FrameCheck {
     }
     blockLength = uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
     int templateId = uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
-    released = version == Version5Layout.VERSION ? Version5Layout.of(templateId) : null;
-    if (version == Version5Layout.VERSION && released == null) {
+    released = version <= ReleasedLayout.NEWEST ? ReleasedLayout.of(version, templateId) : null;
+    if (version <= ReleasedLayout.NEWEST && released == null) {
       rejections.reject(Reason.TEMPLATE);
       return NO_TEMPLATE;
     }
@@ -142,6 +142,23 @@ public final class FrameCheck {
     prefix.putInt(prefixLength - DATA_HEADER_LENGTH, dataLength, ByteOrder.LITTLE_ENDIAN);
   }
 
+  /**
+   * Marks a frame as version 6 if its message has not changed since, because builds of version 5
+   * drop frames of version 7. A frame's version therefore does not identify the sender's build.
+   *
+   * @param frame has its header at index 0.
+   */
+  public static void markCompatible(MutableDirectBuffer frame) {
+    int version = ReleasedLayout.NEWEST;
+    ReleasedLayout layout =
+        ReleasedLayout.of(version, uint16(frame, MessageHeaderDecoder.templateIdEncodingOffset()));
+    int length = uint16(frame, MessageHeaderDecoder.blockLengthEncodingOffset());
+    if (layout != null && layout.blockLength(version) == length) {
+      frame.putShort(
+          MessageHeaderDecoder.versionEncodingOffset(), (short) version, ByteOrder.LITTLE_ENDIAN);
+    }
+  }
+
   public static void requirePayload(int length) {
     if (length < 0 || length > Topology.MAX_PAYLOAD_LENGTH) {
       throw new IllegalArgumentException(
@@ -164,7 +181,7 @@ public final class FrameCheck {
   }
 
   private boolean hasBlock(int knownLength) {
-    return fits(blockLength, released == null ? knownLength : released.blockLength);
+    return fits(blockLength, released == null ? knownLength : released.blockLength(version));
   }
 
   private boolean fits(int actual, int expected) {

@@ -72,6 +72,7 @@ public final class AnswerWriter implements AnswerSender {
         .sessionId(sessionId)
         .clientSequence(clientSequence)
         .sequence(sequence);
+    FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
     return sink.offer(prefix, PREFIX_LENGTH, payload, offset, length);
   }

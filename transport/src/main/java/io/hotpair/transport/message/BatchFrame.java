@@ -93,6 +93,7 @@ final class BatchFrame {
     if (length == 0) {
       return SendResult.SENT;
     }
+    FrameCheck.markCompatible(buffer);
     FrameCheck.putDataLength(buffer, prefixLength, length - prefixLength);
     SendResult result = sink.offer(buffer, 0, length);
     if (result == SendResult.SENT) {

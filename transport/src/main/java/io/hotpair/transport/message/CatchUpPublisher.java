@@ -69,6 +69,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .targetId(targetId)
         .targetIncarnation(targetIncarnation)
         .epoch(epoch);
+    FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
     return sink.offer(prefix, PREFIX_LENGTH, record, offset, length);
   }
@@ -106,6 +107,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .snapshotEpoch(snapshotEpoch)
         .totalLength(totalLength)
         .pieceOffset(pieceOffset);
+    FrameCheck.markCompatible(chunkPrefix);
     FrameCheck.putDataLength(chunkPrefix, CHUNK_PREFIX_LENGTH, length);
     return sink.offer(chunkPrefix, CHUNK_PREFIX_LENGTH, piece, 0, length);
   }
@@ -134,6 +136,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .nodeId(nodeId)
         .sessionId(sessionId)
         .isWanted((short) (isWanted ? 1 : 0));
+    FrameCheck.markCompatible(requestFrame);
     return sink.offer(requestFrame, 0, REQUEST_LENGTH);
   }
 

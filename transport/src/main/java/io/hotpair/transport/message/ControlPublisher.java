@@ -12,7 +12,7 @@ import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.SpeaksEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
-import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -161,7 +161,8 @@ public final class ControlPublisher implements AutoCloseable {
    * @param frame the buffer that contains the frame, with its header at index 0.
    * @return true if the frame was sent.
    */
-  public boolean send(DirectBuffer frame, int length) {
+  public boolean send(MutableDirectBuffer frame, int length) {
+    FrameCheck.markCompatible(frame);
     return sink.offer(frame, 0, length) == SendResult.SENT;
   }
 

@@ -110,6 +110,7 @@ public final class IngressPublisher implements AutoCloseable {
       long sessionId, long clientSequence, DirectBuffer operation, int offset, int length) {
     FrameCheck.requirePayload(length);
     offer.wrapAndApplyHeader(prefix, 0, header).sessionId(sessionId).clientSequence(clientSequence);
+    FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, OFFER_PREFIX_LENGTH, length);
     return send(prefix, operation, offset, length);
   }
@@ -160,6 +161,7 @@ public final class IngressPublisher implements AutoCloseable {
         .number(number)
         .atLeast(atLeast)
         .again((short) (isAgain ? 1 : 0));
+    FrameCheck.markCompatible(queryPrefix);
     FrameCheck.putDataLength(queryPrefix, QUERY_PREFIX_LENGTH, length);
     return send(queryPrefix, query, 0, length);
   }
@@ -247,6 +249,7 @@ public final class IngressPublisher implements AutoCloseable {
   }
 
   private SendResult send(int bodyLength) {
+    FrameCheck.markCompatible(scratch);
     SendResult result = flush();
     return result == SendResult.SENT
         ? sink.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength)

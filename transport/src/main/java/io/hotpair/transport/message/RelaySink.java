@@ -24,6 +24,7 @@ final class RelaySink implements FrameSink {
       new RelayedEncoder().wrapAndApplyHeader(head, 0, new MessageHeaderEncoder());
 
   RelaySink(FrameSink stream) {
+    FrameCheck.markCompatible(head);
     this.stream = stream;
   }
 

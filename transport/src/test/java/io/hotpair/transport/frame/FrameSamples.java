@@ -52,33 +52,34 @@ public final class FrameSamples {
     return samples.frames;
   }
 
-  /** The messages that version 5 has, without the fields that were added since. */
-  public static Map<String, byte[]> ofVersion5() {
+  /** The messages that a released version has, without the fields that were added since. */
+  public static Map<String, byte[]> ofVersion(int version) {
     Map<String, byte[]> older = new LinkedHashMap<>();
     all()
         .forEach(
             (name, frame) -> {
-              Version5Layout layout = Version5Layout.of(new UnsafeBuffer(frame).getShort(2));
+              ReleasedLayout layout =
+                  ReleasedLayout.of(version, new UnsafeBuffer(frame).getShort(2));
               if (layout != null) {
-                older.put(name, downgrade(frame, layout));
+                older.put(name, downgrade(frame, layout, version));
               }
             });
     return older;
   }
 
-  private static byte[] downgrade(byte[] frame, Version5Layout layout) {
+  private static byte[] downgrade(byte[] frame, ReleasedLayout layout, int version) {
     UnsafeBuffer from = new UnsafeBuffer(frame);
     int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + from.getShort(0);
     int tailEnd = layout.entryLength > 0 ? frame.length : tailStart;
     for (int i = 0; i < layout.dataFields; i++) {
       tailEnd += Integer.BYTES + from.getInt(tailEnd);
     }
-    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + layout.blockLength;
+    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + layout.blockLength(version);
     UnsafeBuffer to = new UnsafeBuffer(new byte[blockEnd + tailEnd - tailStart]);
     to.putBytes(0, frame, 0, blockEnd);
     to.putBytes(blockEnd, frame, tailStart, tailEnd - tailStart);
-    to.putShort(0, (short) layout.blockLength);
-    to.putShort(VERSION_OFFSET, (short) Version5Layout.VERSION);
+    to.putShort(0, (short) layout.blockLength(version));
+    to.putShort(VERSION_OFFSET, (short) version);
     return to.byteArray();
   }
 

@@ -39,6 +39,7 @@ final class NextBuild {
     List<Path> sources = new ArrayList<>();
     sources.addAll(sources(codecs, ""));
     sources.addAll(sources(HOME.resolve("transport/src/main/java"), ""));
+    announceTwoVersions(sources, directory);
     // Recompile the codecs' users too, because javac inlines constants such as lengths.
     sources.addAll(sources(HOME.resolve("engine/core/src/main/java"), "import " + CODECS));
     String present = System.getProperty("java.class.path");
@@ -50,6 +51,20 @@ final class NextBuild {
       assertTrue(compiler.getTask(null, files, null, options, null, units).call());
     }
     return classes + File.pathSeparator + present;
+  }
+
+  /** Lets the build announce only its own version and the previous one. */
+  private static void announceTwoVersions(List<Path> sources, Path directory) throws IOException {
+    Path original =
+        sources.stream()
+            .filter(each -> each.endsWith("FrameRejections.java"))
+            .findFirst()
+            .orElseThrow();
+    String changed =
+        Files.readString(original)
+            .replace("return FrameCheck.OLDEST_VERSION;", "return FrameCheck.VERSION - 1;");
+    sources.remove(original);
+    sources.add(Files.writeString(directory.resolve(original.getFileName()), changed));
   }
 
   private static void generate(Path directory, Path codecs, int versionsAhead) throws IOException {

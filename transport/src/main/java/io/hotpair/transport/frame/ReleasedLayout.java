@@ -1,0 +1,91 @@
+package io.hotpair.transport.frame;
+
+/**
+ * The size of each message in versions 5 and 6 of the wire protocol. The generated decoders know
+ * only the current sizes, and they read every field of a frame's version without looking at the
+ * frame's block length. These values are released and never change.
+ */
+enum ReleasedLayout {
+  HEARTBEAT(257, 157, 237, 20, 0),
+  ACK(514, 36, 36, 0, 0),
+  VIEW(771, 67, 139, 61, 0),
+  ADMIT_REQUEST(1028, 32, 32, 0, 0),
+  ALIGN_REQUEST(1285, 40, 44, 0, 0),
+  ALIGN_REPLY(1542, 64, 112, 0, 0),
+  CATCH_UP_REQUEST(1799, 40, 40, 0, 0),
+  CATCH_UP(2056, 24, 24, 0, 1),
+  SNAPSHOT_REQUEST(2313, 48, 48, 0, 0),
+  SNAPSHOT_CHUNK(2570, 56, 56, 0, 1),
+  JOIN(2827, 121, 185, 0, 5),
+  WELCOME(3084, 52, 116, 0, 1),
+  OUTPUTS_REQUEST(3341, 40, 40, 0, 0),
+  OUTPUTS_REPLY(3598, 32, 32, 0, 0),
+  STOPPED(3855, 24, 24, 0, 0),
+  READY(4112, 16, 16, 0, 0),
+  PREPARE(4369, 24, 88, 0, 1),
+  PROMISE(4626, 88, 88, 0, 1),
+  SPEAKS(4883, 16, 16, 0, 0),
+  SESSION_OPEN(5140, 12, 12, 0, 2),
+  OFFER(5397, 16, 16, 0, 1),
+  KEEP_ALIVE(5654, 8, 8, 0, 0),
+  SESSION_CLOSE(5911, 8, 8, 0, 0),
+  ANSWERED(6168, 20, 20, 0, 0),
+  FOLLOW(6425, 48, 48, 0, 3),
+  QUERY(6682, 25, 25, 0, 1),
+  SESSION_NAME(6939, 8, 8, 0, 1),
+  SESSION_CHECK(7196, 0, 12, 0, 1),
+  OFFER_BATCH(7453, 0, 16, 0, 1),
+  ANSWER(7710, 29, 29, 0, 1),
+  ANSWER_BATCH(7967, 0, 28, 0, 1),
+  RELAYED(10280, 8, 8, 0, 1),
+  RELAY_REQUEST(10537, 13, 13, 0, 0);
+
+  static final int OLDEST = 5;
+  static final int NEWEST = 6;
+
+  /** Template ids are multiples of this. */
+  private static final int TEMPLATE_STEP = 257;
+
+  private static final ReleasedLayout[] BY_STEP =
+      new ReleasedLayout[RELAY_REQUEST.templateId / TEMPLATE_STEP + 1];
+
+  static {
+    for (ReleasedLayout layout : values()) {
+      BY_STEP[layout.templateId / TEMPLATE_STEP] = layout;
+    }
+  }
+
+  final int templateId;
+
+  /** Is 0 if version 5 has no such message. */
+  private final int blockLength5;
+
+  private final int blockLength6;
+
+  /** The length of one entry of the repeating group, or 0 without a group. */
+  final int entryLength;
+
+  /** The number of variable-length fields. */
+  final int dataFields;
+
+  ReleasedLayout(
+      int templateId, int blockLength5, int blockLength6, int entryLength, int dataFields) {
+    this.templateId = templateId;
+    this.blockLength5 = blockLength5;
+    this.blockLength6 = blockLength6;
+    this.entryLength = entryLength;
+    this.dataFields = dataFields;
+  }
+
+  int blockLength(int version) {
+    return version == OLDEST ? blockLength5 : blockLength6;
+  }
+
+  /** Returns null if the version has no such message. */
+  static ReleasedLayout of(int version, int templateId) {
+    int step = templateId / TEMPLATE_STEP;
+    ReleasedLayout layout =
+        templateId % TEMPLATE_STEP == 0 && step < BY_STEP.length ? BY_STEP[step] : null;
+    return layout == null || layout.blockLength(version) == 0 ? null : layout;
+  }
+}
