@@ -159,6 +159,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     }
     node.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version(), nowNs);
     PeerTable heard = node.protocol().peers();
+    heard.onApplied(fromId, fromIncarnation, heartbeat.applied(), heartbeat.committed());
     heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());
     if (heartbeat.probe() != HeartbeatDecoder.probeNullValue()) {
       heard.onEcho(

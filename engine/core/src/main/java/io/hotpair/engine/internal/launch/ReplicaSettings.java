@@ -35,10 +35,17 @@ public final class ReplicaSettings {
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * The minimum heartbeat interval of an observer. It is long because nothing waits for an
-   * observer, and every node has to process the observer's heartbeats.
+   * The heartbeat interval of an observer. It is long because nothing waits for an observer, and
+   * every node has to process the observer's heartbeats.
    */
   private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /**
+   * The longest heartbeat interval of a member, whatever the setting. Heartbeats serve more than
+   * failure detection: they carry the commit position and the echoes of probes. Admission, repair,
+   * backups and status each expect one within a fixed time, of which the shortest is 100 ms.
+   */
+  private static final long LONGEST_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
    * The off-heap memory that a replica needs in addition to its ring buffer, for example for the
@@ -97,7 +104,8 @@ public final class ReplicaSettings {
     sequencingCore = settings.getInt(Setting.CPU_SEQUENCER);
     applyCore = settings.getInt(Setting.CPU_APPLY);
     long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
-    heartbeatIntervalNs = isObserver ? Math.max(intervalNs, OBSERVER_HEARTBEAT_NS) : intervalNs;
+    heartbeatIntervalNs =
+        isObserver ? OBSERVER_HEARTBEAT_NS : Math.min(intervalNs, LONGEST_HEARTBEAT_NS);
     forceRecords = readForce(Setting.FORCE_RECORDS);
     forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
     writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;

@@ -258,6 +258,7 @@ final class NodeWarmUp implements AutoCloseable {
     long version = node.protocol().view().version();
     PeerTable peers = other.protocol().peers();
     peers.onBeat(id, DirectNetwork.INCARNATION, ++beats, version);
+    peers.onApplied(id, DirectNetwork.INCARNATION, node.applied(), node.protocol().committed());
     RuleVersions rules = node.applicable();
     peers.onRules(id, DirectNetwork.INCARNATION, rules.hotpair(), rules.service());
     long digestSequence = node.digests().lastSequence();

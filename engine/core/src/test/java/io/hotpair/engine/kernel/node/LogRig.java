@@ -135,7 +135,13 @@ public final class LogRig {
 
   /** Delivers a heartbeat with a peer's append position and the current view version. */
   public void ack(int nodeId, long incarnation, long epoch, long held) {
+    ack(nodeId, incarnation, epoch, held, held);
+  }
+
+  /** Delivers a heartbeat from a peer that may not have applied all its committed records. */
+  public void ack(int nodeId, long incarnation, long epoch, long held, long applied) {
     protocol.onAck(nodeId, incarnation, epoch, held, 0, nowNs);
+    protocol.peers().onApplied(nodeId, incarnation, applied, held);
     protocol.peers().onBeat(nodeId, incarnation, 1, protocol.view().version());
   }
 

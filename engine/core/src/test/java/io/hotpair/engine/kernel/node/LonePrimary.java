@@ -293,6 +293,7 @@ public final class LonePrimary implements AutoCloseable {
     long epoch = view.epoch();
     node.onAck(peer.nodeId(), peer.incarnation(), epoch, journal.lastSequence(), 0, nowNs);
     node.protocol().peers().onBeat(peer.nodeId(), peer.incarnation(), nowNs, view.version());
+    node.protocol().peers().onApplied(peer.nodeId(), peer.incarnation(), journal.lastSequence(), 0);
     node.protocol().peers().onRules(peer.nodeId(), peer.incarnation(), hotpairRules, 1);
     node.isNewerView(0, INCARNATION, view.version(), nowNs); // also a heartbeat from the watchdog
   }

@@ -19,6 +19,8 @@ public final class PeerTable {
   private final long[] heardAtNs = new long[NodeIds.MAX];
   private final long[] beats = new long[NodeIds.MAX];
   private final long[] versions = new long[NodeIds.MAX];
+  private final long[] applied = new long[NodeIds.MAX];
+  private final boolean[] isApplying = new boolean[NodeIds.MAX];
   private final boolean[] isEchoing = new boolean[NodeIds.MAX];
   private final long[] probes = new long[NodeIds.MAX];
   private final long[] probationsNs = new long[NodeIds.MAX];
@@ -104,6 +106,7 @@ public final class PeerTable {
       incarnations[nodeId] = incarnation;
       beats[nodeId] = 0;
       versions[nodeId] = 0;
+      applied[nodeId] = 0;
       isEchoing[nodeId] = false;
       probationsNs[nodeId] = 0;
       rules[nodeId] = RuleVersions.FIRST;
@@ -198,5 +201,21 @@ public final class PeerTable {
   /** Returns the time since a node's last message, or {@link Long#MAX_VALUE} if there was none. */
   public long silentNs(int nodeId, long nowNs) {
     return incarnations[nodeId] == 0 ? Long.MAX_VALUE : Math.max(0, nowNs - heardAtNs[nodeId]);
+  }
+
+  /** Records the applied position and the commit position from a node's heartbeat. */
+  public void onApplied(int nodeId, long incarnation, long sequence, long committed) {
+    if (incarnation == incarnations[nodeId] && sequence >= applied[nodeId]) {
+      isApplying[nodeId] = sequence > applied[nodeId] || sequence >= committed;
+      applied[nodeId] = sequence;
+    }
+  }
+
+  /**
+   * Returns whether a node has applied a record, and is not stuck at a later one: its last
+   * heartbeat has shown progress, or nothing left to apply.
+   */
+  boolean isApplyingFrom(int nodeId, long sequence) {
+    return applied[nodeId] >= sequence && isApplying[nodeId];
   }
 }

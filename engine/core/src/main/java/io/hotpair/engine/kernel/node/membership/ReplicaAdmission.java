@@ -10,7 +10,8 @@ import java.util.Arrays;
  *
  * <ol>
  *   <li>Wait until a replica has been nearly caught up for a while, and echoes full-size probes
- *       (N3).
+ *       (N3). This is its <em>trial</em>. It must also have applied every record that preceded the
+ *       trial (J2).
  *   <li>Sequence an Admit record, and wait until the replica has appended it.
  *   <li>Ask the watchdog to add the replica, and repeat the request until a newer view arrives.
  * </ol>
@@ -55,6 +56,10 @@ public final class ReplicaAdmission {
   private final long[] close = new long[NodeIds.MAX];
 
   private final long[] closeSinceNs = new long[NodeIds.MAX];
+
+  /** For each node, the primary's append position when the node's trial began. */
+  private final long[] trialFrom = new long[NodeIds.MAX];
+
   private StoredRegister register;
   private State state = State.IDLE;
   private int newcomerId = NO_NODE;
@@ -101,7 +106,7 @@ public final class ReplicaAdmission {
   }
 
   /** Returns whether an Admit record was sequenced and no newer view has arrived yet. */
-  boolean isUnderWay() {
+  public boolean isUnderWay() {
     return state != State.IDLE;
   }
 
@@ -164,16 +169,22 @@ public final class ReplicaAdmission {
     boolean isCaughtUp = isClose(id, peers.incarnation(id), view, held - lag, nowNs);
     if (!isClose(id, close[id], view, held - SLACK * lag, nowNs)) {
       close[id] = isCaughtUp ? peers.incarnation(id) : 0;
-      closeSinceNs[id] = nowNs;
+      beginTrial(id, held, nowNs);
     }
     boolean hasEchoed = peers.hasEchoed(id, settings.admitTimeoutNs(), nowNs);
     long probationNs = peers.probationNs(id);
     if (!hasEchoed && probationNs > 0) {
-      closeSinceNs[id] = nowNs;
+      beginTrial(id, held, nowNs);
     }
     return isCaughtUp
         && hasEchoed
+        && peers.isApplyingFrom(id, trialFrom[id])
         && nowNs - closeSinceNs[id] >= Math.max(settings.settleNs(), probationNs);
+  }
+
+  private void beginTrial(int id, long held, long nowNs) {
+    closeSinceNs[id] = nowNs;
+    trialFrom[id] = held;
   }
 
   private boolean isClose(int candidate, long incarnation, View view, long leastHeld, long nowNs) {

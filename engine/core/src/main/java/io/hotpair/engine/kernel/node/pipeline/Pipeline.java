@@ -37,6 +37,9 @@ public final class Pipeline {
   private final ApplyStage applyStage;
   private final int maxCatchUpRecords;
 
+  /** The last record in the latest snapshot from a primary, or 0. */
+  private long installedSequence;
+
   /** {@code applicable} is the highest rules version that this node supports. */
   public Pipeline(
       OperationRing ring,
@@ -186,6 +189,7 @@ public final class Pipeline {
     protocol.onReset(sequence);
     continueAfter(snapshot);
     applyStage.install(snapshot);
+    installedSequence = sequence;
     publisher.snapshot(position, sequence);
     acks.onJournalTruncated();
     return true;
@@ -209,9 +213,17 @@ public final class Pipeline {
     return replay.isCaughtUp();
   }
 
-  /** Returns whether this node's append position is valid in the view's epoch (P6). */
+  /**
+   * Returns whether this node's append position is valid in the view's epoch (P6). A joining
+   * replica reports none until it has a state, so that no primary can add it to the view (J2).
+   */
   public boolean hasValidAppendPosition() {
-    return replay.isDone() && protocol.isAligned();
+    return replay.isDone() && protocol.isAligned() && !(protocol.isOutside() && isRestoring());
+  }
+
+  /** Returns whether a snapshot has replaced the journal, but not yet the state. */
+  public boolean isRestoring() {
+    return applyStage.applied() < installedSequence;
   }
 
   public void markAllAsPossibleRepeats() {

@@ -133,6 +133,38 @@ class ReplicaAdmissionTest {
     assertEquals("admit v1 1.11", rig.output.last());
   }
 
+  @Test
+  void shouldWaitUntilTheReplicaHasAppliedWhatPrecededItsTrial() {
+    journal(29);
+    for (int applied = 0; applied < 30; applied++) {
+      keepCloseHavingApplied(applied);
+      journal(1);
+    }
+    assertFalse(rig.output.hasSaid("admit"));
+
+    keepCloseHavingApplied(30);
+    assertEquals("admit v1 1.11", rig.output.last());
+  }
+
+  @Test
+  void shouldNotAdmitAReplicaWhoseServiceHangsDuringItsTrial() {
+    keepClose(1, 11, 2);
+    journal(2);
+    for (int i = 0; i < 30; i++) {
+      keepCloseHavingApplied(1);
+    }
+    assertFalse(rig.output.hasSaid("admit"));
+
+    keepCloseHavingApplied(2);
+    assertEquals("admit v1 1.11", rig.output.last());
+  }
+
+  private void keepCloseHavingApplied(long applied) {
+    rig.ack(1, 11, 1, rig.epochs.lastSequence(), applied);
+    rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
+    rig.tick(STEP_NS);
+  }
+
   private void echoOnProbation(int steps) {
     for (int i = 0; i < steps; i++) {
       rig.protocol.peers().onEcho(1, 11, rig.nowNs, 40 * STEP_NS);

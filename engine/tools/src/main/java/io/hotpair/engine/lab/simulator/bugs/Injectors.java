@@ -42,6 +42,7 @@ public final class Injectors {
       case LISTEN_TO_ANOTHER_PAIR -> atNodes(NodeBugs::ofThisCluster);
       case TAKE_OVER_WITHOUT_ALL_MEMBERS -> atWatchdogs(WatchdogBugs::asIfAlone);
       case FORGET_WHO_IS_BEING_ADMITTED -> new IsolatedPrimary.ForgettingTheNewcomer();
+      case ADMIT_BEFORE_APPLYING -> atNodes(NodeBugs::havingAppliedAll);
       case COUNT_ON_AN_OBSERVER -> new NodeBugs.ObserverSaysWhatItHolds();
       case GIVE_AN_OUTPUTS_NUMBER_TWICE -> fromNodes(NodeBugs::numberedTwice);
       case ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND -> atNodes(NodeBugs::unsequenced);

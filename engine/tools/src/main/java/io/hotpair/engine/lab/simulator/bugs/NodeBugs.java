@@ -96,6 +96,11 @@ final class NodeBugs {
                 : sent);
   }
 
+  /** Edits heartbeats so that every other node appears to have applied its whole journal. */
+  static Frame havingAppliedAll(SimNode node, Frame frame) {
+    return FrameEdits.heartbeat(frame, (sent, copy) -> copy.applied(sent.held()));
+  }
+
   /** Edits heartbeats so that every other node appears to run the newest build. */
   static Frame ofNewestBuild(SimNode node, Frame frame) {
     return FrameEdits.heartbeat(

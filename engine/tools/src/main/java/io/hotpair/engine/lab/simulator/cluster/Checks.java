@@ -39,6 +39,7 @@ public final class Checks {
   private static final long LONGEST_TIMERS_NS = 100_000_000;
 
   private final SimRun sim;
+  private final ReadinessCheck readiness;
   private final long[] checkedCommitted;
   private final long[] checkedApplied;
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
@@ -60,6 +61,7 @@ public final class Checks {
 
   Checks(SimRun sim) {
     this.sim = sim;
+    readiness = new ReadinessCheck(sim);
     checkedCommitted = new long[sim.maxEndpoints()];
     checkedApplied = new long[sim.maxEndpoints()];
   }
@@ -99,13 +101,15 @@ public final class Checks {
     for (Member member : next.members()) {
       SimNode node = sim.processOf(member);
       long held = node.past().maxAppended(member.incarnation(), node.disk().last());
-      if (!last.members().contains(member)
-          && !isAbandoned(node)
-          && held < sim.history().committed()) {
+      if (last.members().contains(member) || isAbandoned(node)) {
+        continue;
+      }
+      if (held < sim.history().committed()) {
         throw new Violation(
             "members-hold-what-is-committed",
             member + " is added with " + held + " of " + sim.history().committed() + " records");
       }
+      readiness.onAdded(member);
     }
   }
 
@@ -242,6 +246,7 @@ public final class Checks {
           node.name() + " has applied " + applied + ", and committed " + committed);
     }
     checkedApplied[id] = applied;
+    readiness.afterStep(node);
     if (protocol.isSequencing()) {
       long who = node.incarnation() * sim.maxEndpoints() + id;
       long former = sequencerOf.put(protocol.view().epoch(), who);

@@ -128,6 +128,8 @@ public enum InjectedBug {
   ORDER_HISTORIES_BY_BALLOT("R2"),
   /** An accepted directory counts as one whose host has never lost power (R1). */
   ACCEPT_THE_NEW_HOSTS_BOOT("R1"),
+  /** The primary admits a replica that has appended the records, but has not applied them (J2). */
+  ADMIT_BEFORE_APPLYING("J2"),
   /** An observer sends acks as if it were a joining replica (P12). */
   COUNT_ON_AN_OBSERVER("P12"),
   /** A snapshot is completed before the outputs that it covers are fsynced (O4). */
