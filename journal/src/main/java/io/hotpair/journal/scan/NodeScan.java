@@ -74,7 +74,7 @@ final class NodeScan extends JournalScan {
                 + " while it was read. Run this again");
       }
       map = now;
-      if (least == Long.MAX_VALUE) {
+      if (least == Long.MAX_VALUE || (least > walk.nextSequence() && walk.hasLostItsEnd())) {
         tail = walk.tail();
         return false;
       }

@@ -19,6 +19,7 @@ final class PackedEntries {
   static final long UNKNOWN = -1;
 
   private final ExcerptTailer tailer;
+  private final EntryBounds bounds;
   private final long firstSequence;
   private final int maxRecordLength;
   private final UnsafeBuffer source = new UnsafeBuffer(0, 0);
@@ -34,6 +35,7 @@ final class PackedEntries {
 
   PackedEntries(ExcerptTailer tailer, long firstSequence, int maxRecordLength) {
     this.tailer = tailer;
+    bounds = new EntryBounds(tailer);
     this.firstSequence = firstSequence;
     this.maxRecordLength = maxRecordLength;
   }
@@ -87,7 +89,15 @@ final class PackedEntries {
   }
 
   boolean moveTo(long entry) {
-    return tailer.moveToIndex(SegmentQueues.index(entry));
+    if (!bounds.contains(entry)) {
+      return false;
+    }
+    long at = bounds.lastIndexed(entry);
+    boolean isThere = tailer.moveToIndex(SegmentQueues.index(at));
+    for (; isThere && at < entry; at++) {
+      isThere = look(false) != END;
+    }
+    return isThere;
   }
 
   /**
@@ -98,8 +108,11 @@ final class PackedEntries {
   }
 
   private long look(boolean isStaying) {
+    peeked.clear();
+    if (!bounds.contains(SegmentQueues.entry(tailer.index()))) {
+      return END;
+    }
     try (DocumentContext entry = tailer.readingDocument()) {
-      peeked.clear();
       if (!entry.isPresent()) {
         return END;
       }

@@ -33,7 +33,7 @@ public final class Recovery {
    */
   public static Recovery of(SegmentStore store, SegmentMap segments) throws IOException {
     Recovery recovery = new Recovery(segments);
-    recovery.forced = recovery.lastForced(store);
+    recovery.forced = lastForced(store, segments);
     for (SegmentId segment : recovery.segments.effective()) {
       if (!recovery.checkSegment(store.path(segment), segment)) {
         break;
@@ -43,7 +43,7 @@ public final class Recovery {
   }
 
   /** Returns the last record that is known to be fsynced. All earlier records are fsynced too. */
-  private long lastForced(SegmentStore store) throws IOException {
+  static long lastForced(SegmentStore store, SegmentMap segments) throws IOException {
     long last = 0;
     for (SegmentId segment : segments.effective()) {
       last = Math.max(last, Math.min(ForcedMark.read(store.path(segment)), segments.end(segment)));

@@ -32,6 +32,9 @@ public final class SegmentQueues {
   /** The number of entries between two entries that a tailer reaches without a scan. */
   static final int INDEX_SPACING = ROLL_CYCLE.defaultIndexSpacing();
 
+  /** The number of file positions in each array of the index. */
+  static final int INDEX_SLOTS = ROLL_CYCLE.defaultIndexCount();
+
   private static final TimeProvider NO_TIME = () -> 0L;
 
   static {
@@ -63,6 +66,10 @@ public final class SegmentQueues {
 
   static long index(long entry) {
     return ROLL_CYCLE.toIndex(0, entry);
+  }
+
+  static long entry(long index) {
+    return ROLL_CYCLE.toSequenceNumber(index);
   }
 
   /** Returns how many bytes Chronicle maps beyond the end of a block. */

@@ -67,14 +67,15 @@ public final class SegmentWalk implements AutoCloseable {
     return false;
   }
 
-  private void checkEnd() {
+  private void checkEnd() throws IOException {
     if (scanner.nextSequence() <= forcedTo) {
       throw damaged("it was fsynced; " + why(), null);
     }
-    if (end != Long.MAX_VALUE) {
+    boolean isLast = end == Long.MAX_VALUE;
+    if (!isLast && !mayHaveLostItsEnd()) {
       throw damaged(why(), null);
     }
-    if (scanner.isRecordAfterHole()) {
+    if (!isLast || scanner.isRecordAfterHole()) {
       if (!WriteErrors.mayHaveLeftHoles(path, header)) {
         throw damaged(why() + ", with intact records after it", null);
       }
@@ -82,6 +83,18 @@ public final class SegmentWalk implements AutoCloseable {
     } else if (scanner.check() != RecordCheck.OK) {
       tail = "an incompletely written record (" + scanner.check() + ") is ignored";
     }
+  }
+
+  /** A roll does not wait for an fsync, so the next segment can reach the disk first. */
+  private boolean mayHaveLostItsEnd() throws IOException {
+    SegmentStore store = new SegmentStore(path.toAbsolutePath().getParent().getParent());
+    return WriteErrors.mayHaveLeftHoles(path, header)
+        && Recovery.lastForced(store, store.list()) < scanner.nextSequence();
+  }
+
+  /** Returns whether the journal ends at a hole in this segment, although other segments follow. */
+  public boolean hasLostItsEnd() {
+    return end != Long.MAX_VALUE && !tail.isEmpty();
   }
 
   private String why() {

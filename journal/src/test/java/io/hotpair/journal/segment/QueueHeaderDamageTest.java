@@ -22,6 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage to the parts of a segment that no checksum covers. */
@@ -56,18 +57,20 @@ class QueueHeaderDamageTest {
     assertContains(message, file.getParent() + " is damaged");
   }
 
-  @Test
-  void shouldNotReadAnEntryThatIsLongerThanAnyRecord() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"16, states a length", "28, the segment ends before it"})
+  void shouldNotReadAnEntryThatIsLongerThanAnyRecordOrTheFile(int bit, String cause)
+      throws IOException {
     Path file = writeTwoSegments(".cq4").get(0);
     long position;
     try (ForcedPart part = new ForcedPart(file.getParent(), 1)) {
       position = part.positionOf(2);
     }
     byte[] content = Files.readAllBytes(file);
-    content[(int) position + 3] ^= 0x10; // one bit of the length word, worth 256 MiB
+    content[(int) position + bit / 8] ^= (byte) (1 << (bit % 8)); // in the length word
     Files.write(file, content);
 
-    assertFails(JournalException.class, this::readEpochs, "record 2 in", "states a length");
+    assertFails(JournalException.class, this::readEpochs, "record 2 in", cause);
   }
 
   @Test
