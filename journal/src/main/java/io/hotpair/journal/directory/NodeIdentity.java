@@ -72,6 +72,12 @@ public record NodeIdentity(String clusterName, int nodeId) {
     read(directory).write(directory.resolve(FILE_NAME), FORMAT_WITH_BATCHES);
   }
 
+  /** Copies the file to another directory, atomically and durably. */
+  public static void copy(Path fromDirectory, Path toDirectory) throws IOException {
+    DurableFiles.replace(
+        toDirectory.resolve(FILE_NAME), Files.readString(fromDirectory.resolve(FILE_NAME)));
+  }
+
   private void write(Path file, long format) throws IOException {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("format", Long.toString(format));

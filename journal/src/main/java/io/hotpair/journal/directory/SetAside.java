@@ -108,10 +108,7 @@ public final class SetAside {
     KeyValueFile values = KeyValueFile.read(order);
     Path target = target(directory, values.number(NUMBER));
     DurableFiles.createDirectories(target);
-    Path owner = target.resolve(NodeIdentity.FILE_NAME);
-    if (!Files.exists(owner)) {
-      Files.copy(directory.resolve(NodeIdentity.FILE_NAME), owner);
-    }
+    NodeIdentity.copy(directory, target);
     for (String name : values.text(NAMES).split("/")) {
       move(directory, target, name);
     }
@@ -129,7 +126,22 @@ public final class SetAside {
   private static void move(Path directory, Path target, String name) throws IOException {
     Path from = directory.resolve(name);
     if (!name.isEmpty() && Files.exists(from)) {
+      forceAll(from);
       Files.move(from, target.resolve(name));
+    }
+  }
+
+  /** A killed process leaves records that are not fsynced, and these may be the only copy. */
+  private static void forceAll(Path path) {
+    try {
+      if (Files.isDirectory(path)) {
+        DurableFiles.list(path).forEach(SetAside::forceAll);
+        DurableFiles.forceDirectory(path);
+      } else {
+        DurableFiles.forceFile(path);
+      }
+    } catch (IOException e) {
+      // A damaged file must not prevent the repair that replaces it.
     }
   }
 }

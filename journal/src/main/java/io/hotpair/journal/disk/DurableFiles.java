@@ -62,12 +62,17 @@ public final class DurableFiles {
   }
 
   /**
-   * Renames a file or directory within its parent directory, and fsyncs the parent. An existing
-   * file with the new name is replaced.
+   * Renames a file or directory within its file system, and fsyncs the old and the new parent. An
+   * existing file with the new name is replaced.
    */
   public static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    forceDirectory(to.toAbsolutePath().getParent());
+    Path oldParent = from.toAbsolutePath().getParent();
+    Path newParent = to.toAbsolutePath().getParent();
+    forceDirectory(newParent);
+    if (!oldParent.equals(newParent)) {
+      forceDirectory(oldParent);
+    }
   }
 
   /** Fsyncs a file's contents. */

@@ -7,6 +7,7 @@ import io.hotpair.journal.directory.SkipFile;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.segment.ForcedMark;
+import io.hotpair.journal.segment.Recovery;
 import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentMap;
 import io.hotpair.journal.segment.SegmentStore;
@@ -17,6 +18,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,6 +43,8 @@ public final class SegmentArchive {
    * the caller deletes the original. The call can be repeated after a failure or a crash.
    */
   void add(SegmentId segment) throws IOException {
+    // The records are fsynced already, but the mark is not, and nothing raises it in the archive.
+    DurableFiles.forceTree(store.path(segment));
     SegmentStore archive = new SegmentStore(claimDirectory());
     Path target = archive.path(segment);
     DurableFiles.createDirectories(target.getParent());
@@ -97,7 +101,7 @@ public final class SegmentArchive {
     }
     Path own = subdirectory(configured, new NodeIdentity(clusterName, nodeId));
     Path archive = Files.isDirectory(own) ? own : configured;
-    if (!Files.exists(archive.resolve(NodeIdentity.FILE_NAME))) {
+    if (!hasOwner(archive) && !Files.exists(archive.resolve(SegmentStore.DIRECTORY_NAME))) {
       return Optional.empty();
     }
     // Another node's archive works too, because all nodes have the same committed records.
@@ -113,24 +117,32 @@ public final class SegmentArchive {
     if (Files.exists(directory.resolve(DirectoryLock.FILE_NAME))) {
       return false; // a node's live journal, possibly this node's own
     }
-    identify(directory);
-    // An empty file is another node's claim that is still being written.
-    return Files.size(directory.resolve(NodeIdentity.FILE_NAME)) > 0
-        && NodeIdentity.read(directory).equals(self);
-  }
-
-  /** Creates the directory and names this node as its owner, unless it has an owner already. */
-  private void identify(Path directory) throws IOException {
     DurableFiles.createDirectories(directory);
     Path identity = directory.resolve(NodeIdentity.FILE_NAME);
     try {
       // The copy creates its target exclusively, so only one of two racing nodes succeeds.
       Files.copy(store.journalDirectory().resolve(NodeIdentity.FILE_NAME), identity);
     } catch (FileAlreadyExistsException e) {
-      return;
+      if (!hasOwner(directory) || !NodeIdentity.read(directory).equals(self)) {
+        return false;
+      }
     }
     DurableFiles.forceFile(identity);
     DurableFiles.forceDirectory(directory);
+    return true;
+  }
+
+  /** An empty NODE file is a claim that is still being written, or that a crash interrupted. */
+  private static boolean hasOwner(Path directory) {
+    return directory.resolve(NodeIdentity.FILE_NAME).toFile().length() > 0;
+  }
+
+  /** Creates a directory that no other node uses, and names this node as its owner. */
+  private void identify(Path directory) throws IOException {
+    DurableFiles.createDirectories(directory);
+    if (!hasOwner(directory)) {
+      NodeIdentity.copy(store.journalDirectory(), directory);
+    }
   }
 
   /**
@@ -143,11 +155,21 @@ public final class SegmentArchive {
       return true;
     }
     SegmentId last = archived.last();
-    // A segment is fsynced to its end before it is pruned, so its mark covers all its records.
     return !segment.isBase()
         && segment.ordinal() > last.ordinal()
         && segment.firstSequence() > last.firstSequence()
-        && segment.firstSequence() <= ForcedMark.read(archive.path(last)) + 1;
+        && reaches(archive, last, segment.firstSequence() - 1);
+  }
+
+  private static boolean reaches(SegmentStore archive, SegmentId last, long sequence)
+      throws IOException {
+    try {
+      // Earlier releases did not fsync the mark, so it may be too low.
+      return ForcedMark.read(archive.path(last)) >= sequence
+          || Recovery.of(archive, new SegmentMap(List.of(last))).lastSequence() == sequence;
+    } catch (JournalException e) {
+      return false; // a damaged archive must not stop pruning
+    }
   }
 
   /**

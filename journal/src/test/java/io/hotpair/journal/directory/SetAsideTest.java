@@ -60,6 +60,7 @@ class SetAsideTest {
     }
     Path kept = giveUp();
     Files.createDirectories(kept);
+    Files.createFile(kept.resolve(NodeIdentity.FILE_NAME));
     Files.move(directory.resolve("snapshots"), kept.resolve("snapshots"));
     try (ChronicleJournal journal = open()) {
       assertEquals(0, journal.lastSequence());

@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalFiles;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.directory.JournalReader;
+import io.hotpair.journal.directory.NodeIdentity;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.segment.ForcedMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,5 +105,30 @@ class SegmentArchiveTest {
     }
     assertHolds(archive, 1, 20);
     assertHolds(directory.resolve("a1"), 21, 21);
+  }
+
+  @Test
+  void shouldContinueAnArchiveWhoseLastMarkWasLost() throws IOException {
+    Path archive = directory.resolve("archive");
+    try (ChronicleJournal journal = open("a", 1, archive)) {
+      fixture.append(journal, 1, 10, 21);
+      journal.prune(10);
+      ForcedMark.create(JournalFiles.segments(archive).get(0));
+      journal.prune(20);
+    }
+    assertHolds(archive, 1, 20);
+  }
+
+  @Test
+  void shouldArchiveAfterAnInterruptedClaim() throws IOException {
+    Path archive = directory.resolve("archive");
+    Path own = Files.createDirectories(archive.resolve("a-node-1"));
+    Files.createFile(own.resolve(NodeIdentity.FILE_NAME));
+    assertEquals(Optional.empty(), SegmentArchive.find(archive, "a", 1));
+    try (ChronicleJournal journal = open("a", 1, archive)) {
+      fixture.append(journal, 1, 10, 11);
+      journal.prune(10);
+    }
+    assertHolds(own, 1, 10);
   }
 }
