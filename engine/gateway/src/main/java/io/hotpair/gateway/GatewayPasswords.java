@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Passwords;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -58,5 +59,8 @@ public final class GatewayPasswords {
     String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     Files.writeString(
         file, separator + line + "\n", StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+    try (FileChannel directory = FileChannel.open(file.toRealPath().getParent())) {
+      directory.force(true); // a new file's name must survive a power failure too
+    }
   }
 }

@@ -139,7 +139,8 @@ public final class FollowerContext {
    * Stores the position in a file after each poll that delivered outputs, and resumes from that
    * file at startup.
    *
-   * <p>After a crash, the last outputs may be delivered again, marked with {@link
+   * <p>The starting position is fsynced before the first output is delivered. After a crash or a
+   * power failure, the last outputs may be delivered again, marked with {@link
    * Output#possibleRepeat()}. To avoid duplicates, store the position atomically with the outputs'
    * effects, and pass it to {@link #after} instead.
    *

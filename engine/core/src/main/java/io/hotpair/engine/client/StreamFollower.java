@@ -66,7 +66,9 @@ public final class StreamFollower implements AutoCloseable {
     positionFile =
         context.positionFile == null ? null : new PositionFile(context.positionFile, what);
     boolean isKept =
-        positionFile != null && positionFile.number() > Math.max(0, context.lastNumber);
+        positionFile != null
+            && positionFile.hasPosition()
+            && positionFile.number() > context.lastNumber;
     long clusterId = isKept ? positionFile.clusterId() : context.lastClusterId;
     Host host = Host.ofClient(context.settings);
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
@@ -140,13 +142,18 @@ public final class StreamFollower implements AutoCloseable {
       int work = usedDriver.isPolled() ? 0 : driver.invokeInARow();
       work += receive(Math.min(limit, POLL_LIMIT));
       subscriber.onTime(clock.nanoTime());
-      if (positionFile != null) {
-        positionFile.write(number(), epoch(), clusterId());
-      }
+      storePosition();
       deliveries.throwFailure();
       return work;
     } finally {
       guard.exit();
+    }
+  }
+
+  private void storePosition() {
+    // A subscriber that starts at the newest output has no position until a node responds.
+    if (positionFile != null && (isConnected() || number() > 0)) {
+      positionFile.write(number(), epoch(), clusterId());
     }
   }
 
@@ -157,6 +164,9 @@ public final class StreamFollower implements AutoCloseable {
     }
     // A frame may hold more outputs than the limit allows, so frames are read one at a time.
     while (count < limit && deliveries.isClear()) {
+      if (positionFile != null && !positionFile.hasPosition()) {
+        storePosition(); // before the first output, so that no restart begins at a later one
+      }
       if (subscription.hasUndelivered()) {
         count += subscription.deliver(limit - count, clock.nanoTime());
       } else if (wire.poll(1) == 0) {

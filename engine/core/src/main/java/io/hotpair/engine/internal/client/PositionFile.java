@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.client;
 
+import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -16,7 +17,10 @@ import java.util.regex.Pattern;
 /**
  * Stores a subscriber's position in a text file. The text has a fixed length, so a single write
  * replaces it. The second line contains the cluster id, and is missing in files from earlier
- * releases. The file survives a crash of the process, but not a power failure. Not thread-safe.
+ * releases. Not thread-safe.
+ *
+ * <p>Only the first position and backward moves are fsynced. Other writes overwrite the text in
+ * place, so a power failure leaves an earlier position: outputs are repeated, but never skipped.
  */
 public final class PositionFile implements AutoCloseable {
   private static final Pattern LINE =
@@ -25,6 +29,8 @@ public final class PositionFile implements AutoCloseable {
   private final Path path;
   private final String what;
   private final FileChannel channel;
+  private boolean hasPosition;
+  private boolean isDurable;
   private long number;
   private long epoch;
   private long clusterId;
@@ -67,6 +73,7 @@ public final class PositionFile implements AutoCloseable {
               + what
               + ". Give another file");
     }
+    hasPosition = true;
     number = Long.parseLong(line.group(1));
     epoch = Long.parseLong(line.group(2));
     clusterId = line.group(4) == null ? 0 : Long.parseUnsignedLong(line.group(4), 16);
@@ -74,6 +81,11 @@ public final class PositionFile implements AutoCloseable {
 
   private static boolean isLong(String digits) {
     return new BigInteger(digits).bitLength() < Long.SIZE;
+  }
+
+  /** Returns whether the file holds a position, which may be 0. */
+  public boolean hasPosition() {
+    return hasPosition;
   }
 
   public long number() {
@@ -92,7 +104,7 @@ public final class PositionFile implements AutoCloseable {
   }
 
   public void write(long newNumber, long newEpoch, long newClusterId) {
-    if (newNumber == number) {
+    if (hasPosition && newNumber == number) {
       return;
     }
     String line =
@@ -105,10 +117,16 @@ public final class PositionFile implements AutoCloseable {
             newClusterId);
     try {
       channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)), 0);
+      if (!isDurable || newNumber < number) {
+        channel.force(true);
+        DurableFiles.forceDirectory(path.toRealPath().getParent());
+        isDurable = true;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("position file " + path + " cannot be written: " + e, e);
     }
     // Update the fields last, so that the next poll repeats a failed write.
+    hasPosition = true;
     number = newNumber;
     epoch = newEpoch;
   }

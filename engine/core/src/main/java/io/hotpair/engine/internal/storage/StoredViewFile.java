@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
@@ -22,8 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Stores a node's copy of the register in the file VIEW in the node's directory. The file has two
- * slots, which are written alternately, so that a torn write leaves the other slot intact. The file
- * is preallocated, so a write does not wait for the disk.
+ * slots. A write never goes to the slot with the last fsynced view, so a torn write leaves that
+ * view intact. The file is preallocated, so a write does not wait for the disk.
  */
 public final class StoredViewFile implements StoredRegister.Store {
   static final String FILE_NAME = "VIEW";
@@ -72,6 +73,7 @@ public final class StoredViewFile implements StoredRegister.Store {
         opened.read(1);
       }
       channel.force(true);
+      DurableFiles.forceDirectory(directory);
       opened.forced = opened.written;
       return opened;
     } catch (IOException e) {
@@ -137,7 +139,7 @@ public final class StoredViewFile implements StoredRegister.Store {
   }
 
   @Override
-  public void write(StoredView view, Member asked) {
+  public synchronized void write(StoredView view, Member asked) {
     int length = PromiseFrame.encode(encoded, view, new Member(0, 0));
     if (!view.timeline().isRoot()) {
       new MessageHeaderEncoder().wrap(encoded, 0).templateId(WITH_TIMELINE);
@@ -146,7 +148,7 @@ public final class StoredViewFile implements StoredRegister.Store {
       throw new JournalException(file + " has no room for the registrations of all nodes");
     }
     ByteBuffer slot = ByteBuffer.allocate(SLOT_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
-    long number = written + 1;
+    long number = written + (isForced() ? 1 : 2); // the parity selects the slot
     slot.putInt(4, HEADER_LENGTH - BODY + length);
     slot.putLong(8, number);
     slot.putInt(16, asked == null ? NOBODY : asked.nodeId());
@@ -170,7 +172,14 @@ public final class StoredViewFile implements StoredRegister.Store {
       } catch (IOException e) {
         throw new JournalException(file + " cannot be written: " + e, e);
       }
-      forced = Math.max(forced, number);
+      onForced(number);
+    }
+  }
+
+  /** An fsync does not count if its slot has been overwritten meanwhile. */
+  private synchronized void onForced(long number) {
+    if (number == written) {
+      forced = number;
     }
   }
 

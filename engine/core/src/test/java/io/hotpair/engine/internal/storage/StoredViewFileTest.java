@@ -72,4 +72,27 @@ class StoredViewFileTest {
     byte[] frame = Arrays.copyOfRange(bytes, 4_096 + 28, bytes.length);
     assertThrows(IllegalStateException.class, () -> PromiseFrame.decode(frame));
   }
+
+  @Test
+  void shouldKeepTheFsyncedViewIfAllLaterWritesAreTorn() throws IOException {
+    Path path = directory.resolve(StoredViewFile.FILE_NAME);
+    View view = new View(4, 1, 0, List.of(new Member(0, 4)));
+    byte[] disk;
+    try (StoredViewFile file = StoredViewFile.open(directory)) {
+      file.write(StoredView.NONE.with(view), null);
+      file.force();
+      disk = Files.readAllBytes(path);
+      file.write(StoredView.NONE.with(view), new Member(1, 5));
+      file.write(StoredView.NONE.with(view), new Member(1, 6));
+    }
+    byte[] cached = Files.readAllBytes(path);
+    for (int slot : new int[] {0, 4_096}) {
+      System.arraycopy(cached, slot, disk, slot, 16);
+    }
+    Files.write(path, disk);
+
+    try (StoredViewFile file = StoredViewFile.open(directory)) {
+      assertEquals(view, file.found().view());
+    }
+  }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.text.JsonReader;
@@ -18,7 +20,9 @@ import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.watchdog.Watchdog;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.StrictListener;
+import io.hotpair.testing.TestFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +96,23 @@ class FollowCommandTest implements StrictListener {
             Replica.launch(
                 new ReplicaContext().settings(settings).serviceFactory(OrderBookService::new))) {
       assertTrue(watchdog.isRunning());
+      Path early = directory.resolve("early");
+      try (StreamFollower follower =
+          StreamFollower.follow(
+              new FollowerContext()
+                  .settings(settings)
+                  .streamName("trades")
+                  .fromNow()
+                  .positionFile(early)
+                  .listener(output -> {}))) {
+        Await.await("a response", follower::poll, follower::isConnected);
+      }
+      assertTrue(TestFiles.text(early).startsWith("0".repeat(19)), "the start of an empty stream");
       trade(settings);
       assertTrue(replica.applied() > 0);
+
+      CommandRun resumed = follow(settings, "trades", "--count=1", "--position-file=" + early);
+      assertTrue(resumed.out().startsWith("1 e1 "), resumed.out());
 
       CommandRun first =
           follow(settings, "trades", "--from", "1", "--count", "1", "--position-file", position);
