@@ -182,7 +182,7 @@
     <field name="toSequence" id="6" type="int64" description="The last record that the replica has room for."/>
   </sbe:message>
 
-  <sbe:message name="CatchUp" id="2056" description="Primary to replica: one record from the primary's journal.">
+  <sbe:message name="CatchUp" id="2056" description="Primary to replica: one record from the primary's journal. A replica of version 7 also accepts a batch of operations.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="targetIncarnation" id="3" type="int64"/>

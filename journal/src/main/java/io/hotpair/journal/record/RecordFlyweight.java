@@ -27,6 +27,7 @@ public final class RecordFlyweight implements RecordFields {
   public static boolean isOutput(DirectBuffer source, int at, int recordLength) {
     int kindOffset = RecordLayout.BLOCK_OFFSET + RecordDecoder.kindEncodingOffset();
     return recordLength >= RecordLayout.PAYLOAD_OFFSET
+        && !PackLayout.isPack(source, at, recordLength)
         && source.getByte(at + kindOffset) == RecordKind.OUTPUT.value();
   }
 

@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 public interface CatchUpHandler {
   /**
-   * Handles a record from the primary's journal. The record is addressed to one replica, but all
-   * nodes receive it. Called on the polling thread.
+   * Handles a record or a batch from the primary's journal. The record is addressed to one replica,
+   * but all nodes receive it. Called on the polling thread.
    *
    * @param nodeId the primary's node id.
    * @param targetId the replica to which the record is addressed.

@@ -48,7 +48,7 @@ public final class CatchUpPublisher implements AutoCloseable {
   }
 
   /**
-   * Sends one record to a replica that is catching up.
+   * Sends one record or batch to a replica that is catching up.
    *
    * @param nodeId the sender's node id.
    * @param targetId the receiving replica's node id.

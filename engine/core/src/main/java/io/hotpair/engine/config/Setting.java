@@ -441,7 +441,7 @@ public enum Setting {
       "hotpair.transfer.window.bytes",
       whole(1 << 19, 1 << 23).only(POWER_OF_TWO),
       "524288",
-      "Upper limit on the data in flight to a replica that fetches a snapshot. Use the same value"
+      "Upper limit on the data in flight to a replica that catches up. Use the same value"
           + " on all nodes and observers. Each of them needs six times this much shared memory"
           + " for each node."
           + " For a distant replica, use 1.5 times the bandwidth times the round trip."),

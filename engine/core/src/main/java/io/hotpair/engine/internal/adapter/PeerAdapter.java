@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.TimelineField;
 import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
@@ -20,6 +21,7 @@ import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.RecordHandler;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WireRole;
@@ -176,6 +178,13 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
             fromId, heartbeat.lastEpoch(), heartbeat.digestSequence(), heartbeat.digest());
     if (differsAt != 0) {
       onDivergence.onDivergence(fromId, differsAt);
+    }
+  }
+
+  @Override
+  public void onSpeaks(SpeaksDecoder speaks) {
+    if (NodeIds.isValid(speaks.speakerId())) {
+      node.protocol().peers().onWire(speaks.speakerId(), speaks.incarnation(), speaks.newestWire());
     }
   }
 

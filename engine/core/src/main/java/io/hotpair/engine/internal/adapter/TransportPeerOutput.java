@@ -10,7 +10,6 @@ import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.JournalCursor;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.message.IngressHandler;
@@ -73,17 +72,15 @@ public final class TransportPeerOutput implements PeerOutput {
 
   @Override
   public boolean catchUp(
-      int followerId, long followerIncarnation, long epoch, JournalCursor record) {
+      int followerId,
+      long followerIncarnation,
+      long epoch,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
     return transport
             .catchUps()
-            .offer(
-                nodeId,
-                followerId,
-                followerIncarnation,
-                epoch,
-                record.buffer(),
-                record.offset(),
-                record.length())
+            .offer(nodeId, followerId, followerIncarnation, epoch, buffer, offset, length)
         == SendResult.SENT;
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.duty;
 
+import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.host.ClockNotices;
@@ -25,6 +26,8 @@ public final class NodeMonitor {
    */
   private static final long SILENT_NS = 1_000_000_000;
 
+  private static final long JOIN_SAMPLE_NS = 1_000_000_000;
+
   private final Node node;
   private final Journal journal;
   private final HostClocks clocks;
@@ -33,6 +36,8 @@ public final class NodeMonitor {
   private final Upkeep upkeep;
   private final RepairTrigger repair;
   private final RoleNotices notices;
+  private final JoinNotices joinNotices;
+  private long nextJoinSampleNs = System.nanoTime();
 
   public NodeMonitor(
       ReplicaPlan plan,
@@ -46,6 +51,7 @@ public final class NodeMonitor {
     this.counters = counters;
     this.upkeep = upkeep;
     journal = files.journal();
+    joinNotices = new JoinNotices(plan.log().notices());
     repair = StorageRepair.trigger(node, files);
     clockNotices = new ClockNotices(plan.log().notices(), clocks, plan.settings().host.topology());
     notices = new RoleNotices(plan.log().notices(), plan.settings().host.topology().watchdogs());
@@ -76,6 +82,22 @@ public final class NodeMonitor {
           node.applied(),
           nowNs);
     }
+    watchJoin(protocol, nowNs);
+  }
+
+  private void watchJoin(ReplicaProtocol protocol, long nowNs) {
+    // A silent primary has its own notice.
+    if (!node.joinProgress().isJoining()
+        || protocol.primarySilentNs(nowNs) >= Notices.SETTLING_NS) {
+      joinNotices.reset();
+    } else if (nowNs - nextJoinSampleNs >= 0) {
+      nextJoinSampleNs = nowNs + JOIN_SAMPLE_NS;
+      joinNotices.onSample(node.joinProgress().sample(), nowNs);
+    }
+  }
+
+  void onClose() {
+    joinNotices.reset();
   }
 
   /**

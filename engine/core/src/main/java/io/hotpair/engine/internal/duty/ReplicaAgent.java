@@ -21,7 +21,7 @@ public final class ReplicaAgent implements Agent {
   private static final int TURN_LIMIT = 512;
 
   /**
-   * The maximum number of catch-up records per duty cycle. It is higher than the limit for live
+   * The maximum number of catch-up frames per duty cycle. It is higher than the limit for live
    * records, because a node could otherwise never catch up with a busy primary.
    */
   private static final int CATCH_UP_LIMIT = 2 * TURN_LIMIT;
@@ -168,6 +168,11 @@ public final class ReplicaAgent implements Agent {
     }
 
     monitor.onDuty(registration, nowNs);
+  }
+
+  @Override
+  public void onClose() {
+    monitor.onClose();
   }
 
   @Override

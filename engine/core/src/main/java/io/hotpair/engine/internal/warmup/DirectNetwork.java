@@ -5,7 +5,6 @@ import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.state.AnswerChannel;
-import io.hotpair.journal.JournalCursor;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -130,10 +129,13 @@ public final class DirectNetwork {
 
     @Override
     public boolean catchUp(
-        int followerId, long followerIncarnation, long epoch, JournalCursor record) {
-      return nodes
-          .get(followerId)
-          .onCatchUpRecord(epoch, record.buffer(), record.offset(), record.length());
+        int followerId,
+        long followerIncarnation,
+        long epoch,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      return nodes.get(followerId).onCatchUpRecord(epoch, buffer, offset, length);
     }
 
     @Override

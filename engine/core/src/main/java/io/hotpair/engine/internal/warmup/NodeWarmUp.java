@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.warmup;
 
 import io.hotpair.engine.internal.adapter.PeerAdapter;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.RuleVersions;
@@ -259,6 +260,7 @@ final class NodeWarmUp implements AutoCloseable {
     PeerTable peers = other.protocol().peers();
     peers.onBeat(id, DirectNetwork.INCARNATION, ++beats, version);
     peers.onApplied(id, DirectNetwork.INCARNATION, node.applied(), node.protocol().committed());
+    peers.onWire(id, DirectNetwork.INCARNATION, SpeaksFrame.OWN.newest());
     RuleVersions rules = node.applicable();
     peers.onRules(id, DirectNetwork.INCARNATION, rules.hotpair(), rules.service());
     long digestSequence = node.digests().lastSequence();

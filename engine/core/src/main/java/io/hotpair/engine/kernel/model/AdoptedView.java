@@ -24,4 +24,7 @@ public interface AdoptedView {
    * node's journal.
    */
   boolean isOutside();
+
+  /** Returns whether a replica is known to read batches on the catch-up stream. */
+  boolean acceptsCatchUpBatches(Member replica);
 }

@@ -88,6 +88,7 @@ public final class Node implements AutoCloseable {
   private final ViewChange views;
   private final Admitter admitter;
   private final Prober prober;
+  private final JoinProgress joinProgress;
   private final SkipExchange skips;
   private final JournalAligner aligner;
   private final FollowedTimeline timeline;
@@ -130,6 +131,7 @@ public final class Node implements AutoCloseable {
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
     views = new ViewChange(protocol, pipeline, ingress, role, settings.durability(), ports);
     admitter = new Admitter(protocol, pipeline, ports.network());
+    joinProgress = new JoinProgress(protocol, pipeline, applyStage, ports.snapshots());
     prober = new Prober(protocol, ports.network(), nodeSettings.protocol());
     catchUp =
         new CatchUp(
@@ -201,6 +203,10 @@ public final class Node implements AutoCloseable {
     viewRelay = new ViewRelay(kept, ports.network()::passOn);
     protocol.newcomers().noteIn(kept);
     protocol.peers().registrationTest(kept::isStorageKnown);
+  }
+
+  public JoinProgress joinProgress() {
+    return joinProgress;
   }
 
   public FollowedTimeline timeline() {
@@ -393,11 +399,12 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Handles a record from the primary's journal or output log. Returns false if there is no room,
-   * in which case the caller must retry with the same record.
+   * Handles a record or a batch from the primary's journal, or a record from its output log.
+   * Returns false if there is no room, in which case the caller must retry with the same record.
    */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
     if (RecordFlyweight.isOutput(buffer, offset, length)) {
+      joinProgress.onOutput(buffer, offset, length);
       return catchUp.onOutput(buffer, offset, length);
     }
     return pipeline.onCatchUpRecord(epoch, buffer, offset, length);

@@ -10,6 +10,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
@@ -63,6 +64,7 @@ public final class ReplicatedState implements ServiceContext {
   private static final int INITIAL_ANSWER_CAPACITY = 4096;
 
   private final ReplicatedService service;
+  private final AtomicLong restoredFrames = new AtomicLong();
   private final AnswerOutput output;
   private final int window;
   private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
@@ -395,7 +397,16 @@ public final class ReplicatedState implements ServiceContext {
     StateSnapshotReader reader =
         new StateSnapshotReader(sessions, names, timers, digest, closed, outputs);
     onRules(reader.read(input));
-    service.readSnapshot(input);
+    service.readSnapshot(
+        handler -> {
+          restoredFrames.lazySet(restoredFrames.get() + 1);
+          return input.poll(handler);
+        });
+  }
+
+  /** Returns a count that rises while the service reads a snapshot. Thread-safe. */
+  public long restoredFrames() {
+    return restoredFrames.get();
   }
 
   /** Returns the service's name, which is used to detect snapshots of a different service. */

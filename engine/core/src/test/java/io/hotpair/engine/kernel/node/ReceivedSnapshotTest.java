@@ -1,9 +1,13 @@
 package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.SkipRow;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -90,6 +94,28 @@ class ReceivedSnapshotTest {
       node.pass(4 * LonePrimary.TURN_NS);
       assertEquals(1, restored);
       assertEquals(LAST, node.node.applied());
+    }
+  }
+
+  @Test
+  void shouldReportNoAppendPositionUntilTheStateIsRestored() {
+    received = null;
+    isRestoringLater = true;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      received = new ReceivedSnapshot(LAST);
+      node.pass(4 * LonePrimary.TURN_NS);
+      Member self = node.node.protocol().self();
+      node.node.on(new PeerMessage.AlignReply(1, self, 2, 1, LAST, 1, LAST, 1, SkipRow.ABSENT));
+      node.pass(4 * LonePrimary.TURN_NS);
+      node.hearEpochStart();
+      assertTrue(node.node.protocol().isAligned());
+      assertFalse(node.node.hasValidAppendPosition());
+      assertEquals(JoinProgress.Phase.RESTORING, node.node.joinProgress().sample().phase());
+
+      later.run();
+      node.pass(4 * LonePrimary.TURN_NS);
+      assertTrue(node.node.hasValidAppendPosition());
     }
   }
 

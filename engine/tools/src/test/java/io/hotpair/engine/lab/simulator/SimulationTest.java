@@ -39,7 +39,8 @@ class SimulationTest {
   void shouldPassAndReproduceTheFirstRuns(int nodes) {
     SimulationReport report = run(0, QUICK_REPEATED_SEEDS, nodes, true);
 
-    for (String batches : List.of("offer batches", "record batches", "answer batches")) {
+    for (String batches :
+        List.of("offer batches", "record batches", "catch-up batches", "answer batches")) {
       assertTrue(report.count(batches) >= 10 * QUICK_REPEATED_SEEDS, report::summary);
     }
   }

@@ -8,21 +8,20 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.BatchWriter;
+import io.hotpair.journal.record.RecordFields;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
 
 /**
- * Sends records from the primary's journal to the standbys that have requested them (P8 a). It
- * sends a limited number per duty cycle, so that the live stream is not delayed. Used on the
- * sequencing thread.
+ * Sends records from the primary's journal to the standbys that have requested them (P8 a).
+ * Operations travel in batches, as on the live stream (J3). The time per duty cycle is limited, so
+ * that the live stream is not delayed. Used on the sequencing thread.
  */
 final class CatchUpServer {
-  /**
-   * The maximum number of records sent to a replica per duty cycle, which is a few hundred
-   * microseconds of work. On shared cores, a node runs only a few hundred cycles per second, so
-   * this value then limits the speed of catch-up.
-   */
+  /** The maximum number of frames sent to a replica per duty cycle. */
   private static final int LIMIT = 512;
 
   /**
@@ -53,6 +52,11 @@ final class CatchUpServer {
 
   private static final class Follower {
     private final int nodeId;
+
+    /** The operations before {@link #next} that are not sent yet. */
+    private final BatchWriter batch = new BatchWriter();
+
+    private boolean acceptsBatches;
     private long incarnation;
     private JournalCursor cursor;
     private long next;
@@ -62,6 +66,11 @@ final class CatchUpServer {
 
     Follower(int nodeId) {
       this.nodeId = nodeId;
+    }
+
+    void consume() {
+      isRecordWaiting = false;
+      next++;
     }
   }
 
@@ -111,6 +120,7 @@ final class CatchUpServer {
     }
     follower.incarnation = request.from().incarnation();
     follower.end = request.toSequence();
+    follower.acceptsBatches = protocol.acceptsCatchUpBatches(request.from());
     return true;
   }
 
@@ -130,6 +140,7 @@ final class CatchUpServer {
       throw e;
     }
     follower.isRecordWaiting = false;
+    follower.batch.clear();
     follower.next = fromSequence;
     return true;
   }
@@ -183,23 +194,48 @@ final class CatchUpServer {
 
   private int send(Follower follower) {
     int count = 0;
-    while (count < LIMIT
-        && follower.next <= follower.end
-        && (count == 0 || !isTurnOver.getAsBoolean())
-        && advance(follower)) {
-      long epoch = protocol.view().epoch();
-      if (!output.catchUp(follower.nodeId, follower.incarnation, epoch, follower.cursor)) {
-        break;
-      }
-      follower.isRecordWaiting = false;
-      follower.next++;
+    while (count < LIMIT && (count == 0 || !isTurnOver.getAsBoolean()) && sendFrame(follower)) {
       count++;
     }
     return count;
   }
 
+  /** Sends the next batch, or the next record if no batch can hold it. Returns whether it did. */
+  private boolean sendFrame(Follower follower) {
+    BatchWriter batch = follower.batch;
+    while (advance(follower)
+        && follower.acceptsBatches
+        && tryAdd(batch, follower.cursor.fields())) {
+      follower.consume();
+    }
+    if (!batch.isEmpty()) {
+      if (!offer(follower, batch.seal(), 0, batch.length())) {
+        return false;
+      }
+      batch.clear();
+      return true;
+    }
+    JournalCursor record = follower.cursor;
+    if (!follower.isRecordWaiting
+        || !offer(follower, record.buffer(), record.offset(), record.length())) {
+      return false;
+    }
+    follower.consume();
+    return true;
+  }
+
+  private static boolean tryAdd(BatchWriter batch, RecordFields record) {
+    return BatchWriter.accepts(record) && batch.add(record);
+  }
+
+  private boolean offer(Follower follower, DirectBuffer buffer, int offset, int length) {
+    long epoch = protocol.view().epoch();
+    return output.catchUp(follower.nodeId, follower.incarnation, epoch, buffer, offset, length);
+  }
+
+  /** Moves the cursor to the next requested record. Returns false if there is none. */
   private boolean advance(Follower follower) {
-    if (!follower.isRecordWaiting) {
+    if (!follower.isRecordWaiting && follower.cursor != null && follower.next <= follower.end) {
       try {
         follower.isRecordWaiting = follower.cursor.next();
       } catch (JournalException e) {

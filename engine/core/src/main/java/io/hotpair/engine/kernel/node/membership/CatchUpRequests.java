@@ -6,9 +6,9 @@ package io.hotpair.engine.kernel.node.membership;
  * <p>Each request covers a range of records. The standby requests the next range when half of the
  * current range has arrived.
  *
- * <p>A request is repeated only if no catch-up records arrive at all, not even duplicates. If the
- * standby repeated requests to a slow primary, the primary would send everything twice, become even
- * slower, and never recover.
+ * <p>A request is repeated only if neither the next record nor a duplicate arrives. If the standby
+ * repeated requests to a slow primary, the primary would send everything twice, become even slower,
+ * and never recover.
  */
 final class CatchUpRequests {
   /**
@@ -68,8 +68,9 @@ final class CatchUpRequests {
       receivedAtNs = nowNs;
       return sequence + 1;
     }
-    boolean isHalfComplete = !isComplete && requestedTo - sequence <= requestedLength / 2;
-    return isHalfComplete ? requestedTo + 1 : NOTHING;
+    // A range is only a few batches, so all of it may arrive between two calls.
+    boolean isHalfComplete = requestedTo > 0 && requestedTo - sequence <= requestedLength / 2;
+    return isHalfComplete ? Math.max(requestedTo, sequence) + 1 : NOTHING;
   }
 
   /** Notes the range that was requested. The range is empty if the ring had no room. */

@@ -14,6 +14,12 @@ import java.util.function.Predicate;
  * heartbeat.
  */
 public final class PeerTable {
+  /** The first wire version whose nodes read batches on the catch-up stream. */
+  private static final int BATCHED_CATCH_UP = 7;
+
+  /** For each node, the incarnation that has announced at least that version, or 0. */
+  private final long[] batching = new long[NodeIds.MAX];
+
   private final long[] incarnations = new long[NodeIds.MAX];
   private final long[] named = new long[NodeIds.MAX];
   private final long[] heardAtNs = new long[NodeIds.MAX];
@@ -217,5 +223,14 @@ public final class PeerTable {
    */
   boolean isApplyingFrom(int nodeId, long sequence) {
     return applied[nodeId] >= sequence && isApplying[nodeId];
+  }
+
+  /** Records the newest wire version of a process, which may not have sent a heartbeat yet. */
+  public void onWire(int nodeId, long incarnation, int newest) {
+    batching[nodeId] = newest >= BATCHED_CATCH_UP ? incarnation : 0;
+  }
+
+  boolean acceptsCatchUpBatches(Member process) {
+    return batching[process.nodeId()] == process.incarnation();
   }
 }

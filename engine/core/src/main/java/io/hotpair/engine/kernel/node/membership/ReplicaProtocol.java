@@ -454,4 +454,9 @@ public final class ReplicaProtocol implements AdoptedView {
     boolean isOther = view.primaryId() != View.NO_PRIMARY && role != NodeRole.PRIMARY;
     return isOther ? peers.silentNs(view.primaryId(), nowNs) : 0;
   }
+
+  @Override
+  public boolean acceptsCatchUpBatches(Member replica) {
+    return peers.acceptsCatchUpBatches(replica);
+  }
 }

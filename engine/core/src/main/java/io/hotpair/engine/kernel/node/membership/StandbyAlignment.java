@@ -89,7 +89,11 @@ public final class StandbyAlignment {
 
   /** Checks a catch-up record. Returns true if it is the next record and should be accepted. */
   boolean onCatchUp(long epoch, long sequence, long previousEpoch) {
-    catchUp.onReceived();
+    // Records after a gap must not delay the retry: on a quiet cluster, their range lasts for
+    // minutes.
+    if (sequence <= tail.sequence() + 1) {
+      catchUp.onReceived();
+    }
     return isPrefix && judge(epoch, sequence, previousEpoch) == LogTail.Verdict.NEXT;
   }
 
@@ -164,7 +168,7 @@ public final class StandbyAlignment {
     if (!isPrefix) {
       return isAlignDue(nowNs) ? Wanted.PREFIX : Wanted.NOTHING;
     }
-    if (tail.sequence() + 1 < primaryFirst) {
+    if (needsSnapshot()) {
       return Wanted.SNAPSHOT;
     }
     firstWanted = isBehind ? catchUp.due(tail.sequence(), nowNs) : CatchUpRequests.NOTHING;
@@ -183,6 +187,16 @@ public final class StandbyAlignment {
   public void onAsked(long lastSequence) {
     assert isPrefix : "records are requested only after the common prefix is known";
     catchUp.onAsked(firstWanted, lastSequence);
+  }
+
+  /** Returns whether the primary will not send the next record that this node lacks. */
+  public boolean needsSnapshot() {
+    return tail.sequence() + 1 < primaryFirst;
+  }
+
+  /** Returns whether the lag is small now. Unlike {@link #isNear}, this has no hysteresis. */
+  public boolean isCaughtUp() {
+    return heldByPrimary - tail.sequence() <= NEAR * settings.admitLag();
   }
 
   private boolean isAlignDue(long nowNs) {

@@ -30,6 +30,7 @@ public final class Pipeline {
   private final SequencedState sequenced;
   private final ReplayFeed replay;
   private final RecordFeed records;
+  private final ReadAhead readAhead;
   private final JournalStage journalStage;
   private final ReplicateStage replicateStage;
   private final AckSender acks;
@@ -65,6 +66,7 @@ public final class Pipeline {
             new ReplicatedClock(ports.clocks().wall(), clock.nanoTime()));
     replay = new ReplayFeed(ring, journal, budget);
     records = new RecordFeed(ring, protocol, events.stages());
+    readAhead = new ReadAhead(ports.network()::transferWindow, clock.nanoTime());
     journalStage =
         new JournalStage(ring, protocol, sequenced, settings.durability(), budget, ports);
     replicateStage =
@@ -85,6 +87,7 @@ public final class Pipeline {
 
   public void onTime(long nowNs) {
     sequenced.clock().onTime(nowNs);
+    readAhead.onTime(nowNs);
   }
 
   /** Feeds this node's own journal into the ring, once it is known to agree with the primary's. */
@@ -113,13 +116,29 @@ public final class Pipeline {
 
   /** Like {@link #onLiveRecord}, for a record from the primary's journal. */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
-    return !replay.isDone()
-        || (!journalStage.isBehind() && records.onCatchUp(epoch, buffer, offset, length));
+    if (!replay.isDone()) {
+      return true;
+    }
+    long before = records.receivedRecords();
+    if (journalStage.isBehind() || !records.onCatchUp(epoch, buffer, offset, length)) {
+      return false;
+    }
+    readAhead.onFrame(length, records.receivedRecords() - before);
+    return true;
   }
 
   /** Returns how many records this node may request from the primary now. */
   public long roomForCatchUp() {
-    return replay.isDone() ? Math.min(ring.freeForRecords(), maxCatchUpRecords) : 0;
+    if (!replay.isDone()) {
+      return 0;
+    }
+    long room = Math.min(ring.freeForRecords(), maxCatchUpRecords);
+    return protocol.isOutside() && !isRestoring() ? Math.max(room, readAhead.length()) : room;
+  }
+
+  /** Returns whether the records that wait to be applied fill most of the ring. */
+  public boolean isBacklogged() {
+    return !replay.isDone() || ring.freeForRecords() < maxCatchUpRecords;
   }
 
   /** Journals waiting records, within the current {@link #budget}. */

@@ -21,6 +21,9 @@ import org.agrona.DirectBuffer;
 final class RecordFeed {
   private static final long NOT_AN_EPOCH_START = -1;
 
+  /** Replaces the sender's epoch for the live stream, whose frames carry none. */
+  private static final long LIVE = Long.MIN_VALUE;
+
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
   private final SlotPublisher publisher;
@@ -30,6 +33,7 @@ final class RecordFeed {
   private final BatchReader batch = new BatchReader();
   private long inProcessSequence;
   private long receivedBytes;
+  private long receivedRecords;
 
   RecordFeed(OperationRing ring, ReplicaProtocol protocol, StageObserver observer) {
     this.ring = ring;
@@ -43,43 +47,42 @@ final class RecordFeed {
    * Returns false if the ring is full, in which case the caller must retry with the same bytes.
    */
   boolean onLive(DirectBuffer buffer, int offset, int length) {
+    return onFrame(LIVE, buffer, offset, length);
+  }
+
+  /** Like {@link #onLive}, for what the primary of {@code viewEpoch} has read from its journal. */
+  boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
+    return onFrame(viewEpoch, buffer, offset, length);
+  }
+
+  private boolean onFrame(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
       return false;
     }
     if (PackLayout.isPack(buffer, offset, length)) {
-      return onBatch(buffer, offset, length);
+      return onBatch(viewEpoch, buffer, offset, length);
     }
-    if (isValid(buffer, offset, length)
-        && protocol.judge(record.epoch(), record.sequence(), previousEpoch())) {
+    if (isValid(buffer, offset, length) && isNext(viewEpoch, record, previousEpoch())) {
       return take(record);
     }
     return true;
   }
 
   /** A full ring can split a batch. In the retry, the first part counts as duplicates. */
-  private boolean onBatch(DirectBuffer buffer, int offset, int length) {
+  private boolean onBatch(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     batch.load(buffer, offset, length);
     while (batch.next() && batch.payloadLength() <= ring.maxPayloadLength()) {
-      if (protocol.judge(batch.epoch(), batch.sequence(), NOT_AN_EPOCH_START) && !take(batch)) {
+      if (isNext(viewEpoch, batch, NOT_AN_EPOCH_START) && !take(batch)) {
         return false;
       }
     }
     return true;
   }
 
-  /**
-   * Handles a catch-up record, which the primary has read from its journal. Returns false if the
-   * ring is full, in which case the caller must retry with the same record.
-   */
-  boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
-    if (ring.freeForRecords() == 0) {
-      return false;
-    }
-    if (isValid(buffer, offset, length)
-        && protocol.judgeCatchUp(viewEpoch, record.epoch(), record.sequence(), previousEpoch())) {
-      return take(record);
-    }
-    return true;
+  private boolean isNext(long viewEpoch, RecordFields next, long previousEpoch) {
+    return viewEpoch == LIVE
+        ? protocol.judge(next.epoch(), next.sequence(), previousEpoch)
+        : protocol.judgeCatchUp(viewEpoch, next.epoch(), next.sequence(), previousEpoch);
   }
 
   private boolean isValid(DirectBuffer buffer, int offset, int length) {
@@ -117,6 +120,7 @@ final class RecordFeed {
         StageObserver.Stage.RECEIVED, next.sessionId(), next.clientSequence(), next.sequence());
     protocol.onTaken(next.epoch(), next.sequence());
     receivedBytes += next.payloadLength();
+    receivedRecords++;
     if (next.sessionId() < 0) {
       inProcessSequence = next.sequence();
     }
@@ -133,5 +137,9 @@ final class RecordFeed {
 
   long receivedBytes() {
     return receivedBytes;
+  }
+
+  long receivedRecords() {
+    return receivedRecords;
   }
 }

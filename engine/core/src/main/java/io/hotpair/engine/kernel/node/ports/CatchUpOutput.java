@@ -2,7 +2,7 @@ package io.hotpair.engine.kernel.node.ports;
 
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.JournalCursor;
+import org.agrona.DirectBuffer;
 
 /**
  * Sends messages from this node to a single peer. Sending never blocks. Used on the sequencing
@@ -12,8 +12,14 @@ public interface CatchUpOutput {
   /** Sends an infrequent control message. The message is dropped on back pressure. */
   void send(PeerMessage message);
 
-  /** Sends a journal record to one standby. Returns false on back pressure. */
-  boolean catchUp(int followerId, long followerIncarnation, long epoch, JournalCursor record);
+  /** Sends a record or a batch to one standby. Returns false on back pressure. */
+  boolean catchUp(
+      int followerId,
+      long followerIncarnation,
+      long epoch,
+      DirectBuffer buffer,
+      int offset,
+      int length);
 
   /** Sends a snapshot chunk to one joining replica. Returns false on back pressure. */
   default boolean snapshotPiece(Member follower, long epoch, SnapshotChunk chunk) {

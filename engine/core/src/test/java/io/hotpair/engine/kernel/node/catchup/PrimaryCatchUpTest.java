@@ -15,13 +15,18 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.BatchReader;
 import io.hotpair.journal.record.EpochTable;
-import java.lang.reflect.Proxy;
+import io.hotpair.journal.record.RecordCheck;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordWriter;
+import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** The primary's side of a catch-up, in simulated time. */
@@ -30,17 +35,22 @@ class PrimaryCatchUpTest {
   private static final long NOTHING_HELD = Long.MAX_VALUE;
   private static final long SNAPSHOT = 50;
   private static final long LAST = 100;
+  private static final long TIMER = 30;
+  private static final long LONG_OPERATION = 33;
   private static final Member PRIMARY = new Member(0, 1);
   private static final Member JOINER = new Member(1, 1);
 
   private final List<PeerMessage> sent = new ArrayList<>();
   private final List<String> unreadable = new ArrayList<>();
+  private final List<String> frames = new ArrayList<>();
   private final Surroundings around = new Surroundings();
   private final CatchUp catchUp =
       new CatchUp(
           new FakeJournal(), around, around, around, new CycleBudget(() -> 0, 1), unreadable::add);
   private View view = new View(1, 1, 0, List.of(PRIMARY));
   private long damaged;
+  private boolean isOlderBuild;
+  private int room = Integer.MAX_VALUE;
   private boolean hasSnapshot = true;
   private int snapshotUsers;
   private long nowNs = SECOND_NS;
@@ -63,6 +73,46 @@ class PrimaryCatchUpTest {
   private void requestRecords(long from, long to) {
     catchUp.on(new PeerMessage.CatchUpRequest(JOINER, 0, 1, from, to));
     pass(1, true);
+  }
+
+  @Test
+  void shouldBatchTheRequestedOperationsAroundOtherRecords() {
+    requestRecords(3, 40);
+    assertEquals(List.of("3-14", "15-26", "27-29", "30", "31-32", "33", "34-40"), frames);
+  }
+
+  @Test
+  void shouldSendEachRecordOnceUnderBackPressure() {
+    room = 0;
+    requestRecords(3, 40);
+    for (int i = 0; i < 10; i++) {
+      room = 1;
+      pass(1, true);
+    }
+    assertEquals(List.of("3-14", "15-26", "27-29", "30", "31-32", "33", "34-40"), frames);
+  }
+
+  @Test
+  void shouldDiscardAnUnsentBatchIfTheReplicaRequestsOtherRecords() {
+    room = 0;
+    requestRecords(10, 20);
+    room = 10;
+    requestRecords(5, 8);
+    assertEquals(List.of("5-8"), frames);
+  }
+
+  @Test
+  void shouldSendSingleRecordsToAnOlderBuild() {
+    isOlderBuild = true;
+    requestRecords(3, 5);
+    assertEquals(List.of("3", "4", "5"), frames);
+  }
+
+  @Test
+  void shouldSendTheOperationsBeforeADamagedRecord() {
+    damaged = 7;
+    requestRecords(1, 20);
+    assertEquals(List.of("1-6"), frames);
   }
 
   @Test
@@ -187,6 +237,11 @@ class PrimaryCatchUpTest {
     }
 
     @Override
+    public boolean acceptsCatchUpBatches(Member replica) {
+      return !isOlderBuild;
+    }
+
+    @Override
     public boolean isOutside() {
       return false;
     }
@@ -197,7 +252,18 @@ class PrimaryCatchUpTest {
     }
 
     @Override
-    public boolean catchUp(int nodeId, long incarnation, long epoch, JournalCursor record) {
+    public boolean catchUp(
+        int nodeId, long incarnation, long epoch, DirectBuffer buffer, int offset, int length) {
+      if (room == 0) {
+        return false;
+      }
+      room--;
+      BatchReader batch = new BatchReader();
+      if (batch.load(buffer, offset, length) == RecordCheck.OK) {
+        frames.add((batch.sequence() + 1) + "-" + (batch.sequence() + batch.remaining()));
+      } else {
+        frames.add(String.valueOf(new RecordFlyweight().wrap(buffer, offset, length).sequence()));
+      }
       return true;
     }
 
@@ -254,20 +320,7 @@ class PrimaryCatchUpTest {
 
     @Override
     public JournalCursor cursor(long from) {
-      long[] next = {from};
-      return (JournalCursor)
-          Proxy.newProxyInstance(
-              JournalCursor.class.getClassLoader(),
-              new Class<?>[] {JournalCursor.class},
-              (proxy, method, arguments) ->
-                  method.getName().equals("next") ? has(next[0]++) : null);
-    }
-
-    private boolean has(long sequence) {
-      if (sequence == damaged) {
-        throw new JournalException("record " + sequence + " is damaged");
-      }
-      return sequence <= LAST;
+      return new FakeCursor(from);
     }
 
     @Override
@@ -287,6 +340,60 @@ class PrimaryCatchUpTest {
 
     @Override
     public void force() {}
+
+    @Override
+    public void close() {}
+  }
+
+  private final class FakeCursor implements JournalCursor {
+    private final UnsafeBuffer record = new UnsafeBuffer(new byte[4096]);
+    private long sequence;
+    private int length;
+
+    FakeCursor(long from) {
+      sequence = from - 1;
+    }
+
+    @Override
+    public boolean next() {
+      if (sequence == LAST) {
+        return false;
+      }
+      if (++sequence == damaged) {
+        throw new JournalException("record " + sequence + " is damaged");
+      }
+      RecordKind kind = sequence == TIMER ? RecordKind.TIMER : RecordKind.OPERATION;
+      UnsafeBuffer payload = new UnsafeBuffer(new byte[sequence == LONG_OPERATION ? 2000 : 100]);
+      RecordWriter writer = new RecordWriter();
+      length = writer.encode(record, 0, kind, 5, sequence, payload, 0, payload.capacity());
+      writer.stamp(1, sequence, 0).seal();
+      return true;
+    }
+
+    @Override
+    public void seek(long to) {
+      sequence = to - 1;
+    }
+
+    @Override
+    public long sequence() {
+      return sequence;
+    }
+
+    @Override
+    public DirectBuffer buffer() {
+      return record;
+    }
+
+    @Override
+    public int offset() {
+      return 0;
+    }
+
+    @Override
+    public int length() {
+      return length;
+    }
 
     @Override
     public void close() {}

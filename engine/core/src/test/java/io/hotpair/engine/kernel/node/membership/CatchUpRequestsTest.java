@@ -50,14 +50,12 @@ class CatchUpRequestsTest {
   }
 
   @Test
-  void shouldRequestMoreOneIntervalAfterTheWindowIsComplete() {
+  void shouldRequestMoreAtOnceIfTheWholeRangeHasArrived() {
     requests.restart();
     tick(0, 0);
     requests.onReceived();
     tick(RecordedOutput.WINDOW, 1);
-    tick(RecordedOutput.WINDOW, INTERVAL_NS - 1);
-    assertEquals(1, output.said.size());
-    tick(RecordedOutput.WINDOW, 1);
+
     assertEquals(List.of("catchUp? 1", "catchUp? 11"), output.said);
   }
 

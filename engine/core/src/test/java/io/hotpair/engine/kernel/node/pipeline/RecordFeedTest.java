@@ -126,4 +126,25 @@ class RecordFeedTest {
         IntStream.range(1, first + 50).mapToObj(n -> "operation 5." + n).toList(),
         service.told.subList(1, service.told.size()));
   }
+
+  @Test
+  void shouldAcceptACatchUpBatchOfAnEarlierEpochWhateverItsBytesResemble() {
+    UnsafeBuffer payload = new UnsafeBuffer(new byte[100]);
+    payload.setMemory(0, payload.capacity(), (byte) RecordKind.OUTPUT.value());
+    BatchWriter batch = new BatchWriter();
+    for (int n = 1; n <= 3; n++) {
+      int length =
+          writer.encode(record, 0, RecordKind.OPERATION, 5, n, payload, 0, payload.capacity());
+      writer.stamp(1, held + n, 0).seal();
+      batch.add(new RecordFlyweight().wrap(record, 0, length));
+    }
+
+    node.node.onCatchUpRecord(1, batch.seal(), 0, batch.length());
+    node.pass(LonePrimary.TURN_NS);
+    assertEquals(held, node.kinds().size(), "a former primary has sent it");
+
+    node.node.onCatchUpRecord(2, batch.seal(), 0, batch.length());
+    node.pass(LonePrimary.TURN_NS);
+    assertEquals(held + 3, node.kinds().size());
+  }
 }

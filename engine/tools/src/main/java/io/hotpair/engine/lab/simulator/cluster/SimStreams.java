@@ -105,7 +105,8 @@ public final class SimStreams implements NodeStreams {
     if (sim.faults().isBackPressured(node.id())) {
       return SendResult.BACK_PRESSURED;
     }
-    sim.countBatch("record batches", frame);
+    sim.countBatch(
+        frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
     sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
     return SendResult.SENT;
   }

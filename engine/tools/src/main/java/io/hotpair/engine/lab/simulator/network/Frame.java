@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.network;
 
 import io.hotpair.journal.record.PackLayout;
 import io.hotpair.transport.sbe.AnswerBatchDecoder;
+import io.hotpair.transport.sbe.CatchUpDecoder;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.OfferBatchDecoder;
 import java.nio.ByteOrder;
@@ -35,14 +36,28 @@ public record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
 
   /** Returns whether the frame is a batch with more than one operation or answer. */
   public boolean hasSeveralEntries() {
-    if (stream == StreamType.RECORDS) {
-      return PackLayout.isPack(buffer, 0, length())
-          && buffer.getShort(PACK_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN) > 1;
+    if (hasPack()) {
+      return buffer.getShort(recordOffset() + PACK_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN) > 1;
     }
     return (is(OfferBatchDecoder.TEMPLATE_ID)
             && hasSecondEntry(OfferBatchDecoder.BLOCK_LENGTH, Short.BYTES))
         || (is(AnswerBatchDecoder.TEMPLATE_ID)
             && hasSecondEntry(AnswerBatchDecoder.BLOCK_LENGTH, 2 * Short.BYTES));
+  }
+
+  /** Returns whether this is a live or catch-up frame with a batch instead of a record. */
+  boolean hasPack() {
+    return (stream == StreamType.RECORDS || is(CatchUpDecoder.TEMPLATE_ID))
+        && PackLayout.isPack(buffer, recordOffset(), length() - recordOffset());
+  }
+
+  /** Returns the offset of the record or batch in a live or catch-up frame. */
+  int recordOffset() {
+    return stream == StreamType.RECORDS
+        ? 0
+        : MessageHeaderDecoder.ENCODED_LENGTH
+            + CatchUpDecoder.BLOCK_LENGTH
+            + CatchUpDecoder.recordHeaderLength();
   }
 
   private boolean hasSecondEntry(int blockLength, int entryHeaderLength) {

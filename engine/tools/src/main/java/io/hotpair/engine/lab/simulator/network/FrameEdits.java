@@ -181,14 +181,11 @@ public final class FrameEdits {
    * records and to catch-up records for a joining replica.
    */
   public static Frame record(Frame frame, Consumer<UnsafeBuffer> edit) {
-    if (frame.stream() == StreamType.RECORDS) {
-      return PackLayout.isPack(frame.buffer(), 0, frame.length())
-              || frame.buffer().getLong(0) == RecordPublisher.PROBE_MARKER
-          ? frame
-          : payload(frame, 0, edit);
-    }
-    int offset = BODY + CatchUpDecoder.BLOCK_LENGTH + CatchUpDecoder.recordHeaderLength();
-    return frame.is(CatchUpDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;
+    boolean hasRecords =
+        frame.stream() == StreamType.RECORDS
+            ? frame.buffer().getLong(0) != RecordPublisher.PROBE_MARKER
+            : frame.is(CatchUpDecoder.TEMPLATE_ID);
+    return hasRecords && !frame.hasPack() ? payload(frame, frame.recordOffset(), edit) : frame;
   }
 
   /** Returns a copy of an output frame in which {@code edit} has changed each output's record. */

@@ -1,0 +1,119 @@
+package io.hotpair.engine.internal.duty;
+
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.kernel.node.JoinProgress.Phase;
+import io.hotpair.engine.kernel.node.JoinProgress.Sample;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Raises a notice when a joining node makes no progress, or does not gain on the primary (J3). Used
+ * on the sequencing thread.
+ */
+final class JoinNotices {
+  private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final String JOIN = "join";
+  private static final String THREAD = "join.thread";
+  private static final String STATE =
+      "This node is not catching up with the primary, so it cannot serve. ";
+  private static final String THREAD_DUMP =
+      "Take a thread dump with 'jstack " + ProcessHandle.current().pid() + "'";
+
+  private final Notices notices;
+
+  /** The furthest position in each phase. Repeating the same work is no progress. */
+  private final Map<Phase, Long> furthest = new EnumMap<>(Phase.class);
+
+  private long snapshot;
+  private long sinceNs;
+  private long lagBefore;
+
+  JoinNotices(Notices notices) {
+    this.notices = notices;
+  }
+
+  /** Call this about once a second while the node is joining. */
+  void onSample(Sample sample, long nowNs) {
+    // A service that hangs may block this thread, which could then raise nothing. So the notice is
+    // raised in advance, and withdrawn for as long as the thread runs.
+    notices.clear(THREAD);
+    notices.raise(
+        NoticeCode.JOIN_STALLED,
+        THREAD,
+        STATE
+            + "Its duty thread is blocked, probably in the service or by the disk. "
+            + THREAD_DUMP
+            + ", fix the cause, and restart this node.",
+        LIMIT_NS);
+
+    boolean hasAdvanced = advance(sample);
+    if (!hasAdvanced && nowNs - sinceNs < LIMIT_NS + sample.graceNs()) {
+      return;
+    }
+    // The lag of a node that has caught up only fluctuates.
+    if (hasAdvanced || (sample.lag() < lagBefore && sample.phase() != Phase.TRIAL)) {
+      notices.clear(JOIN);
+    } else {
+      notices.raise(NoticeCode.JOIN_STALLED, JOIN, STATE + causeAndRemedy(sample.phase()));
+    }
+    sinceNs = nowNs;
+    lagBefore = sample.lag();
+  }
+
+  /** Records the sample's position, and returns whether its phase has never come that far. */
+  private boolean advance(Sample sample) {
+    if (sample.snapshot() != snapshot) {
+      snapshot = sample.snapshot();
+      furthest.clear();
+    }
+    if (sample.position() <= furthest.getOrDefault(sample.phase(), Long.MIN_VALUE)) {
+      return false;
+    }
+    furthest.put(sample.phase(), sample.position());
+    return true;
+  }
+
+  /** Clears the notices, and forgets the join. Does not allocate if there was none. */
+  void reset() {
+    if (!furthest.isEmpty()) {
+      furthest.clear();
+      notices.clear(JOIN);
+      notices.clear(THREAD);
+    }
+  }
+
+  private static String causeAndRemedy(Phase phase) {
+    return switch (phase) {
+      case ALIGNING ->
+          "The primary does not answer its requests, and may still be replaying its journal."
+              + " Run 'hotpair status' on the primary's host, and check the network in both"
+              + " directions.";
+      case FETCHING_SNAPSHOT ->
+          "It needs a snapshot, but none is arriving. Check that the primary has an intact"
+              + " snapshot, and that the network carries datagrams of hotpair.mtu bytes.";
+      case VERIFYING_SNAPSHOT ->
+          "It cannot finish storing the primary's snapshot. Check this node's disk and event log.";
+      case COPYING_OUTPUTS ->
+          "The copy of the primary's output log does not advance. Follow the primary's notices,"
+              + " and check the network and this node's disk.";
+      case RESTORING ->
+          "Its service has stopped reading the snapshot. "
+              + THREAD_DUMP
+              + ". If the service hangs, fix it and restart this node.";
+      case FETCHING_RECORDS ->
+          "Records arrive no faster than the primary appends new ones. Check the network and the"
+              + " CPU load of both hosts, or reduce the clients' load until this node has joined.";
+      case APPLYING ->
+          "Its service hangs, or is no faster than the primary's. "
+              + THREAD_DUMP
+              + ". If the service hangs, fix it and restart this node. Otherwise give this node"
+              + " more CPU time, or reduce the clients' load until it has joined.";
+      case TRIAL ->
+          "It has nearly all records, but the primary does not admit it. Check that the primary"
+              + " reaches the watchdog, and that the network carries datagrams of hotpair.mtu"
+              + " bytes. Under a heavy load, reduce the load until this node has joined.";
+    };
+  }
+}

@@ -1,0 +1,119 @@
+package io.hotpair.engine.kernel.node;
+
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
+import io.hotpair.engine.kernel.node.pipeline.Pipeline;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.journal.record.RecordFlyweight;
+import org.agrona.DirectBuffer;
+
+/**
+ * Determines what a node outside the view is waiting for, and how far that work has come (J3). Used
+ * on the sequencing thread.
+ */
+public final class JoinProgress {
+  /** The phases of a join. A join can skip phases, and can return to an earlier one. */
+  public enum Phase {
+    ALIGNING,
+    FETCHING_SNAPSHOT,
+    VERIFYING_SNAPSHOT,
+    COPYING_OUTPUTS,
+    RESTORING,
+    FETCHING_RECORDS,
+    APPLYING,
+    TRIAL
+  }
+
+  /**
+   * The state of a join at one moment.
+   *
+   * @param snapshot the sequence of the last snapshot that has begun to arrive, or 0.
+   * @param position a number that rises as the phase's work on that snapshot advances.
+   * @param lag the number of the primary's records that this node has not applied.
+   * @param graceNs how long the phase may normally show no progress.
+   */
+  public record Sample(Phase phase, long snapshot, long position, long lag, long graceNs) {}
+
+  /** Verification reports no progress, so it gets the time that a slow disk needs: 10 MB/s. */
+  private static final long VERIFY_NS_PER_BYTE = 100;
+
+  private final ReplicaProtocol protocol;
+  private final Pipeline pipeline;
+  private final ApplyStage applyStage;
+  private final SnapshotTransfers snapshots;
+  private final RecordFlyweight output = new RecordFlyweight();
+  private long lastOutput;
+  private long snapshot;
+  private long committedBefore;
+
+  JoinProgress(
+      ReplicaProtocol protocol,
+      Pipeline pipeline,
+      ApplyStage applyStage,
+      SnapshotTransfers snapshots) {
+    this.protocol = protocol;
+    this.pipeline = pipeline;
+    this.applyStage = applyStage;
+    this.snapshots = snapshots;
+  }
+
+  /** Notes an output that has arrived from the primary's output log. */
+  void onOutput(DirectBuffer buffer, int offset, int length) {
+    lastOutput = output.wrap(buffer, offset, length).sequence();
+  }
+
+  /** Returns whether this node is outside the view. An observer counts only while it is behind. */
+  public boolean isJoining() {
+    return protocol.isOutside()
+        && protocol.isFollowing()
+        && (protocol.role() != NodeRole.OBSERVER
+            || !protocol.isNear()
+            || protocol.alignment().needsSnapshot()
+            || pipeline.isRestoring());
+  }
+
+  /** Returns the current state. This method allocates, so call it about once a second. */
+  public Sample sample() {
+    Phase phase = phase();
+    committedBefore = protocol.committed();
+    snapshot = snapshots.partialSequence() == 0 ? snapshot : snapshots.partialSequence();
+    long lag = protocol.alignment().heldByPrimary() - applyStage.applied();
+    long position =
+        switch (phase) {
+          case FETCHING_SNAPSHOT -> snapshots.partialLength();
+          case COPYING_OUTPUTS -> lastOutput;
+          case RESTORING -> applyStage.state().restoredFrames();
+          case TRIAL -> -lag;
+          case ALIGNING, VERIFYING_SNAPSHOT, FETCHING_RECORDS, APPLYING -> 0;
+        };
+    long graceNs =
+        switch (phase) {
+          case VERIFYING_SNAPSHOT -> snapshots.partialLength() * VERIFY_NS_PER_BYTE;
+          case TRIAL -> protocol.probation().lengthNs();
+          default -> 0;
+        };
+    return new Sample(phase, snapshot, position, lag, graceNs);
+  }
+
+  private Phase phase() {
+    if (pipeline.isRestoring()) {
+      return Phase.RESTORING;
+    }
+    if (!protocol.isPrefix() || protocol.alignment().heldByPrimary() == 0) {
+      return Phase.ALIGNING;
+    }
+    if (snapshots.received() != null) {
+      return Phase.COPYING_OUTPUTS;
+    }
+    if (protocol.alignment().needsSnapshot()) {
+      return snapshots.isAcceptingChunks() ? Phase.FETCHING_SNAPSHOT : Phase.VERIFYING_SNAPSHOT;
+    }
+    if (applyStage.applied() < committedBefore || pipeline.isBacklogged()) {
+      return Phase.APPLYING;
+    }
+    return protocol.alignment().isCaughtUp() && protocol.isAligned()
+        ? Phase.TRIAL
+        : Phase.FETCHING_RECORDS;
+  }
+}
