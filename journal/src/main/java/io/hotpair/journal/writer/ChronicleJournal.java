@@ -38,7 +38,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>{@link Journal} gives the threading rules. Appending does not allocate in the steady state.
  */
-public final class ChronicleJournal implements Journal {
+public final class ChronicleJournal implements SegmentedJournal {
   private final Context context;
   private final LockFile lock;
   private final WritableSegments segments;
@@ -220,7 +220,7 @@ public final class ChronicleJournal implements Journal {
         || rollPlan.mustRoll(last)
         || rollPlan.shouldRoll(last)) {
       // A segment or an epoch may begin among these records, or one of them must be refused.
-      Journal.super.append(pack);
+      SegmentedJournal.super.append(pack);
       return;
     }
     write(pack.seal(), 0, pack.length(), last);
@@ -293,6 +293,7 @@ public final class ChronicleJournal implements Journal {
    * Requests a roll to a new segment within the next few records, so that the current segment can
    * be pruned. The request takes effect only while {@link #maintain} is being called. Thread-safe.
    */
+  @Override
   public void rollSoon() {
     rollPlan.request();
   }
@@ -301,6 +302,7 @@ public final class ChronicleJournal implements Journal {
    * Lets the journal store batches as they are, after the next call to {@link #maintain}. Builds
    * before rules version 7 refuse the directory from then on. Thread-safe.
    */
+  @Override
   public void allowBatches() {
     areBatchesAllowed = true;
   }
@@ -321,6 +323,7 @@ public final class ChronicleJournal implements Journal {
    * @throws JournalException if the disk is full, even if nothing is being appended. A node that
    *     cannot append must fail, so that it does not block a node that has disk space.
    */
+  @Override
   public void maintain() {
     RollPlan.Next next = rollPlan.next();
     boolean isNear = lastSequence() >= next.prepareAt();
@@ -338,6 +341,7 @@ public final class ChronicleJournal implements Journal {
    * there was no such failure. The journal remains usable, because the owner thread creates the
    * segment itself when it needs one. Thread-safe.
    */
+  @Override
   public Exception preallocationFailure() {
     return segments.preallocationFailure();
   }
@@ -346,6 +350,7 @@ public final class ChronicleJournal implements Journal {
    * Returns the segments and their sizes, oldest first. The last entry is the active segment. This
    * method reads the disk, so do not call it on the owner thread.
    */
+  @Override
   public List<SegmentUsage> usage() {
     return segments.usage(lastSequence());
   }
@@ -384,6 +389,7 @@ public final class ChronicleJournal implements Journal {
    * @return the sequence number of the last fsynced record.
    * @throws JournalException if the disk fails.
    */
+  @Override
   public long forceAppended() {
     try {
       return segments.forceAppended(this::lastSequence);
@@ -396,6 +402,7 @@ public final class ChronicleJournal implements Journal {
    * Returns the number of records appended since the journal was opened. The count includes
    * truncated records, so it never decreases. Thread-safe.
    */
+  @Override
   public long appendedRecords() {
     return appendedRecords.getAcquire();
   }
@@ -445,6 +452,7 @@ public final class ChronicleJournal implements Journal {
    * Creates an agent that pre-faults the pages ahead of the append position. Run the agent on a
    * background thread until the journal is closed.
    */
+  @Override
   public PageToucher pageToucher() {
     return new PageToucher(segments::appender, segments.space());
   }

@@ -10,6 +10,8 @@ import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.storage.LocalStorage;
+import io.hotpair.engine.internal.storage.StoragePlan;
 import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
@@ -263,7 +265,9 @@ public final class Replica implements AutoCloseable {
   private void onFailure(Throwable error) {
     stopServing();
     new FailureHandlerThread(context.failureHandler, new IsolatedFaults(log))
-        .accept(new StorageRepair(context.plan).onFailure(error));
+        .accept(
+            new StorageRepair(StoragePlan.of(context.plan), new LocalStorage(context.plan))
+                .onFailure(error));
   }
 
   private void onDivergence(int primaryId, long sequence) {

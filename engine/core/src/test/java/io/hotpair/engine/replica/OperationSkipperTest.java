@@ -9,6 +9,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.snapshot.EarlierRelease;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -247,7 +248,7 @@ class OperationSkipperTest implements StrictListener {
       return new OperationSkipper(
               journal,
               () -> open(node, files.resolve("outputs")),
-              files,
+              new SnapshotStore(files),
               "hotpair",
               Fragile::new,
               4096)

@@ -5,15 +5,15 @@ import io.hotpair.engine.events.Notices;
 import java.util.function.BiConsumer;
 
 /**
- * The destination of the adapters' events and notices. It is backed by an {@link EventLog} in
- * production, and by the trace in the simulator.
+ * The destination of the events and notices of a node's adapters and storage. It is backed by an
+ * {@link EventLog} in production, and by the trace in the simulator.
  */
 public record AdapterLog(BiConsumer<String, Object[]> events, Notices notices) {
   public static AdapterLog of(EventLog log) {
     return new AdapterLog(log::event, log.notices());
   }
 
-  void event(String name, Object... keyValues) {
+  public void event(String name, Object... keyValues) {
     events.accept(name, keyValues);
   }
 }

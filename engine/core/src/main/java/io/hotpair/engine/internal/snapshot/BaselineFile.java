@@ -3,10 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -23,7 +20,7 @@ public final class BaselineFile {
   public static Baseline read(SnapshotStore store) {
     Path file = store.directory().resolve(FILE_NAME);
     try {
-      String[] words = Files.readString(file, StandardCharsets.ISO_8859_1).strip().split(" ", 2);
+      String[] words = store.disk().readText(file).strip().split(" ", 2);
       return new Baseline(Long.parseLong(words[0]), Long.parseUnsignedLong(words[1], 16));
     } catch (NoSuchFileException e) {
       return Baseline.NONE;
@@ -48,15 +45,17 @@ public final class BaselineFile {
       next = new Baseline(base.sequence(), base.header().digest());
     }
     if (!next.equals(stored)) {
-      write(next, store.directory().resolve(FILE_NAME));
+      write(next, store);
     }
     return next;
   }
 
-  private static void write(Baseline baseline, Path file) {
+  private static void write(Baseline baseline, SnapshotStore store) {
+    Path file = store.directory().resolve(FILE_NAME);
     try {
-      DurableFiles.replace(
-          file, baseline.sequence() + " " + Long.toHexString(baseline.digest()) + "\n");
+      store
+          .disk()
+          .replace(file, baseline.sequence() + " " + Long.toHexString(baseline.digest()) + "\n");
     } catch (IOException e) {
       throw new SnapshotException(file + " cannot be written: " + e, e);
     }

@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
-import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -62,7 +61,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     this.pacer = pacer;
     this.events = events;
     try {
-      partial = PartialFile.find(store.directory());
+      partial = PartialFile.find(store.disk(), store.directory());
       markIfComplete();
     } catch (IOException e) {
       throw new SnapshotException("cannot read " + store.directory() + ": " + e, e);
@@ -116,7 +115,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     try {
       boolean isDifferent =
           partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength());
-      if (!SnapshotRules.isNext(chunk, isDifferent, partialLength())) {
+      if (chunk.offset() != (isDifferent ? 0 : partialLength())) {
         return;
       }
       if (isDifferent) {
@@ -136,7 +135,8 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
       partial.delete();
     }
     partial =
-        PartialFile.begin(store.directory(), chunk.sequence(), chunk.epoch(), chunk.totalLength());
+        PartialFile.begin(
+            store.disk(), store.directory(), chunk.sequence(), chunk.epoch(), chunk.totalLength());
     reportedTenths = -1;
   }
 
@@ -220,7 +220,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     SnapshotFile file = null;
     try {
       download.force();
-      SnapshotFile verified = SnapshotFile.verify(download.path, pacer);
+      SnapshotFile verified = store.verify(download.path, pacer);
       requireOwn(verified.header());
       download.close();
       store.add(download.path, download.sequence, download.epoch);
@@ -282,7 +282,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
         return false;
       }
       try {
-        ServedFile file = new ServedFile(SnapshotFile.verify(entry.path(), pacer));
+        ServedFile file = new ServedFile(store.disk(), store.verify(entry.path(), pacer));
         open.add(file);
         served = file;
         return true;

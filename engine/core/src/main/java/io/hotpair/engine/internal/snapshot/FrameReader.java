@@ -5,9 +5,7 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,7 +15,7 @@ final class FrameReader implements AutoCloseable {
   private static final int INITIAL_CAPACITY = 32 << 10;
 
   private final Path path;
-  private final FileChannel file;
+  private final Disk.OpenFile file;
   private final CRC32C crc = new CRC32C();
   private final CRC32C heads = new CRC32C();
   private UnsafeBuffer window = new UnsafeBuffer(new byte[INITIAL_CAPACITY]);
@@ -29,9 +27,9 @@ final class FrameReader implements AutoCloseable {
   private long frames;
   private long frameHeads;
 
-  FrameReader(Path path) throws IOException {
+  FrameReader(Disk disk, Path path) throws IOException {
     this.path = path;
-    file = FileChannel.open(path, StandardOpenOption.READ);
+    file = disk.openToRead(path);
   }
 
   /**

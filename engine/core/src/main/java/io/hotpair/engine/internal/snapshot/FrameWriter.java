@@ -3,7 +3,6 @@ package io.hotpair.engine.internal.snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -20,7 +19,7 @@ final class FrameWriter {
    */
   private static final int FORCE_BYTES = 256 << 10;
 
-  private final FileChannel file;
+  private final Disk.OpenFile file;
   private final Pacer pacer;
   private final CRC32C crc = new CRC32C();
   private final CRC32C heads = new CRC32C();
@@ -30,7 +29,7 @@ final class FrameWriter {
   private long written;
   private long forced;
 
-  FrameWriter(FileChannel file, Pacer pacer) {
+  FrameWriter(Disk.OpenFile file, Pacer pacer) {
     this.file = file;
     this.pacer = pacer;
   }
@@ -81,14 +80,11 @@ final class FrameWriter {
   }
 
   void flush() throws IOException {
-    ByteBuffer bytes = ByteBuffer.wrap(pending.byteArray(), 0, length);
-    while (bytes.hasRemaining()) {
-      file.write(bytes);
-    }
+    file.write(ByteBuffer.wrap(pending.byteArray(), 0, length), written);
     written += length;
     length = 0;
     if (written - forced >= FORCE_BYTES) {
-      file.force(false);
+      file.force();
       forced = written;
     }
   }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 /** The size and use of the Java heap. No method triggers a garbage collection. */
-interface Heap {
+public interface Heap {
   /** Returns the limit set by {@code -Xmx}. */
   long maxBytes();
 

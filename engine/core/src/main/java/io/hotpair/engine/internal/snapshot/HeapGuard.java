@@ -54,11 +54,7 @@ public final class HeapGuard {
    *
    * @param initialBytes the heap size of an empty instance, or 0 if unknown
    */
-  public HeapGuard(long initialBytes) {
-    this(JvmHeap.INSTANCE, initialBytes);
-  }
-
-  HeapGuard(Heap heap, long initialBytes) {
+  public HeapGuard(Heap heap, long initialBytes) {
     this.heap = heap;
     this.initialBytes = initialBytes;
     baselineBytes = heap.usedBytes();

@@ -6,7 +6,7 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 
 /** The heap of this JVM. */
-enum JvmHeap implements Heap {
+public enum JvmHeap implements Heap {
   INSTANCE;
 
   @Override

@@ -8,7 +8,6 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.record.SkipTable.Skip;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -22,7 +21,7 @@ import java.util.function.Supplier;
 public record OperationSkipper(
     Journal journal,
     Supplier<Journal> outputLog,
-    Path directory,
+    SnapshotStore store,
     String cluster,
     Supplier<ReplicatedService> services,
     int sessionWindow) {
@@ -51,14 +50,14 @@ public record OperationSkipper(
       throw new SnapshotException(
           "the limit of " + SkipTable.LIMIT + " skips is reached. Fix the service");
     }
-    SnapshotStore store = new SnapshotStore(directory);
+
     store.prepare();
-    ShadowState shadow = stateBefore(sequence, store);
+    ShadowState shadow = stateBefore(sequence);
     Throwable failure = failureAt(sequence, shadow);
     journal.storeSkips(before.with(List.of(skip)));
     if (shadow.state().rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED) {
       try {
-        writeSnapshot(sequence, store);
+        writeSnapshot(sequence);
       } catch (SnapshotException | JournalException e) {
         store.list().stream().filter(entry -> entry.sequence() == sequence).forEach(store::delete);
         journal.storeSkips(before);
@@ -90,12 +89,12 @@ public record OperationSkipper(
    * Stores the skip as a snapshot too, because the node can still be rolled back to a release that
    * knows no other form. That release needs the output log to reach the snapshot.
    */
-  private void writeSnapshot(long sequence, SnapshotStore store) {
-    ShadowState shadow = stateBefore(sequence, store);
+  private void writeSnapshot(long sequence) {
+    ShadowState shadow = stateBefore(sequence);
     shadow.replay(journal, sequence);
     SnapshotHeader header = shadow.header(cluster);
     store.write(header, shadow.state(), Pacer.none());
-    SnapshotFile written = SnapshotFile.verify(store.path(sequence, header.epoch()), Pacer.none());
+    SnapshotFile written = store.verify(store.path(sequence, header.epoch()), Pacer.none());
     if (written.outputs() > 0) {
       try (Journal log = outputLog.get()) {
         new OutputRebuilder(journal, store, log).rebuild(written, services, sessionWindow);
@@ -103,7 +102,7 @@ public record OperationSkipper(
     }
   }
 
-  private ShadowState stateBefore(long sequence, SnapshotStore store) {
+  private ShadowState stateBefore(long sequence) {
     ReplicatedService service = services.get();
     ShadowState state = new ShadowState(service, sessionWindow);
     SnapshotFile base =

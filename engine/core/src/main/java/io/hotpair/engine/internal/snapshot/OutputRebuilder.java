@@ -54,7 +54,8 @@ public final class OutputRebuilder {
     List<SnapshotFile> chain = new ArrayList<>(List.of(target));
     for (SnapshotStore.Entry entry : store.list()) {
       if (entry.sequence() < target.sequence() && chain.get(0).outputs() > log.lastSequence()) {
-        SnapshotFile file = SnapshotFile.verifyOrSkip(entry.path(), (path, why) -> {});
+        SnapshotFile file =
+            SnapshotFile.verifyOrSkip(store.disk(), entry.path(), (path, why) -> {});
         if (file != null) {
           chain.add(0, file);
         }

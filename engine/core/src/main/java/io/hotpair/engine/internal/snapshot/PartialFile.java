@@ -1,13 +1,9 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -24,33 +20,36 @@ final class PartialFile implements AutoCloseable {
   final long sequence;
   final long epoch;
   final long totalLength;
-  private final FileChannel file;
+  private final Disk disk;
+  private final Disk.OpenFile file;
   private ByteBuffer bytes = ByteBuffer.allocate(0);
   private long length;
 
-  private PartialFile(Path path, long sequence, long epoch, long totalLength) throws IOException {
+  private PartialFile(Disk disk, Path path, long sequence, long epoch, long totalLength)
+      throws IOException {
+    this.disk = disk;
     this.path = path;
     this.sequence = sequence;
     this.epoch = epoch;
     this.totalLength = totalLength;
-    file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    length = Math.min(file.size(), totalLength);
+    file = disk.openToWrite(path);
+    length = Math.min(disk.length(path), totalLength);
   }
 
-  static PartialFile begin(Path directory, long sequence, long epoch, long totalLength)
+  static PartialFile begin(Disk disk, Path directory, long sequence, long epoch, long totalLength)
       throws IOException {
     String name = ".part-s" + sequence + "-e" + epoch + "-l" + totalLength;
-    Files.deleteIfExists(directory.resolve(name));
-    return new PartialFile(directory.resolve(name), sequence, epoch, totalLength);
+    disk.delete(directory.resolve(name));
+    return new PartialFile(disk, directory.resolve(name), sequence, epoch, totalLength);
   }
 
   /**
    * Returns the newest partial file left by an earlier process, or null. Deletes all other partial
    * files.
    */
-  static PartialFile find(Path directory) throws IOException {
+  static PartialFile find(Disk disk, Path directory) throws IOException {
     PartialFile newest = null;
-    for (Path path : DurableFiles.list(directory)) {
+    for (Path path : disk.list(directory)) {
       Matcher name = NAME.matcher(path.getFileName().toString());
       if (name.matches()) {
         long sequence = Long.parseLong(name.group(1));
@@ -60,9 +59,13 @@ final class PartialFile implements AutoCloseable {
           }
           newest =
               new PartialFile(
-                  path, sequence, Long.parseLong(name.group(2)), Long.parseLong(name.group(3)));
+                  disk,
+                  path,
+                  sequence,
+                  Long.parseLong(name.group(2)),
+                  Long.parseLong(name.group(3)));
         } else {
-          Files.delete(path);
+          disk.delete(path);
         }
       }
     }
@@ -81,9 +84,8 @@ final class PartialFile implements AutoCloseable {
     bytes.clear();
     piece.getBytes(0, bytes, count);
     bytes.flip();
-    while (bytes.hasRemaining()) {
-      length += file.write(bytes, length);
-    }
+    file.write(bytes, length);
+    length += count;
   }
 
   /**
@@ -94,7 +96,7 @@ final class PartialFile implements AutoCloseable {
    */
   void force() {
     try {
-      file.force(true);
+      file.force();
     } catch (IOException e) {
       throw new SnapshotException("cannot write " + path + ": " + e, e);
     }
@@ -106,7 +108,7 @@ final class PartialFile implements AutoCloseable {
 
   void delete() throws IOException {
     file.close();
-    Files.deleteIfExists(path);
+    disk.delete(path);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.Journal;
 import java.util.List;
@@ -70,7 +69,7 @@ public final class Retention {
     }
     long first = journal.firstSequence();
     long needed = heldFrom.getAsLong();
-    journal.prune(SnapshotRules.pruneUpTo(oldest.sequence(), needed));
+    journal.prune(Math.min(oldest.sequence(), needed - 1));
     if (journal.firstSequence() != first) {
       events.onPruned(journal.firstSequence());
     }
@@ -84,7 +83,7 @@ public final class Retention {
    */
   private boolean verify(SnapshotStore.Entry oldest) {
     try {
-      verifiedSequence = SnapshotFile.verify(oldest.path(), pacer).sequence();
+      verifiedSequence = store.verify(oldest.path(), pacer).sequence();
       return true;
     } catch (SnapshotException e) {
       events.onSkipped(oldest.path(), e.getMessage());

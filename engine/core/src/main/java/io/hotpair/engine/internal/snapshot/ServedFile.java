@@ -3,9 +3,6 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.MutableDirectBuffer;
 
@@ -18,12 +15,14 @@ final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
 
   private final AtomicInteger users = new AtomicInteger();
   private final SnapshotFile snapshot;
-  private final FileChannel file;
+  private final Disk disk;
+  private final Disk.OpenFile file;
   private ByteBuffer bytes = ByteBuffer.allocate(0);
 
-  ServedFile(SnapshotFile snapshot) throws IOException {
+  ServedFile(Disk disk, SnapshotFile snapshot) throws IOException {
+    this.disk = disk;
     this.snapshot = snapshot;
-    file = FileChannel.open(snapshot.path(), StandardOpenOption.READ);
+    file = disk.openToRead(snapshot.path());
   }
 
   /**
@@ -48,7 +47,7 @@ final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
   }
 
   boolean isDeleted() {
-    return !Files.exists(snapshot.path());
+    return !disk.exists(snapshot.path());
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.service.SnapshotInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -18,12 +17,15 @@ import java.util.function.LongConsumer;
  * it reads the file again. Immutable and thread-safe.
  */
 public final class SnapshotFile implements StateSnapshot {
+  private final Disk disk;
   private final Path path;
   private final long length;
   private final SnapshotHeader header;
   private final SnapshotPositions positions;
 
-  private SnapshotFile(Path path, long length, SnapshotHeader header, SnapshotPositions positions) {
+  private SnapshotFile(
+      Disk disk, Path path, long length, SnapshotHeader header, SnapshotPositions positions) {
+    this.disk = disk;
     this.path = path;
     this.length = length;
     this.header = header;
@@ -32,7 +34,7 @@ public final class SnapshotFile implements StateSnapshot {
 
   /** Returns a copy of this object that refers to the file's new path. */
   SnapshotFile movedTo(Path target) {
-    return new SnapshotFile(target, length, header, positions);
+    return new SnapshotFile(disk, target, length, header, positions);
   }
 
   /**
@@ -44,8 +46,13 @@ public final class SnapshotFile implements StateSnapshot {
    *     be intact
    */
   public static SnapshotFile verify(Path path, Pacer pacer) {
-    try (FrameReader reader = new FrameReader(path)) {
-      return verify(path, reader, pacer);
+    return verify(LocalDisk.INSTANCE, path, pacer);
+  }
+
+  /** Like {@link #verify(Path, Pacer)}, on the given disk. */
+  public static SnapshotFile verify(Disk disk, Path path, Pacer pacer) {
+    try (FrameReader reader = new FrameReader(disk, path)) {
+      return verify(disk, path, reader, pacer);
     } catch (IOException e) {
       throw new UncheckedIOException("snapshot " + path + " cannot be read: " + e, e);
     }
@@ -58,8 +65,12 @@ public final class SnapshotFile implements StateSnapshot {
    * @throws NewerSnapshotException if the file has a newer format
    */
   public static SnapshotFile verifyOrSkip(Path path, BiConsumer<Path, String> onSkipped) {
+    return verifyOrSkip(LocalDisk.INSTANCE, path, onSkipped);
+  }
+
+  static SnapshotFile verifyOrSkip(Disk disk, Path path, BiConsumer<Path, String> onSkipped) {
     try {
-      return verify(path, Pacer.none());
+      return verify(disk, path, Pacer.none());
     } catch (NewerSnapshotException e) {
       throw e;
     } catch (SnapshotException e) {
@@ -68,7 +79,7 @@ public final class SnapshotFile implements StateSnapshot {
     }
   }
 
-  private static SnapshotFile verify(Path path, FrameReader reader, Pacer pacer)
+  private static SnapshotFile verify(Disk disk, Path path, FrameReader reader, Pacer pacer)
       throws IOException {
     HeaderCodec codec = new HeaderCodec();
     if (reader.next() != FrameKind.HEADER) {
@@ -90,7 +101,7 @@ public final class SnapshotFile implements StateSnapshot {
       if (reader.next() != 0) {
         throw reader.damaged("there is data after its end");
       }
-      return new SnapshotFile(path, Files.size(path), header, positions);
+      return new SnapshotFile(disk, path, disk.length(path), header, positions);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw reader.damaged(e.getMessage(), e);
     }
@@ -126,7 +137,7 @@ public final class SnapshotFile implements StateSnapshot {
    *     wrong digest
    */
   public void restore(ReplicatedState state, Pacer pacer) {
-    try (FrameReader reader = new FrameReader(path)) {
+    try (FrameReader reader = new FrameReader(disk, path)) {
       reader.next();
       state.readSnapshot(input(reader, pacer));
     } catch (IOException e) {

@@ -1,10 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
@@ -155,7 +153,7 @@ public final class SnapshotManager {
   }
 
   private void begin() {
-    boolean isRequested = !isRequestStuck && Files.exists(request);
+    boolean isRequested = !isRequestStuck && store.disk().exists(request);
     long sequence = target();
     if (sequence > lastSequence && (isRequested || isDue())) {
       boolean isUrgent = isRequested || snapshotBackoff.hasFailed() || isUrgent();
@@ -214,12 +212,12 @@ public final class SnapshotManager {
     lastSequence = store.newest().sequence();
     if (failed.isRequested()) {
       try {
-        Files.writeString(request, why);
+        store.disk().replace(request, why);
       } catch (IOException e) {
         // The disk may be full. The event log has the reason, too.
       }
       try {
-        Files.move(request, request.resolveSibling(FAILED_REQUEST_NAME), REPLACE_EXISTING);
+        store.disk().rename(request, request.resolveSibling(FAILED_REQUEST_NAME));
       } catch (IOException e) {
         deleteRequest();
       }
@@ -228,7 +226,7 @@ public final class SnapshotManager {
 
   private void deleteRequest() {
     try {
-      Files.deleteIfExists(request);
+      store.disk().delete(request);
       isRequestStuck = false;
     } catch (IOException e) {
       isRequestStuck = true;

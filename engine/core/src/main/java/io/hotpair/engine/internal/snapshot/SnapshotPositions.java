@@ -40,7 +40,7 @@ public final class SnapshotPositions {
    */
   public static SnapshotPositions read(Path snapshot) throws IOException {
     SnapshotPositions positions = new SnapshotPositions(new HashMap<>());
-    try (FrameReader reader = new FrameReader(snapshot)) {
+    try (FrameReader reader = new FrameReader(LocalDisk.INSTANCE, snapshot)) {
       reader.next(); // the header
       try {
         while (!positions.isComplete && reader.next() == FrameKind.STATE) {

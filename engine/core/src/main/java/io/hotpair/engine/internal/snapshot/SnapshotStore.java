@@ -5,15 +5,12 @@ import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
-import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.manifest.BackupManifests;
 import io.hotpair.journal.manifest.BackupSelection;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +42,7 @@ public final class SnapshotStore {
   /** The number of bytes written between checks of the free space. */
   private static final long CHECK_BYTES = 1 << 20;
 
+  private final Disk disk;
   private final Path directory;
   private final LongSupplier freeBytes;
   private volatile Newest newest = Newest.NONE;
@@ -82,10 +80,15 @@ public final class SnapshotStore {
 
   /** Creates a store for the given node directory. Does not access the disk. */
   public SnapshotStore(Path nodeDirectory) {
-    this(nodeDirectory, () -> nodeDirectory.toFile().getUsableSpace());
+    this(LocalDisk.INSTANCE, nodeDirectory);
   }
 
-  SnapshotStore(Path nodeDirectory, LongSupplier freeBytes) {
+  public SnapshotStore(Disk disk, Path nodeDirectory) {
+    this(disk, nodeDirectory, () -> disk.freeBytes(nodeDirectory));
+  }
+
+  SnapshotStore(Disk disk, Path nodeDirectory, LongSupplier freeBytes) {
+    this.disk = disk;
     directory = nodeDirectory.resolve(DIRECTORY_NAME);
     this.freeBytes = freeBytes;
   }
@@ -95,6 +98,15 @@ public final class SnapshotStore {
     return directory;
   }
 
+  Disk disk() {
+    return disk;
+  }
+
+  /** See {@link SnapshotFile#verify(Path, Pacer)}. */
+  SnapshotFile verify(Path file, Pacer pacer) {
+    return SnapshotFile.verify(disk, file, pacer);
+  }
+
   /**
    * Lists the snapshots, newest first.
    *
@@ -102,7 +114,7 @@ public final class SnapshotStore {
    */
   public List<Entry> list() {
     List<Entry> entries = new ArrayList<>();
-    if (Files.isDirectory(directory)) {
+    if (disk.exists(directory)) {
       try {
         for (Path file : files()) {
           Matcher name = NAME.matcher(file.getFileName().toString());
@@ -123,11 +135,11 @@ public final class SnapshotStore {
   /** Lists the files in the directory. In a backup, only files named in the manifest count. */
   private List<Path> files() throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
-    return BackupManifests.isBackup(parent)
+    return disk == LocalDisk.INSTANCE && BackupManifests.isBackup(parent)
         ? BackupSelection.of(parent).manifest().snapshots().stream()
             .map(snapshot -> parent.resolve(snapshot.name()))
             .toList()
-        : DurableFiles.list(directory);
+        : disk.list(directory);
   }
 
   /**
@@ -152,13 +164,13 @@ public final class SnapshotStore {
     newest =
         list().stream()
             .findFirst()
-            .map(entry -> new Newest(entry.sequence(), entry.path().toFile().length()))
+            .map(entry -> new Newest(entry.sequence(), disk.length(entry.path())))
             .orElse(Newest.NONE);
   }
 
   /** Renames a complete, fsynced file to its final snapshot name. */
   void add(Path file, long sequence, long epoch) throws IOException {
-    DurableFiles.rename(file, path(sequence, epoch));
+    disk.rename(file, path(sequence, epoch));
     look();
   }
 
@@ -181,7 +193,7 @@ public final class SnapshotStore {
         onSkipped.accept(
             entry.path(), "it is ahead of the journal, which ends at " + epochs.lastSequence());
       } else if (entry.sequence() + 1 >= firstSequence) {
-        SnapshotFile file = SnapshotFile.verifyOrSkip(entry.path(), onSkipped);
+        SnapshotFile file = SnapshotFile.verifyOrSkip(disk, entry.path(), onSkipped);
         if (file != null) {
           file.requireOf(cluster, service);
           requireHistory(file, epochs);
@@ -215,10 +227,10 @@ public final class SnapshotStore {
   /** Creates the directory and deletes any half-written files left by a crash. */
   public void prepare() {
     try {
-      DurableFiles.createDirectories(directory);
-      for (Path file : DurableFiles.list(directory)) {
+      disk.createDirectories(directory);
+      for (Path file : disk.list(directory)) {
         if (file.getFileName().toString().startsWith(ASIDE_PREFIX)) {
-          Files.delete(file);
+          disk.delete(file);
         }
       }
     } catch (IOException | UncheckedIOException e) {
@@ -257,7 +269,7 @@ public final class SnapshotStore {
     Path aside = directory.resolve(ASIDE_PREFIX + target.getFileName());
     try {
       long size;
-      try (FileChannel file = DurableFiles.create(aside)) {
+      try (Disk.OpenFile file = disk.create(aside)) {
         FrameWriter writer = new FrameWriter(file, pacer);
         HeaderCodec codec = new HeaderCodec();
         codec.writeHeader(header, writer);
@@ -265,7 +277,7 @@ public final class SnapshotStore {
         codec.writeEnd(writer);
         writer.flush();
         size = writer.size();
-        file.force(true);
+        file.force();
       }
       add(aside, header.sequence(), header.epoch());
       return size;
@@ -296,16 +308,16 @@ public final class SnapshotStore {
 
   public void delete(Entry entry) {
     try {
-      Files.deleteIfExists(entry.path());
+      disk.delete(entry.path());
     } catch (IOException e) {
       throw new SnapshotException("cannot delete snapshot " + entry.path() + ": " + e, e);
     }
     look();
   }
 
-  private static void deleteQuietly(Path file) {
+  private void deleteQuietly(Path file) {
     try {
-      Files.deleteIfExists(file);
+      disk.delete(file);
     } catch (IOException e) {
       // prepare() deletes it at the next start
     }

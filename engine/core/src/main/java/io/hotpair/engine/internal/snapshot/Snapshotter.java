@@ -201,7 +201,7 @@ public final class Snapshotter {
       if (entry.sequence() <= sequence
           && entry.sequence() + 1 >= source.journal().firstSequence()) {
         try {
-          SnapshotFile file = SnapshotFile.verify(entry.path(), pacer);
+          SnapshotFile file = store.verify(entry.path(), pacer);
           corruption = null;
           return file;
         } catch (CorruptSnapshotException e) {

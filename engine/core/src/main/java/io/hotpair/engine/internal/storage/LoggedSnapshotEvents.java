@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.snapshot.SnapshotDivergenceException;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** Writes a node's snapshot events to its event log. */
-record LoggedSnapshotEvents(EventLog log, StorageHealth health) implements SnapshotEvents {
+record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements SnapshotEvents {
   /**
    * The key of the notice about an unusable snapshot. The notice about a failed snapshot has the
    * same key, so each notice replaces the other. The next successful snapshot clears either notice.

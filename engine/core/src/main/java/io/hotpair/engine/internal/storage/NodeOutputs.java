@@ -1,13 +1,13 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
-import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * The background agent for a node's output log. It serves subscribers from the log, and deletes old
@@ -24,24 +24,29 @@ public final class NodeOutputs implements Agent {
 
   private final LaggingFeeds late;
   private final LinkHolds holds;
-  private final ChronicleJournal log;
+  private final SegmentedJournal log;
+  private final NanoClock clock;
+  private final EpochClock wallClock;
   private final Agent toucher;
   private final PeriodicForce force;
   private final OutputRetention retention;
   private final StorageHealth health;
-  private long nextUpkeepNs = System.nanoTime();
+  private long nextUpkeepNs;
 
   /** Opens the output log, if the service uses outputs, and connects it to the node. */
-  public NodeOutputs(ReplicaPlan plan, NodeStorage files, Node node, Runnable wake) {
+  public NodeOutputs(NodeStorage files, Node node, LinkHolds holds, Runnable wake) {
+    this.holds = holds;
+    StoragePlan plan = files.plan;
+    clock = files.port.clock();
+    wallClock = files.port.wallClock();
+    nextUpkeepNs = clock.nanoTime();
     health = files.health;
-    retention = new OutputRetention(plan.settings().all);
+    retention = new OutputRetention(plan.outputs());
     log = node.replicated().outputStreams() == null ? null : files.outputLog();
     toucher = log == null ? null : log.pageToucher();
-    force = log == null ? null : new PeriodicForce(log, 0, FORCE_NS, SystemNanoClock.INSTANCE);
+    force = log == null ? null : new PeriodicForce(log, 0, FORCE_NS, clock);
     late = new LaggingFeeds(wake, why -> plan.log().event("outputsNotRead", "reason", why));
-    // No link reads from an observer, so an observer retains no outputs for links.
-    holds =
-        plan.settings().isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
+
     node.enableOutputs(log, late, holds);
   }
 
@@ -49,8 +54,8 @@ public final class NodeOutputs implements Agent {
   public int doWork() throws Exception {
     int count = late.work();
     if (log != null) {
-      count += toucher.doWork();
-      long nowNs = System.nanoTime();
+      count += toucher == null ? 0 : toucher.doWork();
+      long nowNs = clock.nanoTime();
       if (nowNs - nextUpkeepNs >= 0) {
         nextUpkeepNs = nowNs + UPKEEP_NS;
         health.maintain(log, StorageHealth.Task.OUTPUT_PREALLOCATION);
@@ -62,7 +67,7 @@ public final class NodeOutputs implements Agent {
   }
 
   private void prune() {
-    long nowMs = System.currentTimeMillis();
+    long nowMs = wallClock.time();
     if (!retention.isDue(log, nowMs)) {
       return;
     }

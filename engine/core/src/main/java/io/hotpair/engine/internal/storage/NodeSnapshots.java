@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.config.RetentionPolicy;
-import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.SnapshotSettings;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
@@ -17,14 +16,13 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.ports.SnapshotRules;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Combines everything that a replica needs to take, store and transfer snapshots. One step on the
@@ -33,8 +31,9 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class NodeSnapshots implements AutoCloseable {
   private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final ReplicaPlan plan;
-  private final ChronicleJournal journal;
+  private final StoragePlan plan;
+  private final NanoClock clock;
+  private final SegmentedJournal journal;
   private final SnapshotSettings settings;
   private final String cluster;
   private final CheckedServiceFactory factory;
@@ -49,27 +48,25 @@ public final class NodeSnapshots implements AutoCloseable {
 
   private volatile Snapshotter snapshotter;
   private volatile long installed;
-  private long nextNs = System.nanoTime();
+  private long nextNs;
 
-  NodeSnapshots(ReplicaPlan plan, ChronicleJournal journal, StorageHealth health) {
+  NodeSnapshots(
+      StoragePlan plan, StoragePort port, SegmentedJournal journal, StorageHealth health) {
     this.plan = plan;
     this.journal = journal;
-    settings = plan.settings().snapshots;
-    cluster = plan.settings().clusterName;
-    store = new SnapshotStore(plan.settings().directory);
+    settings = plan.snapshots();
+    clock = port.clock();
+    nextNs = clock.nanoTime();
+    cluster = plan.cluster();
+    store = new SnapshotStore(port.disk(), plan.directory());
     store.prepare();
     events = new LoggedSnapshotEvents(plan.log(), health);
-    pacer = new Pacer(settings.cpuPercent(), SystemNanoClock.INSTANCE);
+    pacer = new Pacer(settings.cpuPercent(), clock);
     transfers =
         new FileSnapshotTransfers(
-            store,
-            cluster,
-            plan.application().service().name(),
-            settings.shortcutRecords(),
-            pacer,
-            events);
-    factory = plan.application().factory();
-    heap = new HeapGuard(factory == null ? 0 : factory.initialBytes());
+            store, cluster, plan.service().get(), settings.shortcutRecords(), pacer, events);
+    factory = plan.factory();
+    heap = new HeapGuard(port.heap(), factory == null ? 0 : factory.initialBytes());
     if (factory != null && factory.probeFailure() != null) {
       events.onNotTaken(
           0, "the service factory threw " + SnapshotException.describe(factory.probeFailure()));
@@ -87,7 +84,7 @@ public final class NodeSnapshots implements AutoCloseable {
             journal.firstSequence(),
             journal.epochs(),
             cluster,
-            plan.application().service().name(),
+            plan.service().get(),
             events::onSkipped);
     store.onStart(base);
     return base;
@@ -103,8 +100,8 @@ public final class NodeSnapshots implements AutoCloseable {
       throw new SnapshotException("the replica has no service factory");
     }
     long last = log.lastSequence();
-    int window = plan.settings().pipeline.configuration().sessionWindow();
-    new OutputRebuilder(journal, store, log).rebuild(base, factory, window);
+
+    new OutputRebuilder(journal, store, log).rebuild(base, factory, plan.sessionWindow());
     plan.log().event("outputsRebuilt", "from", last + 1, "to", log.lastSequence());
   }
 
@@ -125,8 +122,8 @@ public final class NodeSnapshots implements AutoCloseable {
     if (factory == null) {
       return;
     }
-    int window = plan.settings().pipeline.configuration().sessionWindow();
-    var subject = new Snapshotter.Subject(factory, cluster, window);
+
+    var subject = new Snapshotter.Subject(factory, cluster, plan.sessionWindow());
     snapshotter = new Snapshotter(store, new LiveJournal(journal, node), subject, pacer, heap);
     keeper =
         new SnapshotManager(
@@ -135,14 +132,14 @@ public final class NodeSnapshots implements AutoCloseable {
             settings.schedule(),
             () -> factor(node.sharedRole().role()),
             events,
-            SystemNanoClock.INSTANCE);
+            clock);
   }
 
   private long heldFrom(Node node) {
     if (settings.policy() == RetentionPolicy.KEEP) {
       return Retention.KEEP_ALL;
     }
-    return SnapshotRules.heldFrom(node.heldFrom(), journal.lastSequence(), settings.holdRecords());
+    return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
   }
 
   private int factor(NodeRole role) {
@@ -161,7 +158,7 @@ public final class NodeSnapshots implements AutoCloseable {
   /** Runs one duty cycle of the snapshot thread. */
   public int doWork() {
     int work = transfers.work();
-    if (keeper == null || System.nanoTime() - nextNs < 0) {
+    if (keeper == null || clock.nanoTime() - nextNs < 0) {
       return work;
     }
     long sequence = installed;
@@ -170,7 +167,7 @@ public final class NodeSnapshots implements AutoCloseable {
       keeper.onInstalled(sequence);
     }
     work += keeper.work();
-    nextNs = System.nanoTime() + (work > 0 ? 0 : INTERVAL_NS);
+    nextNs = clock.nanoTime() + (work > 0 ? 0 : INTERVAL_NS);
     return work;
   }
 
@@ -189,12 +186,12 @@ public final class NodeSnapshots implements AutoCloseable {
     // interrupted thread uses.
     boolean isInterrupted = Thread.interrupted();
     try {
-      long startNs = System.nanoTime();
+      long startNs = clock.nanoTime();
       journal.forceUpTo(sequence);
       node.outputs().force();
       SnapshotHeader header = node.snapshotHeader(cluster);
       long bytes = store.write(header, node.replicated(), Pacer.none());
-      long writeNs = System.nanoTime() - startNs;
+      long writeNs = clock.nanoTime() - startNs;
       events.onTaken(new Snapshotter.Taken(sequence, header.epoch(), bytes, 0, 0, writeNs));
     } catch (Throwable e) { // whatever the service throws, the shutdown must continue
       events.onNotTaken(sequence, SnapshotException.describe(e));

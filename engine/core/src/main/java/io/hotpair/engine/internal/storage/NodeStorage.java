@@ -1,17 +1,10 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.launch.ReplicaPlan;
-import io.hotpair.engine.internal.launch.ReplicaResources;
-import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.directory.SetAside;
-import io.hotpair.journal.writer.ChronicleJournal;
-import java.nio.file.Files;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -21,56 +14,45 @@ import org.jspecify.annotations.Nullable;
  * A node's journal, snapshots and output log. All three are opened before any state is loaded into
  * the service. If a file is corrupt, the node can therefore repair its files and open them again.
  */
-public final class NodeStorage {
+public final class NodeStorage implements AutoCloseable {
   static final String OUTPUTS_NAME = "outputs";
 
-  private final ChronicleJournal journal;
+  private final SegmentedJournal journal;
   private final NodeSnapshots snapshots;
   final StorageHealth health;
 
   /** The snapshot to start from. */
   private final @Nullable SnapshotFile base;
 
-  private final ReplicaSettings settings;
+  final StoragePlan plan;
+  final StoragePort port;
 
-  private @Nullable ChronicleJournal outputLog;
+  private @Nullable SegmentedJournal outputLog;
   private @Nullable RuntimeException missingOutputs;
   private @Nullable RuntimeException reported;
 
-  /**
-   * Opens all of the node's files, and adds them to {@code resources} for closing. If this
-   * constructor fails, no file stays open.
-   */
-  NodeStorage(ReplicaPlan plan, ReplicaResources resources) {
-    settings = plan.settings();
+  /** Opens all of the node's files. If this constructor fails, no file stays open. */
+  NodeStorage(StoragePlan plan, StoragePort port) {
+    this.plan = plan;
+    this.port = port;
     health = new StorageHealth(plan.log());
-
-    journal =
-        ChronicleJournal.open(
-            settings
-                .journalIn(settings.directory)
-                .blockBytes(plan.profile().journalBlockBytes())
-                .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS))
-                .archiveDirectory(settings.snapshots.archive()));
+    journal = port.openJournal();
     NodeSnapshots opened = null;
     try {
-      opened = new NodeSnapshots(plan, journal, health);
-      base = opened.base();
-      if (Files.isDirectory(outputDirectory())) {
+      opened = new NodeSnapshots(plan, port, journal, health);
+      snapshots = opened;
+      base = snapshots.base();
+      if (port.disk().exists(outputDirectory())) {
         outputLog = openOutputLog();
       }
+      if (base != null && base.outputs() > 0 && base.outputs() > outputLog().lastSequence()) {
+        closeOutputGap(base);
+      }
     } catch (RuntimeException | Error e) {
-      CloseHelper.quietCloseAll(opened, journal);
+      CloseHelper.quietCloseAll(outputLog, opened, journal);
       throw e;
     }
-    snapshots = opened;
-    resources.add(journal);
-    resources.add(snapshots);
-    resources.add(() -> CloseHelper.close(outputLog));
     health.onCorruption(null); // an earlier launch may have raised the notice in the same log
-    if (base != null && base.outputs() > 0 && base.outputs() > outputLog().lastSequence()) {
-      closeOutputGap(base);
-    }
   }
 
   /**
@@ -101,34 +83,33 @@ public final class NodeStorage {
 
   /** A log cannot have a hole, so the node continues in a new log, and keeps the old one (R3). */
   private Path setOutputsAside() {
-    Path kept = SetAside.order(outputDirectory(), List.of());
+    Path kept = port.setAside(outputDirectory(), List.of());
     outputLog().close();
     outputLog = openOutputLog();
     return kept;
   }
 
   /** Returns the output log, which is created on the first call if it does not exist. */
-  ChronicleJournal outputLog() {
+  SegmentedJournal outputLog() {
     if (outputLog == null) {
       outputLog = openOutputLog();
     }
     return outputLog;
   }
 
-  private ChronicleJournal openOutputLog() {
-    return ChronicleJournal.open(
-        new OutputRetention(settings.all).configure(settings.journalIn(outputDirectory())));
+  private SegmentedJournal openOutputLog() {
+    return port.openOutputLog(outputDirectory());
   }
 
   private Path outputDirectory() {
-    return settings.directory.resolve(OUTPUTS_NAME);
+    return plan.directory().resolve(OUTPUTS_NAME);
   }
 
   /**
    * Returns the corruption that any reader has found in the current files, or null. Also updates
    * the related notice. Call this on the sequencing thread.
    */
-  @Nullable RuntimeException corruption() {
+  public @Nullable RuntimeException corruption() {
     RuntimeException found = journal.corruption();
     found = found != null || outputLog == null ? found : outputLog.corruption();
     found = found != null ? found : snapshots.corruption();
@@ -140,7 +121,7 @@ public final class NodeStorage {
     return found;
   }
 
-  public ChronicleJournal journal() {
+  public SegmentedJournal journal() {
     return journal;
   }
 
@@ -149,10 +130,15 @@ public final class NodeStorage {
   }
 
   /** Restores the node's state from the snapshot to start from, if there is one. */
-  public void restore(Node node, EventLog log) {
+  public void restore(Node node) {
     if (base != null) {
       node.startFrom(base);
-      log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
+      plan.log().event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
     }
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(outputLog, snapshots, journal);
   }
 }

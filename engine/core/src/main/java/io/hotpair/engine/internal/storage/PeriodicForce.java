@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
@@ -17,7 +17,7 @@ public final class PeriodicForce {
   private static final long SHORTEST_LOOK_NS = TimeUnit.MICROSECONDS.toNanos(50);
   private static final int LOOKS = 4;
 
-  private final ChronicleJournal journal;
+  private final SegmentedJournal journal;
   private final long records;
   private final long intervalNs;
   private final NanoClock clock;
@@ -30,7 +30,7 @@ public final class PeriodicForce {
    * @param records the number of unsynced records that triggers an fsync, or 0 for no limit.
    * @param intervalNs the maximum time that a record stays unsynced, or 0 for no limit.
    */
-  public PeriodicForce(ChronicleJournal journal, long records, long intervalNs, NanoClock clock) {
+  public PeriodicForce(SegmentedJournal journal, long records, long intervalNs, NanoClock clock) {
 
     this.journal = journal;
     this.records = records;

@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.counters.NodeCounters;
-import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -57,12 +57,12 @@ final class StorageHealth {
     }
   }
 
-  private final EventLog log;
+  private final AdapterLog log;
   private final Set<Task> failing = ConcurrentHashMap.newKeySet();
   private final AtomicLong snapshotFailures = new AtomicLong();
   private volatile boolean isSnapshotFailing;
 
-  StorageHealth(EventLog log) {
+  StorageHealth(AdapterLog log) {
     this.log = log;
   }
 
@@ -102,7 +102,7 @@ final class StorageHealth {
   }
 
   /** Runs a journal's maintenance, and reports whether its next segment could be created. */
-  void maintain(ChronicleJournal journal, Task preallocation) {
+  void maintain(SegmentedJournal journal, Task preallocation) {
     journal.maintain();
     Exception failure = journal.preallocationFailure();
     if (failure == null) {

@@ -1,20 +1,14 @@
 package io.hotpair.engine.internal.storage;
 
-import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.launch.ReplicaPlan;
-import io.hotpair.engine.internal.launch.ReplicaResources;
-import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.directory.SetAside;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,16 +30,16 @@ public final class StorageRepair {
   private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
   private static final String NOTICE = "repaired";
 
-  private final ReplicaPlan plan;
-  private final ReplicaSettings settings;
-  private final EventLog log;
+  private final StoragePlan plan;
+  private final StoragePort port;
+  private final AdapterLog log;
   private final Path request;
 
-  public StorageRepair(ReplicaPlan plan) {
+  public StorageRepair(StoragePlan plan, StoragePort port) {
     this.plan = plan;
-    settings = plan.settings();
+    this.port = port;
     log = plan.log();
-    request = settings.directory.resolve(REQUEST_NAME);
+    request = plan.directory().resolve(REQUEST_NAME);
   }
 
   /**
@@ -54,10 +48,10 @@ public final class StorageRepair {
    *
    * @throws JournalException if the files are corrupt and may be the only copy of the data.
    */
-  public NodeStorage open(ReplicaResources resources) {
+  public NodeStorage open() {
     readRequest().ifPresent(this::serveRequest);
     try {
-      return new NodeStorage(plan, resources);
+      return new NodeStorage(plan, port);
     } catch (RuntimeException e) {
       if (!isCorruption(e)) {
         throw e;
@@ -66,7 +60,7 @@ public final class StorageRepair {
         throw onlyCopy(e.getMessage(), e);
       }
     }
-    return new NodeStorage(plan, resources);
+    return new NodeStorage(plan, port);
   }
 
   /** Returns the rule that stops the running node when its files need a repair. */
@@ -86,8 +80,7 @@ public final class StorageRepair {
       String cause = needed.getCause().getMessage();
       log.event("repairNeeded", "message", cause);
       try {
-        // Not fsynced: if the request is lost, the corruption is found again.
-        Files.writeString(request, (needed.isFatal() ? FATAL : "") + cause);
+        port.disk().replace(request, (needed.isFatal() ? FATAL : "") + cause);
       } catch (IOException e) {
         // Reported as an ordinary failure: a relaunch without the request would only fail again.
         return new JournalException(cause + ". Also, " + request + " cannot be written: " + e, e);
@@ -105,8 +98,8 @@ public final class StorageRepair {
     if (error instanceof DivergentHistoryException other) {
       // Outputs that differ because of a skip have the same epochs, so catch-up could keep them.
       Path kept =
-          SetAside.order(
-              settings.directory,
+          port.setAside(
+              plan.directory(),
               other.isOfSkip()
                   ? List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME)
                   : List.of(SnapshotStore.DIRECTORY_NAME));
@@ -139,11 +132,11 @@ public final class StorageRepair {
   }
 
   private Optional<String> readRequest() {
-    if (!Files.exists(request)) {
+    if (!port.disk().exists(request)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new String(Files.readAllBytes(request), StandardCharsets.UTF_8));
+      return Optional.of(port.disk().readText(request));
     } catch (IOException e) {
       throw new JournalException(request + " cannot be read: " + e, e);
     }
@@ -158,7 +151,7 @@ public final class StorageRepair {
     String cause = isFatal ? text.substring(FATAL.length()) : text;
     boolean isSetAside = setAside(cause);
     try {
-      Files.deleteIfExists(request);
+      port.disk().delete(request);
     } catch (IOException e) {
       throw new JournalException(request + " cannot be deleted: " + e, e);
     }
@@ -169,12 +162,7 @@ public final class StorageRepair {
 
   private boolean setAside(String cause) {
     Optional<Path> kept =
-        SetAside.orderIf(
-            settings.directory,
-            settings.clusterName,
-            settings.nodeId,
-            List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME),
-            new PeerSearch(plan)::isPeerServing);
+        port.setAsideIfPeerServes(List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME));
     kept.ifPresent(
         path -> {
           log.event("repairing", "keptIn", path.toString(), "message", cause);
@@ -195,7 +183,7 @@ public final class StorageRepair {
     return new JournalException(
         NoticeCode.STORAGE_CORRUPT.message(
             "The files in "
-                + settings.directory
+                + plan.directory()
                 + " are corrupt, and may be the only copy of committed operations: no other node"
                 + " was found serving. This node has stopped, and no data was changed. Start the"
                 + " watchdog and the other node. When that node serves, start this node again and"

@@ -9,7 +9,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.ReplicatedState;
-import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ public final class Upkeep {
   private final FileStore disk;
   private final long lowBytes;
   private final RulesRequests rulesRequests;
-  private final ChronicleJournal journal;
+  private final SegmentedJournal journal;
   private final NodeSnapshots snapshots;
   private final Node node;
   private final EventLog log;

@@ -26,10 +26,12 @@ import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.storage.LocalStorage;
 import io.hotpair.engine.internal.storage.NodeDirectory;
 import io.hotpair.engine.internal.storage.NodeOutputs;
 import io.hotpair.engine.internal.storage.NodeSnapshots;
 import io.hotpair.engine.internal.storage.NodeStorage;
+import io.hotpair.engine.internal.storage.StoragePlan;
 import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.storage.Upkeep;
@@ -41,6 +43,7 @@ import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
@@ -102,8 +105,9 @@ public final class ReplicaWiring {
     settings = plan.settings();
     process = plan.threading().process();
     log = plan.log();
-    files = new StorageRepair(plan).open(resources);
-    journal = files.journal();
+    LocalStorage storage = new LocalStorage(plan);
+    files = opened(new StorageRepair(StoragePlan.of(plan), storage).open());
+    journal = storage.journal();
     snapshots = files.snapshots();
     log.event(
         "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
@@ -174,8 +178,11 @@ public final class ReplicaWiring {
     if (settings.isObserver) {
       node.observe();
     }
-    NodeOutputs outputs = new NodeOutputs(plan, files, node, driver::wake);
-    files.restore(node, log);
+    // No link reads from an observer, so an observer retains no outputs for links.
+    LinkHolds holds =
+        settings.isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
+    NodeOutputs outputs = new NodeOutputs(files, node, holds, driver::wake);
+    files.restore(node);
     Topology topology = settings.host.topology();
     NodeDirectory directory = new NodeDirectory(settings.directory, journal);
     ClusterId cluster = new ClusterId(new OtherClusters(log));

@@ -3,9 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -21,9 +19,7 @@ class FrameWriterTest {
     AtomicInteger looks = new AtomicInteger();
     Pacer pacer = new Pacer(50, looks::incrementAndGet);
     int before = looks.get();
-    try (FileChannel file =
-        FileChannel.open(
-            directory.resolve("frames"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+    try (Disk.OpenFile file = LocalDisk.INSTANCE.create(directory.resolve("frames"))) {
       FrameWriter writer = new FrameWriter(file, pacer);
       for (int i = 0; i < FRAMES; i++) {
         writer.frame(FrameKind.STATE, new UnsafeBuffer(new byte[100]), 0, 100);

@@ -7,9 +7,7 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +16,8 @@ class HeaderCodecTest {
 
   @Test
   void shouldStoreTheMaximumNumberOfEpochs() throws IOException {
-    try (FrameReader reader = new FrameReader(writeHeader(SnapshotHeader.MAX_EPOCHS))) {
+    try (FrameReader reader =
+        new FrameReader(LocalDisk.INSTANCE, writeHeader(SnapshotHeader.MAX_EPOCHS))) {
       assertEquals(FrameKind.HEADER, reader.next());
       assertEquals(65_534, new HeaderCodec().readHeader(reader).epochs().size());
     }
@@ -39,8 +38,7 @@ class HeaderCodecTest {
     }
     SnapshotHeader header = new SnapshotHeader("cluster", "service", epochs, epochs, 0, 0, table);
     Path path = directory.resolve("snapshot");
-    try (FileChannel file =
-        FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+    try (Disk.OpenFile file = LocalDisk.INSTANCE.create(path)) {
       FrameWriter writer = new FrameWriter(file, Pacer.none());
       new HeaderCodec().writeHeader(header, writer);
       writer.flush();

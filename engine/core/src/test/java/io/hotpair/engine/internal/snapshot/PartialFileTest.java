@@ -18,7 +18,7 @@ class PartialFileTest {
    */
   @Test
   void shouldBeUnusableAfterAFailedFsync() throws IOException {
-    PartialFile file = PartialFile.begin(directory, 7, 1, 8);
+    PartialFile file = PartialFile.begin(LocalDisk.INSTANCE, directory, 7, 1, 8);
     file.append(new UnsafeBuffer(new byte[8]));
     file.close();
     assertFails(SnapshotException.class, file::force, file.path.toString());

@@ -11,11 +11,9 @@ import io.hotpair.engine.kernel.state.sbe.SessionStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.SnapshotHeaderEncoder;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.SnapshotInput;
-import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.testing.EmptySnapshots;
 import java.io.IOException;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -37,7 +35,7 @@ class StatedLengthTest {
     header.epochsCount(0);
     frame.putInt(header.limit(), length, ByteOrder.LITTLE_ENDIAN);
     Path path = directory.resolve("snapshot");
-    try (FileChannel file = DurableFiles.create(path)) {
+    try (Disk.OpenFile file = LocalDisk.INSTANCE.create(path)) {
       FrameWriter writer = new FrameWriter(file, Pacer.none());
       writer.frame(FrameKind.HEADER, frame, 0, frame.capacity());
       writer.flush();

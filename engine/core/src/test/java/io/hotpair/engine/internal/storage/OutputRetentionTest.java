@@ -40,11 +40,15 @@ class OutputRetentionTest {
 
   @BeforeEach
   void open() {
-    retention = new OutputRetention(settings);
+    retention = new OutputRetention(OutputLimits.of(settings));
     log =
         ChronicleJournal.open(
-            retention.configure(
-                new ChronicleJournal.Context().directory(directory).clusterName("test").nodeId(0)));
+            OutputLimits.of(settings)
+                .configure(
+                    new ChronicleJournal.Context()
+                        .directory(directory)
+                        .clusterName("test")
+                        .nodeId(0)));
   }
 
   @AfterEach

@@ -1,8 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -14,7 +11,6 @@ import io.hotpair.fuzz.SampleTargets;
 import io.hotpair.fuzz.Target;
 import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +36,7 @@ public final class SnapshotTargets {
   public static Target ofService(
       String name, Supplier<ReplicatedService> services, ReplicatedState seed) throws IOException {
     List<byte[]> bodies = new ArrayList<>();
-    try (FrameReader reader = new FrameReader(write(seed))) {
+    try (FrameReader reader = new FrameReader(LocalDisk.INSTANCE, write(seed))) {
       while (reader.next() != FrameKind.END) {
         bodies.add(Target.copy(reader.buffer(), reader.offset(), reader.length()));
       }
@@ -79,7 +75,7 @@ public final class SnapshotTargets {
 
   private static Path frame(List<byte[]> bodies) throws IOException {
     Path path = Path.of("snapshot");
-    try (FileChannel file = FileChannel.open(path, CREATE, TRUNCATE_EXISTING, WRITE)) {
+    try (Disk.OpenFile file = LocalDisk.INSTANCE.create(path)) {
       FrameWriter writer = new FrameWriter(file, Pacer.none());
       for (byte[] body : bodies) {
         if (body.length > 0) {

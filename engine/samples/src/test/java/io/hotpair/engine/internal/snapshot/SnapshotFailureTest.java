@@ -62,7 +62,7 @@ class SnapshotFailureTest implements SnapshotEvents {
   @BeforeEach
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
-    store = new SnapshotStore(directory, () -> freeBytes);
+    store = new SnapshotStore(LocalDisk.INSTANCE, directory, () -> freeBytes);
     var subject = new Snapshotter.Subject(Flaky::new, "test", SnapshotFixture.WINDOW);
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =

@@ -6,6 +6,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.snapshot.OperationSkipper;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ProcessLog;
@@ -65,7 +66,7 @@ public final class SkipCommand extends Subcommand {
           new OperationSkipper(
                   journal,
                   () -> open(settings, directory.resolve(NodeFiles.OUTPUTS)),
-                  directory,
+                  new SnapshotStore(directory),
                   settings.get(Setting.CLUSTER),
                   ServiceKind.of(settings)::newService,
                   settings.getInt(Setting.SESSION_WINDOW))

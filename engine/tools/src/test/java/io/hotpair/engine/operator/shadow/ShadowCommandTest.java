@@ -8,6 +8,7 @@ import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
+import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
@@ -61,7 +62,12 @@ class ShadowCommandTest {
     try (JournalMaker maker = JournalMaker.open(journal, 0)) {
       var subject =
           new Snapshotter.Subject(ServiceKind.of(ServiceJar.TALLY, jar)::newService, "test", 64);
-      new Snapshotter(store, new Recorded(maker.journal()), subject, Pacer.none(), new HeapGuard(0))
+      new Snapshotter(
+              store,
+              new Recorded(maker.journal()),
+              subject,
+              Pacer.none(),
+              new HeapGuard(JvmHeap.INSTANCE, 0))
           .take(sequence);
     }
   }

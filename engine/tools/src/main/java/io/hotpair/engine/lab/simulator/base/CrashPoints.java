@@ -6,6 +6,7 @@ package io.hotpair.engine.lab.simulator.base;
 public final class CrashPoints {
   private int countdown;
   private boolean isPowerLoss;
+  private boolean hasCrashed;
   private long spentNs;
 
   /** Makes the process crash when it has passed {@code atPoint} more crash points. */
@@ -16,11 +17,22 @@ public final class CrashPoints {
 
   public void disarm() {
     countdown = 0;
+    hasCrashed = false;
+  }
+
+  public boolean hasCrashed() {
+    return hasCrashed;
   }
 
   /** Passes a crash point, and throws {@link SimulatedCrash} if a crash is due. */
   public void pass() {
-    if (countdown > 0 && --countdown == 0) {
+    hasCrashed |= countdown > 0 && --countdown == 0;
+    requireAlive();
+  }
+
+  /** Repeats a crash, because background tasks catch every exception. */
+  public void requireAlive() {
+    if (hasCrashed) {
       throw new SimulatedCrash(isPowerLoss);
     }
   }

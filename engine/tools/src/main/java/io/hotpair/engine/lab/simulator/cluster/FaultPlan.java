@@ -34,6 +34,7 @@ public final class FaultPlan {
   private final int wrongClock;
   private final List<Repair> postponed = new ArrayList<>();
   private long nextNs;
+  private long idleUntilNs;
   private boolean isInjecting = true;
   private boolean isHealed;
 
@@ -142,7 +143,14 @@ public final class FaultPlan {
       case ISOLATE_PRIMARY -> isolatePrimary();
       case CUT_CLIENT ->
           cut(node.id(), sim.clients()[random.below(parameters.clients())].endpoint());
-      case LOSS, REPEAT, BLINK_AFTER_PROMOTION, TIMER_MOVE, LONG_ANSWER -> {
+      case LOSS,
+          REPEAT,
+          BLINK_AFTER_PROMOTION,
+          TIMER_MOVE,
+          LONG_ANSWER,
+          SHORT_RETENTION,
+          REJECTED_OPERATION,
+          SKIPPED_OPERATION -> {
         // Other code injects these faults throughout the run.
       }
       case DELAY -> delay();
@@ -164,7 +172,18 @@ public final class FaultPlan {
           later(3 * lasting(), () -> mistakes.mount(node, volume));
         }
       }
-      case CORRUPTION -> node.corrupt(random);
+      case CORRUPTION -> Corruption.inject(sim, node, random);
+      case IDLE -> {
+        if (!isIdle() && random.happens(0.3)) {
+          idleUntilNs = sim.nowNs() + 3 * lasting();
+        }
+      }
+      case SLOW_RESTORE -> node.pauseSnapshotThread(lasting());
+      case IO_ERROR -> {
+        SimDisk disk = node.disk();
+        disk.errorRate(1.0 / random.scaled(5, 500));
+        later(() -> disk.errorRate(0));
+      }
       case LOST_DIRECTORY -> mistakes.destroy(node);
       case FORCE_SCRIPT -> mistakes.forceAgain(node.id());
       case MOVE -> {
@@ -355,6 +374,11 @@ public final class FaultPlan {
   /** Returns whether new faults may still begin. */
   boolean isInjecting() {
     return isInjecting;
+  }
+
+  /** Returns whether the clients submit no new operations now. */
+  boolean isIdle() {
+    return isInjecting && sim.nowNs() < idleUntilNs;
   }
 
   /** Repairs every fault and stops injecting new ones. */

@@ -5,6 +5,7 @@ import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.service.Operation;
+import io.hotpair.journal.record.OutputRecord;
 import java.util.function.LongPredicate;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -29,8 +30,9 @@ public final class History {
   private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
-  private final Long2LongHashMap notCopied = new Long2LongHashMap(NONE);
+  private final Long2LongHashMap released = new Long2LongHashMap(NONE);
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
+  private long releasedPosition;
   private long answered;
   private long lastAnswered;
 
@@ -199,14 +201,27 @@ public final class History {
     }
   }
 
-  /** Records that a joining replica cannot copy a stream's outputs up to the given number. */
-  void onOutputNotCopied(long streamId, long number) {
-    notCopied.put(streamId, Math.max(number, notCopied.get(streamId)));
+  /** Records that the outputs up to a position may be lost, because they are expired or corrupt. */
+  void onOutputsReleased(SimDisk log, long upTo) {
+    releasedPosition = Math.max(releasedPosition, upTo);
+    for (long position = log.first(); position <= upTo; position++) {
+      OutputRecord output = log.output(position);
+      released.put(output.stream(), Math.max(output.number(), released.get(output.stream())));
+    }
   }
 
-  /** Checks that corruption explains the range of outputs that a subscriber cannot get. */
+  /** Checks that retention or corruption explains where a node's output log begins. */
+  void onLogStart(String node, long first) {
+    if (first > releasedPosition + 1) {
+      throw new Violation("outputs-are-kept", node + " lacks the outputs before " + first);
+    }
+  }
+
+  /**
+   * Checks that retention or corruption explains the range of outputs that a subscriber cannot get.
+   */
   void onOutputsMissing(String name, long streamId, long from, long to) {
-    if (to > notCopied.get(streamId)) {
+    if (to > released.get(streamId)) {
       throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
     }
   }

@@ -1,22 +1,21 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.internal.storage.NodeSnapshots;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.journal.record.OutputRecord;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Traces the events of one node process, and fails the run if an event violates an invariant. */
 final class NodeTrace implements NodeEvents {
   private final SimRun sim;
   private final SimNode node;
-  private final SnapshotTask snapshots;
+  private final NodeSnapshots snapshots;
   private long installedVersion;
 
-  NodeTrace(SimRun sim, SimNode node, SnapshotTask snapshots) {
+  NodeTrace(SimRun sim, SimNode node, NodeSnapshots snapshots) {
     this.sim = sim;
     this.node = node;
     this.snapshots = snapshots;
@@ -46,6 +45,7 @@ final class NodeTrace implements NodeEvents {
 
   @Override
   public void onSequencing(long epoch, long firstSequence) {
+    StorageChecks.onSequencing(node);
     event("sequences epoch # from #", epoch, firstSequence);
   }
 
@@ -68,19 +68,15 @@ final class NodeTrace implements NodeEvents {
           "snapshots-are-history",
           node.name() + " got a snapshot of uncommitted records: " + sequence);
     }
-    snapshots.onInstalled();
+    snapshots.onInstalled(sequence);
+    sim.count("installed snapshots");
     event("continues from a snapshot at #", sequence);
   }
 
   @Override
   public void onUnreadableOutput(String reason) {
     SimDisk log = node.disk().outputs();
-    OutputRecord output = new OutputRecord();
-    for (long position = log.first(); position <= log.corruptAt(); position++) {
-      byte[] bytes = log.bytes(position);
-      output.wrap(new UnsafeBuffer(bytes), 0, bytes.length);
-      sim.history().onOutputNotCopied(output.stream(), output.number());
-    }
+    sim.history().onOutputsReleased(log, log.corruptAt());
     event("cannot read output # for a joining replica", log.corruptAt());
   }
 

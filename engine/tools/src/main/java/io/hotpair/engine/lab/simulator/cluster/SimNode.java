@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
@@ -9,19 +10,17 @@ import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.storage.NodeStorage;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
-import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
-import io.hotpair.engine.kernel.outputs.LaggingFeeds;
-import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.lab.simulator.base.CrashPoints;
 import io.hotpair.engine.lab.simulator.base.SimClock;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
@@ -36,12 +35,9 @@ import io.hotpair.engine.lab.simulator.service.CombinedService;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.IncarnationHistory;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
-import io.hotpair.engine.lab.simulator.storage.SimJournal;
-import io.hotpair.engine.lab.simulator.storage.SimSnapshot;
 import io.hotpair.engine.lab.simulator.storage.SimStoredRegister;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.JournalException;
 import io.hotpair.transport.frame.ClusterId;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +53,7 @@ public final class SimNode {
   private static final int RECORD_LIMIT = 64;
   private static final int INGRESS_LIMIT = 32;
   private static final long SEARCH_STEP_NS = 2_000_000;
-  private static final long REPAIR_SILENCE_NS = 30_000_000;
-  private static final long REPAIR_DELAY_NS = 90_000_000;
+  private static final String NEEDS_NEWER_BUILD = "run the newer build";
 
   /**
    * The mean number of steps before an observer crashes. {@link FaultPlan} does not target
@@ -74,7 +69,7 @@ public final class SimNode {
   private final IncarnationHistory past = new IncarnationHistory();
   private final List<SimDisk> usedDisks = new ArrayList<>();
   private final CrashPoints points = new CrashPoints();
-  private final SimRepair repair;
+  private final SimPeerSearch search;
   private SimDisk disk;
   private int build = SimService.FIRST_BUILD;
   private boolean isUp;
@@ -83,14 +78,14 @@ public final class SimNode {
   private HostClocks clocks;
   private SimInterface nic;
   private Journal journal;
-  private Journal outputLog;
-  private RepairTrigger repairTrigger;
+  private StorageTasks storage;
   private Node pipeline;
   private SimStreams streams;
   private MembershipKeeper keeper;
   private NodeAdapters adapters;
-  private SnapshotTask snapshots;
-  private LaggingFeeds late;
+  private long lastAtStart;
+  private long snapshotsPausedUntilNs;
+  private boolean isRefusingToStart;
   private boolean isApplyingLate;
   private boolean isServiceFailing;
   private Hang hang = Hang.NOTHING;
@@ -110,7 +105,7 @@ public final class SimNode {
     this.id = id;
     this.endpoint = endpoint;
     this.disk = disk;
-    repair = new SimRepair(sim, this);
+    search = new SimPeerSearch(sim, this);
     this.random = random;
     usedDisks.add(disk);
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
@@ -141,96 +136,106 @@ public final class SimNode {
   }
 
   void step() {
+    points.beginStep();
     if (!isUp) {
-      if (repair.mayStart()) {
-        start();
-      } else {
-        nextNs = sim.nowNs() + random.about(SEARCH_STEP_NS);
+      nextNs = sim.nowNs() + random.about(SEARCH_STEP_NS);
+      if (!search.poll()) {
+        launch();
       }
       return;
     }
-    points.beginStep();
     try {
       work();
-    } catch (SimulatedCrash crash) {
-      sim.checks().afterStep(this);
-      crash(crash.isPowerLoss(), random.about(sim.parameters().meanDownNs()));
-      return;
-    } catch (ReplacedProcessException e) {
-      sim.event(name, "was replaced");
-      crash(false, random.about(sim.parameters().stepNs()));
-      return;
-    } catch (DivergentHistoryException e) {
-      sim.event(name, "discards its diverged history");
-      crash(false, random.about(sim.parameters().stepNs()));
-      disk.setAside();
-      sim.count("journals set aside");
-      return;
-    } catch (RepairNeededException e) {
-      stopForRepair(false);
-      return;
-    } catch (JournalException e) {
-      if (e.isCorruption()) {
-        stopForRepair(true);
-        return;
-      }
-      sim.checks().afterStep(this);
-      sim.event(name, "stops: a disk write failed");
-      crash(false, random.about(sim.parameters().meanDownNs()));
-      return;
-    } catch (Violation e) {
-      throw e;
     } catch (RuntimeException e) {
-      if (!isTooOld(e)) {
-        throw new Violation("no-node-fails", name + " failed: " + e, e);
-      }
-      sim.checks().afterStep(this);
-      sim.event(name, "stops: its build is too old");
-      upgrade();
+      stopFor(e);
       return;
     }
     sim.checks().afterStep(this);
     nextNs = localNs() + random.about(sim.parameters().stepNs());
   }
 
-  private void stopForRepair(boolean isFatal) {
+  /**
+   * Ends the process as production would, or fails the run if no injected fault explains the error.
+   */
+  private void stopFor(RuntimeException error) {
+    sim.throwIfFailed();
+    if (error instanceof Violation) {
+      throw error;
+    }
+    long soonNs = random.about(sim.parameters().stepNs());
+    long laterNs = random.about(sim.parameters().meanDownNs());
     sim.checks().afterStep(this);
-    sim.event(name, "stops for repair");
-    crash(false, random.about(sim.parameters().stepNs()));
-    repair.request(isFatal);
+    if (error instanceof SimulatedCrash crash) {
+      crash(crash.isPowerLoss(), laterNs);
+      return;
+    }
+    sim.event(name, "stops with " + error.getClass().getSimpleName());
+    if (error instanceof SimService.Poisoned) {
+      crash(false, laterNs);
+      storage.skip(pipeline.replicated().failedAt());
+    } else if (error instanceof ReplacedProcessException
+        || error instanceof DivergentHistoryException
+        || error instanceof RepairNeededException) {
+      crash(false, soonNs);
+      storage.onFailure(error);
+    } else if (storage.explains(error)) {
+      crash(false, laterNs);
+      storage.onFailure(error);
+    } else if (isTooOld(error)) {
+      upgrade();
+    } else {
+      throw new Violation("no-node-fails", name + " failed: " + error, error);
+    }
   }
 
-  /** Corrupts some of the data that this node has fsynced. */
-  void corrupt(SimRandom ofFault) {
-    repair.corrupt(ofFault);
-  }
-
-  /** See {@link SimRepair#isRefusingToStart}. */
+  /** Returns whether the node's last launch ended with STORAGE_CORRUPT, and the next one would. */
   boolean isRefusingToStart() {
-    return repair.isRefusingToStart();
+    return isRefusingToStart && disk.isCorrupt();
   }
 
-  private RuntimeException corruption() {
-    return journal.corruption() != null ? journal.corruption() : outputLog.corruption();
-  }
-
-  private void start() {
-    past.onStart(disk.last());
+  private void launch() {
     clock = disk.host().newClock(random);
     points.disarm();
-    points.beginStep();
-    nic = sim.network().join(endpoint);
-    sim.network().restart(endpoint, sim.nowNs());
-    BugInjector injector = sim.injector();
-    boolean isFoundForced = !injector.injects(InjectedBug.FORGET_TO_FORCE_WHAT_WAS_FOUND);
-    journal = new SimJournal(disk, points, isFoundForced, () -> injector.force(this));
-    TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
-    snapshots =
-        sim.parameters().has(Fault.SNAPSHOT) ? new SnapshotTask(sim, this, random.split()) : null;
-    SimSnapshot found = snapshots == null ? null : snapshots.found(journal);
-    if (found != null && found.rules().service() > build) {
-      build = found.rules().service(); // The older build would refuse to start from this snapshot.
+    if (sim.faults().isInjecting()
+        && sim.parameters().has(Fault.CRASH_INSIDE)
+        && random.happens(0.1)) {
+      points.arm(1 + random.below(10), false);
     }
+    storage = new StorageTasks(sim, this, search);
+    try {
+      start(storage.open());
+      isRefusingToStart = false;
+    } catch (SimPeerSearch.Pending e) {
+      sim.event(name, "searches for a peer to repair from");
+      return;
+    } catch (RuntimeException e) {
+      onFailedLaunch(e);
+    }
+    search.forget();
+  }
+
+  private void onFailedLaunch(RuntimeException error) {
+    sim.throwIfFailed();
+    if (error instanceof Violation) {
+      throw error;
+    }
+    sim.event(name, "cannot start");
+    String message = String.valueOf(error.getMessage());
+    sim.line(name, "  " + message);
+    if (build == SimService.FIRST_BUILD && message.contains(NEEDS_NEWER_BUILD)) {
+      upgrade();
+    } else if (!points.hasCrashed() && !storage.explains(error)) {
+      throw new Violation("snapshots-are-history", name + " cannot start: " + error, error);
+    } else if (message.startsWith(NoticeCode.STORAGE_CORRUPT.name())) {
+      isRefusingToStart = true;
+      Corruption.restoreIfOnlyCopy(sim, this);
+    }
+  }
+
+  private void start(NodeStorage files) {
+    journal = files.journal();
+    BugInjector injector = sim.injector();
+    TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
     clocks = new HostClocks(id, this::wallNs, this::monotonicNs);
     pipeline =
         new Node(
@@ -239,9 +244,9 @@ public final class SimNode {
             newService(),
             new NodePorts(
                 journal,
-                snapshots == null ? SnapshotTask.NO_SNAPSHOTS : snapshots,
+                files.snapshots().transfers(),
                 output,
-                new NodeTrace(sim, this, snapshots),
+                new NodeTrace(sim, this, files.snapshots()),
                 new NodeClocks(clocks, this::monotonicNs)));
     if (isObserver()) {
       pipeline.observe();
@@ -251,18 +256,16 @@ public final class SimNode {
             ? 0
             : sim.parameters().nodes();
     pipeline.protocol().peers().expect(IntStream.range(0, nodes).boxed().toList());
-    late = new LaggingFeeds(() -> {}, why -> sim.event(name, why));
-    SimDisk log = disk.outputs();
-    outputLog = new SimJournal(log, points, true, log::force);
-    repairTrigger =
-        new RepairTrigger(protocol(), this::corruption, REPAIR_SILENCE_NS, REPAIR_DELAY_NS);
-    pipeline.enableOutputs(outputLog, late, LinkHolds.NONE);
+    storage.start(pipeline);
     if (sim.source() != null && !isObserver()) {
       pipeline.linkTo(SimSource.NAME, sim.source().newStream());
     }
-    if (found != null) {
-      pipeline.startFrom(found);
-    }
+    points.requireAlive();
+    points.disarm();
+    lastAtStart = disk.last();
+    past.onStart(lastAtStart);
+    nic = sim.network().join(endpoint);
+    sim.network().restart(endpoint, sim.nowNs());
     connect(output);
     isUp = true;
     sim.checks().onStart(this);
@@ -297,27 +300,36 @@ public final class SimNode {
             build,
             (operation, hash) -> {
               if (isServiceFailing) {
-                throw new SimulatedCrash(false);
+                points.arm(1, false);
+                points.pass();
               }
               if (SimService.isLongAnswer(operation.buffer(), operation.offset())
                   && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
                 throw new IllegalStateException("the answer is too long");
               }
-              if (!sim.checks().isAbandoned(this)) {
-                sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
-              }
+              check(
+                  () -> sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs())));
             },
-            sim.parameters().snapshots().padding());
+            sim.parameters().storage().padding(),
+            sim.parameters().has(Fault.REJECTED_OPERATION));
     return sim.userService().isPresent()
         ? new CombinedService(
             own,
             sim.userService(),
-            (sequence, hash) -> {
-              if (!sim.checks().isAbandoned(this)) {
-                sim.history().onUserService(name, sequence, hash);
-              }
-            })
+            (sequence, hash) -> check(() -> sim.history().onUserService(name, sequence, hash)))
         : own;
+  }
+
+  /** Runs a check inside the service, where a background snapshot would swallow a violation. */
+  private void check(Runnable check) {
+    try {
+      if (!sim.checks().isAbandoned(this)) {
+        check.run();
+      }
+    } catch (Violation e) {
+      sim.fail(e);
+      throw e;
+    }
   }
 
   private void work() {
@@ -325,6 +337,7 @@ public final class SimNode {
       dutyCycle();
     } finally {
       noteIncarnation();
+      points.requireAlive();
     }
   }
 
@@ -353,16 +366,14 @@ public final class SimNode {
     if (random.happens((double) sim.parameters().stepNs() / sim.parameters().writeBackNs())) {
       disk.writeBack();
     }
-    if (random.happens(0.2)) {
-      late.work();
+    double share = sim.parameters().storage().threadShare();
+    if (random.happens(share)) {
+      storage.runOutputThread();
     }
-    if (snapshots != null) {
-      snapshots.onDuty();
+    if (random.happens(share) && sim.nowNs() >= snapshotsPausedUntilNs) {
+      storage.runSnapshotThread();
     }
-    if (corruption() != null) {
-      repair.restoreIfOnlyCopy();
-    }
-    RepairNeededException.throwIfDue(repairTrigger, monotonicNs());
+    storage.stopIfRepairIsDue();
   }
 
   /**
@@ -381,7 +392,13 @@ public final class SimNode {
   private void apply() {
     boolean isDue = !isApplyingLate || random.happens(0.05);
     if (isDue && hang != Hang.SERVICE && sim.injector().isApplying(this)) {
+      long position = pipeline.replicated().outputStreams().position();
+      boolean isNew = pipeline.applied() >= lastAtStart;
       pipeline.apply();
+      long published = pipeline.replicated().outputStreams().position();
+      if (isNew && published > position) {
+        StorageChecks.onPublished(this, published);
+      }
       points.pass();
     }
   }
@@ -476,7 +493,7 @@ public final class SimNode {
     return build < SimService.FIRST_BUILD + 1
         && (isOfNewPair || !isAwaited)
         && !sim.watchdog().view().names(id, incarnation())
-        && String.valueOf(e.getMessage()).contains("run the newer build");
+        && String.valueOf(e.getMessage()).contains(NEEDS_NEWER_BUILD);
   }
 
   /** Restarts the process with the newer build, unless it already has that build. */
@@ -492,7 +509,14 @@ public final class SimNode {
   /** Requests a snapshot. */
   public void takeSnapshot() {
     if (isUp) {
-      snapshots.begin();
+      storage.requestSnapshot();
+    }
+  }
+
+  /** Pauses do not add up, so that the thread still runs between them. */
+  void pauseSnapshotThread(long forNs) {
+    if (sim.nowNs() >= snapshotsPausedUntilNs + forNs) {
+      snapshotsPausedUntilNs = sim.nowNs() + forNs;
     }
   }
 
@@ -533,6 +557,8 @@ public final class SimNode {
     points.disarm();
     disk.full(false);
     disk.slow(0);
+    disk.errorRate(0);
+    snapshotsPausedUntilNs = 0;
     if (!isEnded()) {
       nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
     }
@@ -546,7 +572,7 @@ public final class SimNode {
     return clock.monotonicNs(localNs());
   }
 
-  private long wallNs() {
+  long wallNs() {
     return clock.wallNs(localNs());
   }
 

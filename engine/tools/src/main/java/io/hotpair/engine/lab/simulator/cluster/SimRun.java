@@ -75,6 +75,7 @@ public final class SimRun {
   private final SimRandom others;
   private final boolean hasObserver;
   private final Map<String, Long> counts = new TreeMap<>();
+  private Violation caught;
   private int hosts;
   private long faultPhaseNs = Long.MAX_VALUE;
   private long nowNs;
@@ -227,6 +228,7 @@ public final class SimRun {
     require(() -> checks.hasRecovered() && builds.hasRecovered());
     checkTime();
     checks.atEnd();
+    processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
   }
 
   /** Runs until a condition is true, and fails the run if that takes too long. */
@@ -272,6 +274,17 @@ public final class SimRun {
     return next;
   }
 
+  /** Ends the run after this step, even if production code catches the violation. */
+  void fail(Violation violation) {
+    caught = caught == null ? violation : caught;
+  }
+
+  void throwIfFailed() {
+    if (caught != null) {
+      throw caught;
+    }
+  }
+
   /** Counts one occurrence of the named event, for the run's summary. */
   public void count(String what) {
     counts.merge(what, 1L, Long::sum);
@@ -312,6 +325,7 @@ public final class SimRun {
     for (SimNode node : processes) {
       if (node.nextNs() <= nowNs) {
         node.step();
+        throwIfFailed();
       }
     }
     for (ClientProcess client : clients) {
@@ -393,7 +407,7 @@ public final class SimRun {
     trace.line(nowNs, who, text);
   }
 
-  UserService userService() {
+  public UserService userService() {
     return userService;
   }
 

@@ -102,7 +102,7 @@ final class Workload implements SessionListener {
 
   private void offer(ClientSession session, boolean isStopped) {
     if (offered == requests.size()) {
-      if (isStopped || !(isUnlimited || sim.offerOne())) {
+      if (isStopped || sim.faults().isIdle() || !(isUnlimited || sim.offerOne())) {
         return;
       }
       requests.add(new Request(newOperation(), sim.lastReceivedAnswer(), sim.nowNs()));
@@ -120,6 +120,12 @@ final class Workload implements SessionListener {
     }
     if (sim.parameters().has(Fault.LONG_ANSWER) && random.happens(0.004)) {
       key = SimService.LONG_ANSWER;
+    }
+    if (sim.parameters().has(Fault.REJECTED_OPERATION) && random.happens(0.05)) {
+      key = SimService.REJECTED;
+    }
+    if (sim.parameters().has(Fault.SKIPPED_OPERATION) && random.happens(0.003)) {
+      key = SimService.POISON;
     }
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[SimService.OPERATION_LENGTH]);
     buffer.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
@@ -145,7 +151,7 @@ final class Workload implements SessionListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     complete(clientSequence, sequence);
-    if (isAsking) {
+    if (isAsking && length > 0) { // a skipped operation has an empty answer
       onCount(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
     }
   }

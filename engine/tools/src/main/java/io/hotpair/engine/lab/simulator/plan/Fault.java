@@ -101,7 +101,19 @@ public enum Fault {
   /** Processes restart with builds that support the next or the previous wire version. */
   MIXED_WIRE,
   /** An fsynced record, output or snapshot becomes corrupt, on one node at a time. */
-  CORRUPTION;
+  CORRUPTION,
+  /** Snapshots are scheduled every few records, and the output log has tiny size and age limits. */
+  SHORT_RETENTION,
+  /** No client submits anything for a while, which may be long enough for all outputs to expire. */
+  IDLE,
+  /** A node's snapshot thread, which also verifies and restores snapshots, pauses for a while. */
+  SLOW_RESTORE,
+  /** Some operations throw, and the service rejects every operation that throws. */
+  REJECTED_OPERATION,
+  /** An operation stops every node that applies it, and an operator skips it. */
+  SKIPPED_OPERATION,
+  /** Some reads and writes of a disk fail for a while. */
+  IO_ERROR;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

@@ -43,7 +43,15 @@ public final class RunParameters {
    * because {@link io.hotpair.engine.lab.simulator.scripts.LongLife} causes the restarts itself.
    */
   private static final Set<Fault> SCRIPTED_RUN_FAULTS =
-      Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
+      Set.of(
+          Fault.SNAPSHOT,
+          Fault.REPEAT,
+          Fault.CLOCK_JUMP,
+          Fault.TIMER_MOVE,
+          Fault.SHORT_RETENTION,
+          Fault.IDLE,
+          Fault.SLOW_RESTORE,
+          Fault.REJECTED_OPERATION);
 
   private final int nodes;
   private final int clients;
@@ -60,7 +68,7 @@ public final class RunParameters {
   private final long progressTimeoutNs;
   private final long ackHoldNs;
   private final long secondAnswerNs;
-  private final Snapshots snapshots;
+  private final StorageParameters storage;
 
   /**
    * The latency of messages, and how often a message is lost, duplicated or delayed by
@@ -73,16 +81,6 @@ public final class RunParameters {
       double repeatRate,
       double repairRate,
       long repairNs) {}
-
-  /**
-   * The snapshot settings of the nodes.
-   *
-   * @param kept the number of snapshots to keep. The journal is pruned up to the oldest of them.
-   * @param heldRecords the maximum number of records to retain for a joining replica. A replica
-   *     that lags by this many records receives a snapshot instead.
-   * @param padding extra bytes that make a snapshot span several pieces.
-   */
-  public record Snapshots(int kept, int heldRecords, int padding) {}
 
   /** Asks for a high load and frequent faults. If the durability is null, the seed chooses it. */
   public record Stress(Durability durability) {}
@@ -101,6 +99,9 @@ public final class RunParameters {
     if (isScripted) {
       allowed.retainAll(SCRIPTED_RUN_FAULTS);
     }
+    if (options.kind() == RunKind.PERMANENT) {
+      allowed.remove(Fault.SKIPPED_OPERATION); // it would stop the core too
+    }
     clients = 1 + random.below(3);
     boolean isFocused = stress != null && !isScripted;
     Durability drawn = random.oneOf(Durability.values());
@@ -108,7 +109,12 @@ public final class RunParameters {
     double share = isFocused ? 1 : random.between(0.1, 0.7);
     long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
     for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
-      draw(fault, allowed, isLong && fault == Fault.SNAPSHOT ? 1 : share, frequencyNs, random);
+      draw(
+          fault,
+          allowed,
+          isLong && fault == Fault.SNAPSHOT ? 1 : shareOf(fault, share),
+          frequencyNs,
+          random);
     }
     safetyNs = random.between(300 * MS, 1_000 * MS);
     stepNs = random.scaled(isScripted ? MS / 2 : MS / 5, MS);
@@ -139,16 +145,19 @@ public final class RunParameters {
     long stuckNs = random.scaled(60 * MS, 300 * MS);
     progressTimeoutNs = isProgressWatched ? stuckNs : 0;
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
-    snapshots =
-        new Snapshots(
-            1 + random.below(2),
-            (int) random.scaled(1, 200),
-            random.happens(0.5) ? (int) random.scaled(8, 40_000) : 0);
+    storage =
+        StorageParameters.draw(
+            has(Fault.SHORT_RETENTION), configuration().digestInterval(), random.split());
     secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
 
     if (isWireMixed) {
       draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, random);
     }
+  }
+
+  /** Every real cluster prunes its logs sooner or later, so most runs should. */
+  private static double shareOf(Fault fault, double share) {
+    return fault == Fault.SHORT_RETENTION ? Math.max(share, 0.6) : share;
   }
 
   private void draw(
@@ -239,8 +248,8 @@ public final class RunParameters {
     return secondAnswerNs;
   }
 
-  public Snapshots snapshots() {
-    return snapshots;
+  public StorageParameters storage() {
+    return storage;
   }
 
   public long safetyNs() {

@@ -28,6 +28,7 @@ public final class Recoveries {
   private static final String NAME = "operator";
   private static final long MEAN_PAUSE_NS = 20_000_000;
   private static final long FAILOVER_NS = 1_000_000_000;
+  private static final long FINE_STEP_NS = 100_000;
   private static final int MAX_ATTEMPTS = 5;
   private static final long FSYNC_INTERVAL_NS = 250_000_000;
 
@@ -78,9 +79,21 @@ public final class Recoveries {
     SimNode chosen = someNode();
     takeOut(chosen);
     serve();
+    if (random.happens(0.5)) {
+      returnPartly(chosen);
+    }
     loseAllBut(chosen);
     promote(chosen, restartOneWatchdog(random.happens(0.6)));
     serve();
+  }
+
+  /** Restarts a node, and returns at a random point of its catch-up, before its admission. */
+  private void returnPartly(SimNode node) {
+    node.revive();
+    long endNs = sim.nowNs() + random.about(2 * MEAN_PAUSE_NS);
+    while (sim.nowNs() < endNs && !(node.isUp() && node.protocol().isNear())) {
+      sim.runFor(FINE_STEP_NS);
+    }
   }
 
   /** Two promotions know nothing of each other, and a third one resolves their conflict. */

@@ -1,5 +1,8 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.state.ClosedSessions;
@@ -12,7 +15,6 @@ import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
-import io.hotpair.engine.lab.simulator.storage.SimSnapshot;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.PackLayout;
 import java.lang.reflect.Array;
@@ -119,13 +121,18 @@ final class SizeLimits {
     StoredView view = node.disk().kept().view();
     int viewLength = PromiseFrame.encode(new ExpandableArrayBuffer(), view, new Member(0, 0));
     require(node.name(), "the file VIEW", viewLength, SimSink.MAX_PAYLOAD_LENGTH);
-    for (SimSnapshot snapshot : node.disk().snapshots().newestFirst()) {
+    if (sim.userService().isPresent()) {
+      return;
+    }
+    for (SnapshotStore.Entry entry : node.disk().snapshots()) {
+      SnapshotFile snapshot =
+          SnapshotFile.verify(node.disk().inspect(), entry.path(), Pacer.none());
       MutableLong limit =
-          new MutableLong(SNAPSHOT_BASE_BYTES + sim.parameters().snapshots().padding());
+          new MutableLong(SNAPSHOT_BASE_BYTES + sim.parameters().storage().padding());
       limit.addAndGet((long) snapshot.header().epochs().size() * BYTES_PER_ROW);
       snapshot.forEachClosedSession(sessionId -> limit.addAndGet(BYTES_PER_ROW));
       snapshot.forEachSession((sessionId, last) -> limit.addAndGet(BYTES_PER_SESSION));
-      require(node.name(), "a snapshot", snapshot.ownLength(), limit.get());
+      require(node.name(), "a snapshot", snapshot.length(), limit.get());
     }
   }
 

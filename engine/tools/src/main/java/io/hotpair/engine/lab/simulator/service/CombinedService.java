@@ -9,7 +9,6 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
-import java.nio.charset.StandardCharsets;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,9 +24,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and digests are combined into one hash, which must be equal on all nodes.
  */
 public final class CombinedService implements ReplicatedService {
-  /** The snapshot frame that precedes everything that belongs to the user's service. */
-  public static final DirectBuffer USER_PART =
-      new UnsafeBuffer("the user's service".getBytes(StandardCharsets.US_ASCII));
 
   private final ReplicatedService own;
   private final ReplicatedService userService;
@@ -165,6 +161,17 @@ public final class CombinedService implements ReplicatedService {
   }
 
   @Override
+  public int onFailedOperation(
+      Operation carrier, RuntimeException failure, MutableDirectBuffer into) {
+    return own.onFailedOperation(carrier, failure, into);
+  }
+
+  @Override
+  public String name() {
+    return own.name();
+  }
+
+  @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer into) {
     return own.onQuery(query, offset, length, into);
   }
@@ -220,7 +227,7 @@ public final class CombinedService implements ReplicatedService {
   @Override
   public void writeSnapshot(SnapshotOutput output) {
     own.writeSnapshot(output);
-    output.frame(USER_PART, 0, USER_PART.capacity());
+
     UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
     frame.putLong(0, hash);
     output.frame(frame, 0, Long.BYTES);
@@ -231,7 +238,8 @@ public final class CombinedService implements ReplicatedService {
 
   private static void writePairs(SnapshotOutput output, Consumer<LongLongConsumer> source) {
     ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
-    MutableInteger length = new MutableInteger();
+    MutableInteger length = new MutableInteger(1); // a frame must not be empty
+
     source.accept(
         (key, value) -> {
           frame.putLong(length.getAndAdd(Long.BYTES), key);
@@ -243,7 +251,7 @@ public final class CombinedService implements ReplicatedService {
   @Override
   public void readSnapshot(SnapshotInput input) {
     own.readSnapshot(input);
-    input.poll((marker, offset, length) -> {});
+
     input.poll((frame, offset, length) -> hash = frame.getLong(offset));
     numbers.clear();
     readPairs(input, numbers::put);
@@ -255,7 +263,7 @@ public final class CombinedService implements ReplicatedService {
   private static void readPairs(SnapshotInput input, LongLongConsumer target) {
     input.poll(
         (frame, offset, length) -> {
-          for (int at = offset; at < offset + length; at += 2 * Long.BYTES) {
+          for (int at = offset + 1; at < offset + length; at += 2 * Long.BYTES) {
             target.accept(frame.getLong(at), frame.getLong(at + Long.BYTES));
           }
         });

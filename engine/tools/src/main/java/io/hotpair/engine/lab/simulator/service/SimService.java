@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
@@ -39,6 +40,14 @@ public final class SimService implements ReplicatedService {
   /** The key that requests an answer longer than the maximum length. */
   public static final int LONG_ANSWER = KEYS * (1 + TIMER_REQUESTS);
 
+  /** The key of an operation that throws, and that the service then rejects. */
+  public static final int REJECTED = -1;
+
+  /** The key of an operation that throws {@link Poisoned}. */
+  public static final int POISON = -2;
+
+  public static final String NAME = "simulated";
+
   /**
    * The service version of the oldest build that any node runs. In this version and later ones,
    * timers must not fire early. Each service version produces different digests, so replaying a
@@ -58,6 +67,7 @@ public final class SimService implements ReplicatedService {
   private final int build;
   private final Observer observer;
   private final int padding;
+  private final boolean isRejecting;
   private final long[] registers = new long[KEYS];
   private final long[] deadlines = new long[KEYS];
   private ServiceContext context;
@@ -73,14 +83,29 @@ public final class SimService implements ReplicatedService {
     void onApplied(Operation operation, long stateHash);
   }
 
+  /** Stops the node, until an operator has skipped the operation. */
+  public static final class Poisoned extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Poisoned() {
+      super("a poisoned operation");
+    }
+  }
+
   /**
    * Creates a service whose version is {@code build}, with {@code padding} extra bytes in its
-   * snapshots.
+   * snapshots. If {@code isRejecting}, it answers exceptions with a rejection.
    */
-  public SimService(int build, Observer observer, int padding) {
+  public SimService(int build, Observer observer, int padding, boolean isRejecting) {
+    this.isRejecting = isRejecting;
     this.build = build;
     this.observer = observer;
     this.padding = padding;
+  }
+
+  @Override
+  public String name() {
+    return NAME;
   }
 
   @Override
@@ -104,6 +129,14 @@ public final class SimService implements ReplicatedService {
     time(operation.timestampNs());
     long key = operation.buffer().getLong(operation.offset() + 16, ByteOrder.LITTLE_ENDIAN);
     long value = operation.buffer().getLong(operation.offset() + 24, ByteOrder.LITTLE_ENDIAN);
+    if (key == POISON) {
+      observer.onApplied(operation, hash);
+      throw new Poisoned();
+    }
+    if (key == REJECTED) {
+      observer.onApplied(operation, hash);
+      outputs.toStream(1, Outputs.MAX_LENGTH + 1); // throws on every node
+    }
     int index = (int) Long.remainderUnsigned(key, KEYS);
     long former = registers[index];
     registers[index] = value;
@@ -131,6 +164,20 @@ public final class SimService implements ReplicatedService {
       return MAX_ANSWER_LENGTH + 1;
     }
     return 3 * Long.BYTES;
+  }
+
+  /** Rejects carelessly, without asking whether the operation or the node has failed (S2). */
+  @Override
+  public int onFailedOperation(
+      Operation operation, RuntimeException failure, MutableDirectBuffer answer) {
+    if (!isRejecting
+        || failure instanceof Poisoned
+        || failure instanceof Violation
+        || failure instanceof SimulatedCrash) {
+      throw failure;
+    }
+    answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
+    return Long.BYTES;
   }
 
   /** Answers with the number of applied operations. */

@@ -1,15 +1,24 @@
 package io.hotpair.engine.lab.simulator.storage;
 
+import io.hotpair.engine.internal.snapshot.Disk;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.model.StorageIdentity;
+import io.hotpair.engine.lab.simulator.base.CrashPoints;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -29,9 +38,14 @@ public final class SimDisk {
   private final List<Stored> records = new ArrayList<>();
   private final RecordFlyweight record = new RecordFlyweight();
   private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
-  private final SimSnapshots snapshots = new SimSnapshots();
+  private final SimFiles files = new SimFiles();
+
+  /** The first record of each segment. Those outside the journal's range have no meaning. */
+  private final NavigableSet<Long> segmentStarts = new TreeSet<>();
+
   private final SimStoredRegister kept = new SimStoredRegister();
   private SimDisk outputs;
+  private SkipTable skips = SkipTable.NONE;
   private EpochTable before = new EpochTable();
   private long first = 1;
   private UnforcedCut cut;
@@ -39,7 +53,8 @@ public final class SimDisk {
   private long forced;
   private long corruptAt;
   private boolean isFoundAtOpening;
-  private boolean isSnapshotCorrupt;
+  private double errorRate;
+  private boolean wasCorrupted;
   private boolean isFull;
   private long slowNs;
   private long lockFile;
@@ -79,18 +94,15 @@ public final class SimDisk {
   }
 
   /**
-   * Removes the journal and the snapshots, as if they had been moved aside. The directory keeps its
-   * identity and membership.
+   * Removes the journal and the named entries, as if they had been moved aside. The directory keeps
+   * its identity and membership.
    */
-  public void setAside() {
-    SimDisk nothing = new SimDisk(host, random.split());
-    nothing.volumeId = volumeId;
-    nothing.openings = openings;
-    nothing.clusterId = clusterId;
-    nothing.registerId = registerId;
-    nothing.ownVersion = ownVersion;
-    nothing.kept.restoreFrom(kept);
-    restoreFrom(nothing);
+  public void setAside(List<String> besides) {
+    resetTo(new EpochTable());
+    skips = SkipTable.NONE;
+    torn = null;
+    besides.forEach(name -> files.setAside(SimFiles.ROOT.resolve(name)));
+    outputs = besides.contains(NodeFiles.OUTPUTS) ? null : outputs;
   }
 
   /**
@@ -103,13 +115,17 @@ public final class SimDisk {
     records.addAll(copied);
     first = other.first;
     before = other.before;
-    snapshots.restoreFrom(other.snapshots);
+    files.restoreFrom(other.files);
+    skips = other.skips;
+    segmentStarts.clear();
+    segmentStarts.addAll(other.segmentStarts);
     outputs = null;
     if (other.outputs != null) {
       outputs().restoreFrom(other.outputs);
     }
     volumeId = other.volumeId;
     openings = other.openings;
+    wasCorrupted = other.wasCorrupted;
     clusterId = other.clusterId;
     registerId = other.registerId;
     ownVersion = other.ownVersion;
@@ -209,8 +225,48 @@ public final class SimDisk {
     return before;
   }
 
-  public SimSnapshots snapshots() {
-    return snapshots;
+  public SimFiles files() {
+    return files;
+  }
+
+  /** Returns the log in a subdirectory, and creates it if it is missing. */
+  public SimDisk log(Path directory) {
+    if (directory.equals(SimFiles.ROOT.resolve(NodeFiles.OUTPUTS))) {
+      files.getOrCreate(directory, () -> SimFiles.Entry.DIRECTORY);
+      return outputs();
+    }
+    return files
+        .getOrCreate(directory, () -> new SimFiles.Entry(null, new SimDisk(host, random.split())))
+        .log();
+  }
+
+  /** Returns access to the files that never fails, for the simulator's own use. */
+  public Disk inspect() {
+    return new SimFileAccess(files, new CrashPoints(), () -> false);
+  }
+
+  /** Lists the snapshots, newest first. */
+  public List<SnapshotStore.Entry> snapshots() {
+    return new SnapshotStore(inspect(), SimFiles.ROOT).list();
+  }
+
+  SkipTable skips() {
+    return skips;
+  }
+
+  void skips(SkipTable table) {
+    skips = table;
+  }
+
+  /** Starts a new segment after the last record. */
+  void roll() {
+    segmentStarts.removeIf(start -> start <= first || start > last());
+    segmentStarts.add(last() + 1);
+  }
+
+  /** Returns the first record of each segment but the oldest. */
+  NavigableSet<Long> laterSegments() {
+    return segmentStarts.subSet(first, false, last() + 1, true);
   }
 
   private Stored stored(long sequence) {
@@ -219,6 +275,12 @@ public final class SimDisk {
 
   public byte[] bytes(long sequence) {
     return stored(sequence).bytes();
+  }
+
+  /** Decodes a record of an output log. */
+  public OutputRecord output(long position) {
+    byte[] bytes = bytes(position);
+    return new OutputRecord().wrap(new UnsafeBuffer(bytes), 0, bytes.length);
   }
 
   /**
@@ -317,6 +379,7 @@ public final class SimDisk {
     records.clear();
     first = history.lastSequence() + 1;
     before = history;
+    corruptAt = 0;
     force();
   }
 
@@ -331,7 +394,7 @@ public final class SimDisk {
   }
 
   /** Fsyncs the records up to the given sequence, and every earlier truncation. */
-  void forceUpTo(long sequence) {
+  public void forceUpTo(long sequence) {
     forced = Math.max(forced, Math.min(sequence, last()));
     cut = null;
   }
@@ -358,7 +421,7 @@ public final class SimDisk {
       cut.undo();
     }
     cut = null;
-    snapshots.losePower(random);
+    files.losePower(random);
     kept.losePower();
     if (outputs != null) {
       outputs.losePower();
@@ -403,14 +466,9 @@ public final class SimDisk {
     isFoundAtOpening = isVerifiedAtOpening;
   }
 
-  /** Corrupts the snapshot from which the node would start. */
-  public void corruptSnapshot() {
-    isSnapshotCorrupt = true;
-  }
-
   public void undoCorruption() {
     corruptAt = 0;
-    isSnapshotCorrupt = false;
+    files.undoCorruption();
     if (outputs != null) {
       outputs.undoCorruption();
     }
@@ -425,16 +483,33 @@ public final class SimDisk {
   }
 
   public boolean isCorrupt() {
-    return corruptAt() != 0 || isSnapshotCorrupt || (outputs != null && outputs.isCorrupt());
+    return corruptAt() != 0 || files.isCorrupt() || (outputs != null && outputs.isCorrupt());
   }
 
-  public boolean isUnopenable() {
-    return (corruptAt() != 0 && isFoundAtOpening)
-        || isSnapshotCorrupt
-        || (outputs != null && outputs.isUnopenable());
+  public void onCorrupted() {
+    wasCorrupted = true;
   }
 
-  boolean isFull() {
+  /** Returns whether any file is corrupt, or has been. */
+  public boolean wasCorrupted() {
+    return wasCorrupted || isCorrupt();
+  }
+
+  boolean isUnopenable() {
+    return corruptAt() != 0 && isFoundAtOpening;
+  }
+
+  /** Sets the share of reads and writes that fail. */
+  public void errorRate(double rate) {
+    errorRate = rate;
+  }
+
+  /** Draws whether the next read or write fails. */
+  public boolean fails() {
+    return random.happens(errorRate);
+  }
+
+  public boolean isFull() {
     return isFull;
   }
 

@@ -1,38 +1,65 @@
 package io.hotpair.engine.lab.simulator.storage;
 
 import io.hotpair.engine.lab.simulator.base.CrashPoints;
-import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.writer.SegmentUsage;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A journal over a {@link SimDisk}, for one incarnation of a node. */
-public final class SimJournal implements Journal {
+public final class SimJournal implements SegmentedJournal {
+  /** What a run decides about a journal. */
+  public interface Hooks {
+    /** Returns whether the recovered records are fsynced, as they must be (P9). */
+    default boolean isForcedAtOpening() {
+      return true;
+    }
+
+    /** Returns whether fsyncs by background threads have an effect. */
+    boolean isForcedInBackground();
+
+    /** Performs an fsync of the owner thread. */
+    void force();
+
+    /** Draws whether the next read or write fails. */
+    boolean fails();
+
+    /** Called before the records up to a sequence are pruned. */
+    default void onPruning(long upTo) {}
+  }
+
   private final SimDisk disk;
   private final CrashPoints points;
-  private final Runnable forcing;
+  private final Hooks hooks;
+  private final long segmentBytes;
   private final EpochTable epochs = new EpochTable();
   private final RecordFlyweight record = new RecordFlyweight();
   private final List<SimCursor> cursors = new ArrayList<>();
   private JournalException corruption;
   private boolean isBroken;
+  private long appendedBytes;
+  private long appendedRecords;
+  private long rollAtBytes;
 
-  /**
-   * Recovers the journal from the disk.
-   *
-   * @param isForcedAtOpening whether to fsync the recovered records, as a correct node must (P9).
-   *     Only an injected bug passes false.
-   * @param forcing the action that performs every later fsync.
-   */
-  public SimJournal(SimDisk disk, CrashPoints points, boolean isForcedAtOpening, Runnable forcing) {
+  /** Recovers the journal from the disk, and starts a new segment. */
+  public SimJournal(SimDisk disk, CrashPoints points, long segmentBytes, Hooks hooks) {
     this.disk = disk;
     this.points = points;
-    this.forcing = forcing;
+    this.segmentBytes = segmentBytes;
+    this.hooks = hooks;
+    points.pass();
+    if (disk.isUnopenable()) {
+      throw corrupt(disk.corruptAt());
+    }
     disk.recover();
     begin(disk.epochsBefore());
     UnsafeBuffer view = new UnsafeBuffer(0, 0);
@@ -41,9 +68,19 @@ public final class SimJournal implements Journal {
       view.wrap(bytes);
       epochs.onRecord(record.wrap(view, 0, bytes.length).epoch(), sequence);
     }
-    if (isForcedAtOpening) {
+    if (hooks.isForcedAtOpening()) {
       disk.force();
     }
+    roll();
+  }
+
+  private static JournalException corrupt(long sequence) {
+    return JournalException.ofCorruption("record " + sequence + " is corrupt", null);
+  }
+
+  private void roll() {
+    disk.roll();
+    rollAtBytes = appendedBytes + segmentBytes;
   }
 
   private void begin(EpochTable before) {
@@ -72,9 +109,9 @@ public final class SimJournal implements Journal {
   @Override
   public void append(DirectBuffer buffer, int offset, int length) {
     points.pass();
-    if (disk.isFull() || isBroken) {
+    if (disk.isFull() || isBroken || hooks.fails()) {
       isBroken = true;
-      throw new JournalException("the simulated disk is full");
+      throw new JournalException("the simulated disk refuses a write");
     }
     record.wrap(buffer, offset, length);
     if (record.sequence() != disk.last() + 1 || record.epoch() < epochs.lastEpoch()) {
@@ -82,7 +119,12 @@ public final class SimJournal implements Journal {
           "record " + record.sequence() + " of epoch " + record.epoch() + " does not follow");
     }
     epochs.onRecord(record.epoch(), record.sequence());
+    if (appendedBytes >= rollAtBytes) {
+      roll();
+    }
     disk.append(buffer, offset, length);
+    appendedBytes += length;
+    appendedRecords++;
     points.spend(disk.takesNs());
     points.pass();
   }
@@ -94,6 +136,7 @@ public final class SimJournal implements Journal {
     }
     points.pass();
     disk.cut(lastSequence);
+    roll();
     epochs.cut(lastSequence);
     for (SimCursor cursor : cursors) {
       cursor.isCut |= cursor.sequence > lastSequence;
@@ -106,21 +149,91 @@ public final class SimJournal implements Journal {
   public void force() {
     points.pass();
     points.spend(disk.takesNs());
-    forcing.run();
+    hooks.force();
     points.pass();
   }
 
   @Override
   public void forceUpTo(long sequence) {
-    disk.forceUpTo(sequence);
+    points.pass();
+    if (hooks.isForcedInBackground()) {
+      disk.forceUpTo(sequence);
+    }
   }
 
   @Override
   public void prune(long upToSequence) {
-    long upTo = Math.min(upToSequence, disk.last());
-    if (upTo >= disk.first()) {
-      disk.prune(upTo + 1, epochs.upTo(upTo));
+    Long first = disk.laterSegments().floor(Math.min(upToSequence, disk.last()) + 1);
+    if (first != null) {
+      points.pass();
+      hooks.onPruning(first - 1);
+      disk.prune(first, epochs.upTo(first - 1));
     }
+  }
+
+  @Override
+  public List<SegmentUsage> usage() {
+    List<SegmentUsage> usage = new ArrayList<>();
+    long first = disk.first();
+    for (long next : disk.laterSegments()) {
+      usage.add(usageOf(first, next - 1));
+      first = next;
+    }
+    usage.add(usageOf(first, disk.last()));
+    return usage;
+  }
+
+  private SegmentUsage usageOf(long first, long last) {
+    return new SegmentUsage(
+        first, last, LongStream.rangeClosed(first, last).map(at -> disk.bytes(at).length).sum());
+  }
+
+  @Override
+  public SkipTable skips() {
+    return disk.skips();
+  }
+
+  @Override
+  public void storeSkips(SkipTable skips) {
+    points.pass();
+    disk.skips(skips);
+  }
+
+  @Override
+  public void rollSoon() {
+    rollAtBytes = 0;
+  }
+
+  @Override
+  public long forceAppended() {
+    forceUpTo(disk.last());
+    return disk.last();
+  }
+
+  @Override
+  public long appendedBytes() {
+    return appendedBytes;
+  }
+
+  @Override
+  public long appendedRecords() {
+    return appendedRecords;
+  }
+
+  @Override
+  public void maintain() {}
+
+  @Override
+  public void allowBatches() {}
+
+  @Override
+  public Exception preallocationFailure() {
+    return null;
+  }
+
+  @Override
+  public Agent pageToucher() {
+    return null;
   }
 
   @Override
@@ -131,6 +244,7 @@ public final class SimJournal implements Journal {
     points.pass();
     disk.resetTo(history.copy());
     begin(history);
+    roll();
     points.spend(disk.takesNs());
     points.pass();
   }
@@ -177,8 +291,11 @@ public final class SimJournal implements Journal {
         throw new JournalException("record " + next + " was pruned");
       }
       if (next == disk.corruptAt()) {
-        corruption = JournalException.ofCorruption("record " + next + " is corrupt", null);
+        corruption = corrupt(next);
         throw corruption;
+      }
+      if (hooks.fails()) {
+        throw new JournalException("the simulated disk refuses a read");
       }
       buffer.wrap(disk.bytes(next));
       sequence = next++;

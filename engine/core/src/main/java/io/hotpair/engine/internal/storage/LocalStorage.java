@@ -1,0 +1,88 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.launch.ReplicaPlan;
+import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.snapshot.Disk;
+import io.hotpair.engine.internal.snapshot.Heap;
+import io.hotpair.engine.internal.snapshot.JvmHeap;
+import io.hotpair.engine.internal.snapshot.LocalDisk;
+import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.journal.writer.SegmentedJournal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/** The storage of a real node: Chronicle journals and files on the local disk. */
+public final class LocalStorage implements StoragePort {
+  private final ReplicaPlan plan;
+  private final ReplicaSettings settings;
+  private ChronicleJournal journal;
+
+  public LocalStorage(ReplicaPlan plan) {
+    this.plan = plan;
+    settings = plan.settings();
+  }
+
+  @Override
+  public Disk disk() {
+    return LocalDisk.INSTANCE;
+  }
+
+  @Override
+  public Heap heap() {
+    return JvmHeap.INSTANCE;
+  }
+
+  @Override
+  public NanoClock clock() {
+    return SystemNanoClock.INSTANCE;
+  }
+
+  @Override
+  public EpochClock wallClock() {
+    return System::currentTimeMillis;
+  }
+
+  @Override
+  public SegmentedJournal openJournal() {
+    journal =
+        ChronicleJournal.open(
+            settings
+                .journalIn(settings.directory)
+                .blockBytes(plan.profile().journalBlockBytes())
+                .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS))
+                .archiveDirectory(settings.snapshots.archive()));
+    return journal;
+  }
+
+  /** Returns the journal that was opened last. */
+  public ChronicleJournal journal() {
+    return journal;
+  }
+
+  @Override
+  public SegmentedJournal openOutputLog(Path directory) {
+    return ChronicleJournal.open(
+        OutputLimits.of(settings.all).configure(settings.journalIn(directory)));
+  }
+
+  @Override
+  public Path setAside(Path directory, List<String> besides) {
+    return SetAside.order(directory, besides);
+  }
+
+  @Override
+  public Optional<Path> setAsideIfPeerServes(List<String> besides) {
+    return SetAside.orderIf(
+        settings.directory,
+        settings.clusterName,
+        settings.nodeId,
+        besides,
+        new PeerSearch(plan)::isPeerServing);
+  }
+}

@@ -1,0 +1,44 @@
+package io.hotpair.engine.internal.storage;
+
+import io.hotpair.engine.internal.snapshot.Disk;
+import io.hotpair.engine.internal.snapshot.Heap;
+import io.hotpair.journal.writer.SegmentedJournal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * What a node's storage needs from its host. All decisions about snapshots, retention and repair
+ * are made above this port, so the simulator runs them too.
+ */
+public interface StoragePort {
+  Disk disk();
+
+  Heap heap();
+
+  NanoClock clock();
+
+  EpochClock wallClock();
+
+  /** Opens or creates the journal. A scheduled {@link #setAside} takes effect first. */
+  SegmentedJournal openJournal();
+
+  /** Opens or creates a log of outputs. A scheduled {@link #setAside} takes effect first. */
+  SegmentedJournal openOutputLog(Path directory);
+
+  /**
+   * Schedules an open journal or log to be set aside when it is next opened.
+   *
+   * @param besides the other entries of its directory that go with it
+   * @return the directory in which the files will be kept
+   */
+  Path setAside(Path directory, List<String> besides);
+
+  /**
+   * Like {@link #setAside} for the closed journal, but only if the cluster is found to serve
+   * without this node. The search can take seconds.
+   */
+  Optional<Path> setAsideIfPeerServes(List<String> besides);
+}

@@ -1,0 +1,161 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.internal.snapshot.Disk;
+import io.hotpair.engine.internal.snapshot.Heap;
+import io.hotpair.engine.internal.storage.StoragePort;
+import io.hotpair.engine.lab.simulator.plan.InjectedBug;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.engine.lab.simulator.storage.SimFileAccess;
+import io.hotpair.engine.lab.simulator.storage.SimFiles;
+import io.hotpair.engine.lab.simulator.storage.SimJournal;
+import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.writer.SegmentedJournal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.NanoClock;
+
+/** The {@link StoragePort} of one launch of a simulated node. */
+final class SimStorage implements StoragePort {
+  /** Storage tasks have intervals of seconds, and a whole run lasts about one. */
+  private static final int CLOCK_RATE = 50;
+
+  private final SimRun sim;
+  private final SimNode node;
+  private final SimDisk disk;
+  private final SimPeerSearch search;
+  private final Disk files;
+  private boolean hasFailed;
+
+  /** The JVM's real heap would make a run depend on the garbage collector. */
+  private record EmptyHeap(long maxBytes, long usedBytes, long retainedBytes) implements Heap {}
+
+  SimStorage(SimRun sim, SimNode node, SimPeerSearch search) {
+    this.sim = sim;
+    this.node = node;
+    this.search = search;
+    disk = node.disk();
+    files = new SimFileAccess(disk.files(), node.points(), this::fails);
+  }
+
+  private boolean fails() {
+    boolean fails = disk.fails();
+    hasFailed |= fails;
+    return fails;
+  }
+
+  /** Returns whether a read or write has failed since the launch. */
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  @Override
+  public Disk disk() {
+    return files;
+  }
+
+  @Override
+  public Heap heap() {
+    return new EmptyHeap(Integer.MAX_VALUE, 0, 0);
+  }
+
+  @Override
+  public NanoClock clock() {
+    return () -> CLOCK_RATE * node.monotonicNs();
+  }
+
+  @Override
+  public EpochClock wallClock() {
+    return () -> TimeUnit.NANOSECONDS.toMillis(node.wallNs());
+  }
+
+  @Override
+  public SegmentedJournal openJournal() {
+    return new SimJournal(
+        disk, node.points(), sim.parameters().storage().segmentBytes(), new OfJournal());
+  }
+
+  @Override
+  public SegmentedJournal openOutputLog(Path directory) {
+    node.points().requireAlive();
+    SimDisk log = disk.log(directory);
+    return new SimJournal(
+        log, node.points(), sim.parameters().storage().outputs().segmentBytes(), new OfLog(log));
+  }
+
+  @Override
+  public Path setAside(Path directory, List<String> besides) {
+    node.points().pass();
+    (directory.equals(SimFiles.ROOT) ? disk : disk.log(directory)).setAside(besides);
+    return directory.resolve(SetAside.DIRECTORY_NAME);
+  }
+
+  @Override
+  public Optional<Path> setAsideIfPeerServes(List<String> besides) {
+    if (!search.isPeerServing()
+        && !sim.injector().injects(InjectedBug.REPAIR_WITHOUT_A_SERVING_PEER)) {
+      return Optional.empty();
+    }
+    StorageChecks.beforeRepair(sim, node);
+    return Optional.of(setAside(SimFiles.ROOT, besides));
+  }
+
+  private final class OfJournal implements SimJournal.Hooks {
+    @Override
+    public boolean isForcedAtOpening() {
+      return !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_WHAT_WAS_FOUND);
+    }
+
+    @Override
+    public boolean isForcedInBackground() {
+      return !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT);
+    }
+
+    @Override
+    public void force() {
+      sim.injector().force(node);
+    }
+
+    @Override
+    public boolean fails() {
+      return SimStorage.this.fails();
+    }
+
+    @Override
+    public void onPruning(long upTo) {
+      sim.checks().afterStep(node); // the history must see each committed record
+    }
+  }
+
+  private final class OfLog implements SimJournal.Hooks {
+    private final SimDisk log;
+
+    OfLog(SimDisk log) {
+      this.log = log;
+    }
+
+    @Override
+    public boolean isForcedInBackground() {
+      return !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT);
+    }
+
+    @Override
+    public void force() {
+      log.force();
+    }
+
+    @Override
+    public boolean fails() {
+      return SimStorage.this.fails();
+    }
+
+    @Override
+    public void onPruning(long upTo) {
+      sim.history().onOutputsReleased(log, upTo);
+      sim.event(node.name(), "prunes its outputs up to #", upTo);
+      sim.count("pruned output segments");
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.OutputRecord;
+
+/** The invariants of a node's snapshots and output log. */
+final class StorageChecks {
+  private StorageChecks() {}
+
+  /** Checks that another directory has the committed records that a node is about to set aside. */
+  static void beforeRepair(SimRun sim, SimNode node) {
+    SimDisk disk = node.disk();
+    long committed = Math.min(sim.history().committed(), disk.last());
+    boolean isElsewhere =
+        sim.processes().stream()
+            .flatMap(process -> process.past().disks().stream())
+            .anyMatch(other -> other != disk && other.last() >= committed);
+    if (!isElsewhere) {
+      throw new Violation(
+          "repair-keeps-a-copy", node.name() + " sets aside the only copy of record " + committed);
+    }
+  }
+
+  /** Checks that each snapshot of a new primary is of its journal's history (J1). */
+  static void onSequencing(SimNode node) {
+    EpochTable epochs = node.journal().epochs();
+    for (SnapshotStore.Entry snapshot : node.disk().snapshots()) {
+      if (snapshot.sequence() > epochs.lastSequence()
+          || epochs.epochOf(snapshot.sequence()) != snapshot.epoch()) {
+        throw new Violation(
+            "snapshots-are-history", node.name() + " serves with the snapshot " + snapshot.path());
+      }
+    }
+  }
+
+  /** Checks that the log has the output of a new record that the node has just applied (O4). */
+  static void onPublished(SimNode node, long position) {
+    SimDisk log = node.disk().outputs();
+    if (position < log.first() || position > log.last()) {
+      throw new Violation(
+          "outputs-are-logged",
+          node.name()
+              + " has published output "
+              + position
+              + ", but has "
+              + log.first()
+              + " to "
+              + log.last());
+    }
+  }
+
+  /** Checks every output that a node would serve, because subscribers read only some of them. */
+  static void atEnd(SimRun sim, SimNode node) {
+    SimDisk log = node.disk().outputs();
+    long end = node.pipeline().outputs().said();
+    if (end > log.last()) {
+      onPublished(node, end);
+    }
+    sim.history().onLogStart(node.name(), Math.min(log.first(), end + 1));
+    for (long position = log.first(); position <= end; position++) {
+      OutputRecord output = log.output(position);
+      sim.history()
+          .onOutput(
+              node.name(),
+              output.stream(),
+              output.number(),
+              output.madeBy(),
+              output.buffer().getLong(output.offset()));
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.internal.snapshot.OperationSkipper;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.storage.NodeOutputs;
+import io.hotpair.engine.internal.storage.NodeStorage;
+import io.hotpair.engine.internal.storage.RepairNeededException;
+import io.hotpair.engine.internal.storage.StoragePlan;
+import io.hotpair.engine.internal.storage.StorageRepair;
+import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.membership.RepairTrigger;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.plan.StorageParameters;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.engine.lab.simulator.storage.SimFiles;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.directory.NodeFiles;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import org.agrona.LangUtil;
+
+/**
+ * Runs the production storage of one launch of a node: opening, repair, and the background threads.
+ */
+final class StorageTasks {
+  private static final long REPAIR_SILENCE_NS = 30_000_000;
+  private static final long REPAIR_DELAY_NS = 90_000_000;
+
+  private final SimRun sim;
+  private final SimNode node;
+  private final SimStorage port;
+  private final StoragePlan plan;
+  private NodeStorage files;
+  private NodeOutputs outputs;
+  private RepairTrigger trigger;
+
+  StorageTasks(SimRun sim, SimNode node, SimPeerSearch search) {
+    this.sim = sim;
+    this.node = node;
+    port = new SimStorage(sim, node, search);
+    StorageParameters drawn = sim.parameters().storage();
+    plan =
+        new StoragePlan(
+            SimFiles.ROOT,
+            RunParameters.CLUSTER_NAME,
+            RunParameters.SESSION_WINDOW,
+            drawn.snapshots(),
+            drawn.outputs(),
+            () -> SimService.NAME,
+            new CheckedServiceFactory(node::newService),
+            new AdapterLog(this::onEvent, new Notices()));
+  }
+
+  NodeStorage open() {
+    files = new StorageRepair(plan, port).open();
+    return files;
+  }
+
+  /** Connects the files to the node, and restores its state. */
+  void start(Node pipeline) {
+    outputs = new NodeOutputs(files, pipeline, LinkHolds.NONE, () -> {});
+    files.restore(pipeline);
+    files.snapshots().enableFor(pipeline);
+    trigger =
+        new RepairTrigger(
+            pipeline.protocol(), files::corruption, REPAIR_SILENCE_NS, REPAIR_DELAY_NS);
+  }
+
+  void runOutputThread() {
+    try {
+      outputs.doWork();
+    } catch (Exception e) {
+      LangUtil.rethrowUnchecked(e);
+    }
+  }
+
+  void runSnapshotThread() {
+    files.snapshots().doWork();
+  }
+
+  void requestSnapshot() {
+    node.disk().files().touch(store().directory().resolve(SnapshotManager.REQUEST_NAME));
+  }
+
+  private SnapshotStore store() {
+    return new SnapshotStore(port.disk(), SimFiles.ROOT);
+  }
+
+  void stopIfRepairIsDue() {
+    if (files.corruption() != null) {
+      Corruption.restoreIfOnlyCopy(sim, node);
+    }
+    RepairNeededException.throwIfDue(trigger, node.monotonicNs());
+  }
+
+  /** Does what a failed replica does before it calls its failure handler. */
+  void onFailure(RuntimeException error) {
+    Throwable reported = new StorageRepair(plan, port).onFailure(error);
+    sim.line(node.name(), "  " + reported.getMessage());
+  }
+
+  /** Runs {@code hotpair skip} for the stopped node. */
+  void skip(long sequence) {
+    try {
+      Throwable thrown =
+          new OperationSkipper(
+                  port.openJournal(),
+                  () -> port.openOutputLog(SimFiles.ROOT.resolve(NodeFiles.OUTPUTS)),
+                  store(),
+                  plan.cluster(),
+                  plan.factory(),
+                  plan.sessionWindow())
+              .leaveOut(sequence);
+      sim.event(
+          "operator", "skips record # on " + node.name() + ": " + thrown.getMessage(), sequence);
+      sim.count("skips");
+    } catch (SnapshotException | JournalException | UncheckedIOException e) {
+      // The operator tries again when the node has stopped at the record once more.
+      sim.line("operator", "cannot skip: " + e.getMessage());
+    }
+  }
+
+  /** Returns whether an injected fault of the disk explains an error. */
+  boolean explains(RuntimeException error) {
+    return hasFault()
+        && (error instanceof JournalException
+            || error instanceof SnapshotException
+            || error instanceof UncheckedIOException);
+  }
+
+  private boolean hasFault() {
+    return port.hasFailed() || node.disk().isFull() || node.disk().wasCorrupted();
+  }
+
+  private void onEvent(String name, Object[] keyValues) {
+    node.points().requireAlive();
+    sim.event(node.name(), name);
+    // This event has durations from the real clock.
+    sim.line(
+        node.name(), "  " + (name.equals("snapshot") ? keyValues[1] : Arrays.toString(keyValues)));
+    switch (name) {
+      case "repairing" -> sim.count("repairs from the peer");
+      case "historyGivenUp" -> sim.count("journals set aside");
+      case "divergence" -> fail("digests-agree", keyValues);
+      case "snapshotFailed", "storageTaskFailed" -> {
+        if (!hasFault()) {
+          fail("storage-tasks-succeed", keyValues);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void fail(String invariant, Object[] keyValues) {
+    sim.fail(new Violation(invariant, node.name() + " reports " + Arrays.toString(keyValues)));
+  }
+}

@@ -1,0 +1,61 @@
+package io.hotpair.engine.lab.simulator.plan;
+
+import io.hotpair.engine.config.RetentionPolicy;
+import io.hotpair.engine.internal.launch.SnapshotSettings;
+import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
+import io.hotpair.engine.internal.storage.OutputLimits;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+
+/**
+ * The storage settings that a seed draws.
+ *
+ * @param segmentBytes the size of a journal segment.
+ * @param padding extra bytes that make a snapshot span several chunks.
+ * @param threadShare the share of a node's steps in which each background thread runs.
+ */
+public record StorageParameters(
+    SnapshotSettings snapshots,
+    OutputLimits outputs,
+    long segmentBytes,
+    int padding,
+    double threadShare) {
+  private static final long NO_LIMIT = 1L << 50;
+  private static final int FULL_CORE = 100;
+
+  /** Draws the same random numbers whatever the faults, so that a failed run can be minimized. */
+  static StorageParameters draw(boolean isRetentionShort, long digestInterval, SimRandom random) {
+    SnapshotSchedule schedule =
+        new SnapshotSchedule(
+            sometimes(isRetentionShort, 16, 400, 0, random),
+            sometimes(isRetentionShort, 4_000, 100_000, 0, random),
+            sometimes(isRetentionShort, 1_000_000_000, 30_000_000_000L, 0, random),
+            sometimes(isRetentionShort, 8, 100, 0, random),
+            digestInterval);
+    SnapshotSettings snapshots =
+        new SnapshotSettings(
+            schedule,
+            random.below(4),
+            FULL_CORE,
+            1 + random.below(2),
+            random.happens(0.1) ? RetentionPolicy.KEEP : RetentionPolicy.DELETE,
+            null,
+            random.scaled(1, 200),
+            0);
+    OutputLimits outputs =
+        new OutputLimits(
+            sometimes(isRetentionShort, 2_000, 100_000, NO_LIMIT, random),
+            sometimes(isRetentionShort, 16, 500, NO_LIMIT, random));
+    return new StorageParameters(
+        snapshots,
+        outputs,
+        random.scaled(100, 4_000),
+        (int) sometimes(true, 8, 40_000, 0, random),
+        random.between(0.05, 0.4));
+  }
+
+  private static long sometimes(
+      boolean isAllowed, long least, long greatest, long otherwise, SimRandom random) {
+    long value = random.scaled(least, greatest);
+    return random.happens(0.5) && isAllowed ? value : otherwise;
+  }
+}

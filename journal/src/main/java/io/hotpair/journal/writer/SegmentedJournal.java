@@ -1,0 +1,35 @@
+package io.hotpair.journal.writer;
+
+import io.hotpair.journal.Journal;
+import java.util.List;
+import org.agrona.concurrent.Agent;
+
+/** A journal that consists of segments, with the background work that they need. */
+public interface SegmentedJournal extends Journal {
+  /** Does the slow work that would otherwise delay the owner thread. */
+  void maintain();
+
+  /** Returns why {@link #maintain} could not create the next segment, or null. */
+  Exception preallocationFailure();
+
+  /** Returns the segments, oldest first. The last one is the active segment. */
+  List<SegmentUsage> usage();
+
+  /** Requests a new segment within the next few records. */
+  void rollSoon();
+
+  /** Lets the journal store batches as they are. */
+  void allowBatches();
+
+  /** Fsyncs all appended records beside the owner thread, and returns the last sequence number. */
+  long forceAppended();
+
+  /** Returns the number of records appended since the journal was opened. */
+  long appendedRecords();
+
+  /**
+   * Creates an agent that pre-faults the pages ahead of the append position, or returns null if the
+   * journal has no pages.
+   */
+  Agent pageToucher();
+}
