@@ -110,6 +110,14 @@ public interface Journal extends AutoCloseable {
   }
 
   /**
+   * Like {@link #resetTo}, but the journal may also move backwards. This is for an output log,
+   * whose content can belong to a lost history.
+   */
+  default void restartAfter(EpochTable history) {
+    throw new UnsupportedOperationException("this journal cannot restart");
+  }
+
+  /**
    * Opens a cursor, which can read while records are being appended. If a truncation removes only
    * unread records, the cursor simply ends earlier. If it removes records before the cursor's
    * position, {@link JournalCursor#next} throws.

@@ -420,7 +420,6 @@ public final class ChronicleJournal implements SegmentedJournal {
 
   @Override
   public void resetTo(EpochTable history) {
-    failures.requireUsable();
     if (history.lastSequence() <= lastSequence()) {
       throw new IllegalArgumentException(
           "a snapshot up to record "
@@ -430,10 +429,19 @@ public final class ChronicleJournal implements SegmentedJournal {
               + " to "
               + lastSequence());
     }
+    restartAfter(history);
+  }
+
+  @Override
+  public void restartAfter(EpochTable history) {
+    failures.requireUsable();
+    // As in cut(), no other thread may see an end beyond that of the new segment.
+    lastSequence.setRelease(Math.min(lastSequence(), history.lastSequence()));
     failures.runUninterrupted(
         "continue after record " + history.lastSequence(), () -> segments.beginBase(history));
     rollPlan.onSegment(history.lastSequence() + 1);
     epochs.resetTo(history);
+    corrupt.onTruncated(0);
     publishedEpochs = epochs.copy();
     lastSequence.setRelease(history.lastSequence());
   }

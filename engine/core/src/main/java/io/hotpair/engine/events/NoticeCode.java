@@ -279,7 +279,8 @@ public enum NoticeCode {
       "A snapshot file is corrupt, or does not match the journal.",
       "The node uses an older snapshot or replays the journal, so it starts more slowly.",
       "Check the disk. Run `hotpair snapshot` on this host, then delete the file that"
-          + " the notice names."),
+          + " the notice names. A snapshot in `snapshots/given-up` is left from an unfinished"
+          + " catch-up. After a forced promotion, it may contain the lost operations."),
   RETENTION_FAILED(
       "Old snapshots, journal segments or outputs could not be deleted or archived.",
       "The node keeps serving and retries, but its disk fills up.",
@@ -298,7 +299,8 @@ public enum NoticeCode {
           + " the watchdog's notice. Then start this node again. If no node has sound files,"
           + " restore a backup: operations committed after the backup are LOST."),
   STORAGE_REPAIRED(
-      "This node has set corrupt files aside, and has re-initialized itself from the primary.",
+      "This node has set corrupt files aside, and has re-initialized itself from the primary."
+          + " Or it has recreated corrupt outputs from its journal.",
       "No operation is lost. The cluster is not fully redundant until this node has caught up.",
       "Check this node's disk and memory. Delete the old files from `given-up` in"
           + " `hotpair.dir` when you have examined them."),

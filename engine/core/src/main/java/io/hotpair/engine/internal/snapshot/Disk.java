@@ -55,6 +55,13 @@ public interface Disk {
     return openToWrite(file);
   }
 
+  default void deleteTree(Path path) throws IOException {
+    for (Path entry : list(path)) {
+      deleteTree(entry);
+    }
+    delete(path);
+  }
+
   default String readText(Path file) throws IOException {
     try (OpenFile open = openToRead(file)) {
       ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length(file)));

@@ -2,12 +2,13 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +20,6 @@ import org.agrona.CloseHelper;
  * snapshot before it is sent, and fsyncing, verifying and restoring a received snapshot.
  */
 public final class FileSnapshotTransfers implements SnapshotTransfers, AutoCloseable {
-  private static final int REPORTS = 10;
 
   private final SnapshotStore store;
   private final String cluster;
@@ -27,18 +27,15 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   private final long shortcutRecords;
   private final Pacer pacer;
   private final SnapshotEvents events;
+  private final IncomingSnapshot incoming;
 
   /** The snapshot being served, and earlier snapshots that transfers are still reading. */
   private final List<ServedFile> open = new ArrayList<>();
 
   private volatile long wantedSequence = Long.MIN_VALUE;
   private volatile ServedFile served;
-  private volatile PartialFile complete;
-  private volatile SnapshotFile received;
-  private volatile boolean isPartialStale;
+
   private volatile Runnable restoring;
-  private PartialFile partial;
-  private long reportedTenths;
 
   /**
    * Creates an instance, and picks up any partial snapshot that an earlier process received.
@@ -49,6 +46,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
    */
   public FileSnapshotTransfers(
       SnapshotStore store,
+      CatchUpFiles files,
       String cluster,
       String service,
       long shortcutRecords,
@@ -60,12 +58,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     this.shortcutRecords = shortcutRecords;
     this.pacer = pacer;
     this.events = events;
-    try {
-      partial = PartialFile.find(store.disk(), store.directory());
-      markIfComplete();
-    } catch (IOException e) {
-      throw new SnapshotException("cannot read " + store.directory() + ": " + e, e);
-    }
+    incoming = new IncomingSnapshot(store, files, this::requireOwn, pacer, events);
   }
 
   @Override
@@ -90,78 +83,47 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
 
   @Override
   public long partialSequence() {
-    return partial == null ? 0 : partial.sequence;
+    return incoming.sequence();
   }
 
   @Override
   public long partialLength() {
-    return partial == null ? 0 : partial.length();
+    return incoming.length();
   }
 
   @Override
   public boolean isAcceptingChunks() {
-    if (isPartialStale) {
-      isPartialStale = false;
-      partial = null;
-    }
-    return complete == null && received == null;
+    return incoming.isAcceptingChunks();
   }
 
   @Override
   public void onChunk(SnapshotChunk chunk) {
-    if (!isAcceptingChunks()) {
-      return;
-    }
-    try {
-      boolean isDifferent =
-          partial == null || !partial.isOf(chunk.sequence(), chunk.epoch(), chunk.totalLength());
-      if (chunk.offset() != (isDifferent ? 0 : partialLength())) {
-        return;
-      }
-      if (isDifferent) {
-        beginPartial(chunk);
-      }
-      partial.append(chunk.bytes());
-      report();
-      markIfComplete();
-    } catch (IOException e) {
-      throw new SnapshotException(
-          "a snapshot from the primary cannot be written to " + store.directory() + ": " + e, e);
-    }
-  }
-
-  private void beginPartial(SnapshotChunk chunk) throws IOException {
-    if (partial != null) {
-      partial.delete();
-    }
-    partial =
-        PartialFile.begin(
-            store.disk(), store.directory(), chunk.sequence(), chunk.epoch(), chunk.totalLength());
-    reportedTenths = -1;
-  }
-
-  private void report() {
-    long tenths = partial.length() * REPORTS / partial.totalLength;
-    if (tenths != reportedTenths) {
-      reportedTenths = tenths;
-      events.onReceiving(partial.sequence, partial.length(), partial.totalLength);
-    }
-  }
-
-  private void markIfComplete() {
-    if (partial != null && partial.length() == partial.totalLength) {
-      complete = partial;
-    }
+    incoming.onChunk(chunk);
   }
 
   @Override
   public StateSnapshot received() {
-    return received;
+    return incoming.received();
   }
 
   @Override
-  public void onReceivedUsed() {
-    received = null;
+  public CopiedOutputs copiedOutputs() {
+    return incoming.outputs();
+  }
+
+  @Override
+  public void install() {
+    incoming.install();
+  }
+
+  @Override
+  public void reopen() {
+    incoming.reopen();
+  }
+
+  @Override
+  public void discard(EpochTable own) {
+    incoming.discard(own);
   }
 
   @Override
@@ -183,13 +145,11 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     Runnable due = restoring;
     if (due != null) {
       restoring = null;
+      incoming.finishInstall();
       due.run();
       count++;
     }
-    if (complete != null) {
-      verifyReceived();
-      count++;
-    }
+    count += incoming.work();
     long wanted = wantedSequence;
     if (wanted != Long.MIN_VALUE) {
       wantedSequence = Long.MIN_VALUE;
@@ -212,39 +172,6 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
         }
         CloseHelper.quietClose(open.remove(i));
       }
-    }
-  }
-
-  private void verifyReceived() {
-    PartialFile download = complete;
-    SnapshotFile file = null;
-    try {
-      download.force();
-      SnapshotFile verified = store.verify(download.path, pacer);
-      requireOwn(verified.header());
-      download.close();
-      store.add(download.path, download.sequence, download.epoch);
-      file = verified.movedTo(store.path(download.sequence, download.epoch));
-      events.onReceived(download.sequence, download.totalLength);
-    } catch (NewerSnapshotException e) {
-      throw e;
-    } catch (SnapshotException e) {
-      events.onSkipped(download.path, e.getMessage());
-      deleteQuietly(download);
-    } catch (IOException | UncheckedIOException e) {
-      events.onSkipped(download.path, "it cannot be stored, and is fetched again: " + e);
-      deleteQuietly(download);
-    }
-    isPartialStale = true;
-    received = file;
-    complete = null;
-  }
-
-  private static void deleteQuietly(PartialFile file) {
-    try {
-      file.delete();
-    } catch (IOException e) {
-      // The next transfer overwrites the file.
     }
   }
 
@@ -298,6 +225,6 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   @Override
   public void close() {
     CloseHelper.quietCloseAll(open);
-    CloseHelper.quietClose(partial);
+    incoming.close();
   }
 }

@@ -16,6 +16,9 @@ final class PartialFile implements AutoCloseable {
   private static final Pattern NAME =
       Pattern.compile("\\.part-s(\\d{1,18})-e(\\d{1,18})-l(\\d{1,18})");
 
+  /** Covers the end frame, whose checksum depends on the whole snapshot. */
+  private static final int TAIL_LENGTH = 64;
+
   final Path path;
   final long sequence;
   final long epoch;
@@ -33,7 +36,8 @@ final class PartialFile implements AutoCloseable {
     this.epoch = epoch;
     this.totalLength = totalLength;
     file = disk.openToWrite(path);
-    length = Math.min(disk.length(path), totalLength);
+    length = disk.length(path);
+    reopen();
   }
 
   static PartialFile begin(Disk disk, Path directory, long sequence, long epoch, long totalLength)
@@ -70,6 +74,18 @@ final class PartialFile implements AutoCloseable {
       }
     }
     return newest;
+  }
+
+  /**
+   * Makes the file's end missing, so that a primary must have this very snapshot to complete it.
+   */
+  void reopen() {
+    length = Math.max(0, Math.min(length, totalLength - TAIL_LENGTH));
+  }
+
+  /** Returns whether all bytes have arrived at some time. */
+  boolean hasAllBytes() {
+    return disk.length(path) == totalLength;
   }
 
   boolean isOf(long otherSequence, long otherEpoch, long otherLength) {

@@ -27,6 +27,9 @@ public interface SnapshotEvents {
   /** Called when a snapshot from the primary has been fully received and fsynced. */
   default void onReceived(long sequence, long totalBytes) {}
 
+  /** Called when a snapshot that is not of this node's history has been moved to a directory. */
+  default void onSetAside(long sequence, Path directory) {}
+
   /** Called after the journal has been pruned, with its new first sequence number. */
   default void onPruned(long firstSequence) {}
 

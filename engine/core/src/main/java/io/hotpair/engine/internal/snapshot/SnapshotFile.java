@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.HostFailure;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -139,7 +140,12 @@ public final class SnapshotFile implements StateSnapshot {
   public void restore(ReplicatedState state, Pacer pacer) {
     try (FrameReader reader = new FrameReader(disk, path)) {
       reader.next();
-      state.readSnapshot(input(reader, pacer));
+      HostFailure failure = new HostFailure();
+      try {
+        state.readSnapshot(input(reader, pacer, failure));
+      } finally {
+        failure.rethrow();
+      }
     } catch (IOException e) {
       throw new SnapshotException("snapshot " + path + " cannot be read: " + e, e);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -164,19 +170,29 @@ public final class SnapshotFile implements StateSnapshot {
     }
   }
 
-  private static SnapshotInput input(FrameReader reader, Pacer pacer) {
+  private static SnapshotInput input(FrameReader reader, Pacer pacer, HostFailure failure) {
     return handler -> {
+      failure.rethrow();
       try {
-        if (reader.next() != FrameKind.STATE) {
+        pacer.onWork();
+        if (next(reader) != FrameKind.STATE) {
           return false;
         }
-      } catch (IOException e) {
-        throw new SnapshotException("a snapshot cannot be read: " + e, e);
+      } catch (RuntimeException | Error e) {
+        failure.record(e);
+        throw e;
       }
       handler.frame(reader.buffer(), reader.offset(), reader.length());
-      pacer.onWork();
       return true;
     };
+  }
+
+  private static int next(FrameReader reader) {
+    try {
+      return reader.next();
+    } catch (IOException e) {
+      throw new SnapshotException("a snapshot cannot be read: " + e, e);
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
+import io.hotpair.engine.kernel.state.HostFailure;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -51,7 +52,12 @@ public final class SnapshotStore {
   /**
    * A snapshot file, with the last record as parsed from its name. The content has not been read.
    */
-  public record Entry(Path path, long sequence, long epoch) {}
+  public record Entry(Path path, long sequence, long epoch) {
+    /** Returns whether a history contains the snapshot's last record. */
+    public boolean isIn(EpochTable history) {
+      return sequence <= history.lastSequence() && history.epochOf(sequence) == epoch;
+    }
+  }
 
   /**
    * Cached information about the newest snapshot.
@@ -160,7 +166,8 @@ public final class SnapshotStore {
     return baseline;
   }
 
-  private void look() {
+  /** The sequencing thread calls this too, when it installs a snapshot. */
+  private synchronized void look() {
     newest =
         list().stream()
             .findFirst()
@@ -171,6 +178,12 @@ public final class SnapshotStore {
   /** Renames a complete, fsynced file to its final snapshot name. */
   void add(Path file, long sequence, long epoch) throws IOException {
     disk.rename(file, path(sequence, epoch));
+    look();
+  }
+
+  void moveTo(Path otherDirectory, Entry entry) throws IOException {
+    disk.rename(
+        entry.path(), otherDirectory.resolve(path(entry.sequence(), entry.epoch()).getFileName()));
     look();
   }
 
@@ -192,6 +205,8 @@ public final class SnapshotStore {
       if (entry.sequence() > epochs.lastSequence()) {
         onSkipped.accept(
             entry.path(), "it is ahead of the journal, which ends at " + epochs.lastSequence());
+      } else if (!entry.isIn(epochs)) {
+        onSkipped.accept(entry.path(), "it belongs to another history than the journal");
       } else if (entry.sequence() + 1 >= firstSequence) {
         SnapshotFile file = SnapshotFile.verifyOrSkip(disk, entry.path(), onSkipped);
         if (file != null) {
@@ -273,7 +288,7 @@ public final class SnapshotStore {
         FrameWriter writer = new FrameWriter(file, pacer);
         HeaderCodec codec = new HeaderCodec();
         codec.writeHeader(header, writer);
-        state.writeSnapshot((buffer, offset, length) -> frame(writer, buffer, offset, length));
+        writeState(state, writer);
         codec.writeEnd(writer);
         writer.flush();
         size = writer.size();
@@ -287,6 +302,24 @@ public final class SnapshotStore {
     } catch (Throwable e) {
       deleteQuietly(aside);
       throw e;
+    }
+  }
+
+  private void writeState(ReplicatedState state, FrameWriter writer) {
+    HostFailure failure = new HostFailure();
+    try {
+      state.writeSnapshot(
+          (buffer, offset, length) -> {
+            failure.rethrow();
+            try {
+              frame(writer, buffer, offset, length);
+            } catch (UncheckedIOException | SnapshotException | Error e) {
+              failure.record(e);
+              throw e;
+            }
+          });
+    } finally {
+      failure.rethrow();
     }
   }
 

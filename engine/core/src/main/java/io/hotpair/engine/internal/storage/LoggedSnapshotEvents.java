@@ -80,6 +80,22 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   }
 
   @Override
+  public void onSetAside(long sequence, Path directory) {
+    log.event("snapshotSetAside", "sequence", sequence, "keptIn", directory.toString());
+    log.notices()
+        .report(
+            NoticeCode.SNAPSHOT_UNUSABLE,
+            "snapshotSetAside",
+            "The snapshot of record "
+                + sequence
+                + " is not of this node's history, usually because a catch-up was interrupted."
+                + " The node continues without it. After a forced promotion, the snapshot may"
+                + " contain LOST operations. Examine and then delete "
+                + directory
+                + ".");
+  }
+
+  @Override
   public void onPruned(long firstSequence) {
     log.event("pruned", "firstSequence", firstSequence);
   }

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.storage;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
@@ -24,6 +25,7 @@ public final class NodeOutputs implements Agent {
 
   private final LaggingFeeds late;
   private final LinkHolds holds;
+  private final OutputSender sender;
   private final SegmentedJournal log;
   private final NanoClock clock;
   private final EpochClock wallClock;
@@ -48,6 +50,7 @@ public final class NodeOutputs implements Agent {
     late = new LaggingFeeds(wake, why -> plan.log().event("outputsNotRead", "reason", why));
 
     node.enableOutputs(log, late, holds);
+    sender = node.outputs();
   }
 
   @Override
@@ -72,7 +75,9 @@ public final class NodeOutputs implements Agent {
       return;
     }
     try {
-      retention.run(log, holds.heldFrom(), nowMs);
+      // The apply thread still compares the later outputs, and may truncate them.
+      long needed = Math.min(holds.heldFrom(), sender.said() + 1);
+      retention.run(log, needed, nowMs);
       health.onSucceeded(StorageHealth.Task.OUTPUT_RETENTION);
     } catch (RuntimeException e) {
       health.onFailed(StorageHealth.Task.OUTPUT_RETENTION, e.toString());

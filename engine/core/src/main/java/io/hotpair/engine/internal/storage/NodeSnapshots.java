@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.internal.launch.SnapshotSettings;
+import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.snapshot.FileSnapshotTransfers;
 import io.hotpair.engine.internal.snapshot.HeapGuard;
@@ -21,6 +22,7 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.writer.SegmentedJournal;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
@@ -41,6 +43,7 @@ public final class NodeSnapshots implements AutoCloseable {
   private final SnapshotEvents events;
   private final Pacer pacer;
   private final FileSnapshotTransfers transfers;
+  private final CatchUpFiles catchUpFiles;
   private final HeapGuard heap;
 
   /** Null if the node takes no snapshots. */
@@ -51,7 +54,11 @@ public final class NodeSnapshots implements AutoCloseable {
   private long nextNs;
 
   NodeSnapshots(
-      StoragePlan plan, StoragePort port, SegmentedJournal journal, StorageHealth health) {
+      StoragePlan plan,
+      StoragePort port,
+      SegmentedJournal journal,
+      CatchUpFiles.Logs logs,
+      StorageHealth health) {
     this.plan = plan;
     this.journal = journal;
     settings = plan.snapshots();
@@ -62,9 +69,16 @@ public final class NodeSnapshots implements AutoCloseable {
     store.prepare();
     events = new LoggedSnapshotEvents(plan.log(), health);
     pacer = new Pacer(settings.cpuPercent(), clock);
+    catchUpFiles = new CatchUpFiles(store, logs, events);
     transfers =
         new FileSnapshotTransfers(
-            store, cluster, plan.service().get(), settings.shortcutRecords(), pacer, events);
+            store,
+            catchUpFiles,
+            cluster,
+            plan.service().get(),
+            settings.shortcutRecords(),
+            pacer,
+            events);
     factory = plan.factory();
     heap = new HeapGuard(port.heap(), factory == null ? 0 : factory.initialBytes());
     if (factory != null && factory.probeFailure() != null) {
@@ -77,15 +91,31 @@ public final class NodeSnapshots implements AutoCloseable {
     return transfers;
   }
 
-  /** Returns the snapshot to start from, or null. */
+  /**
+   * Returns the snapshot to start from, or null. Also settles a catch-up that was interrupted. The
+   * journal shows whether its snapshot was installed (J1).
+   */
   SnapshotFile base() {
+    List<SnapshotStore.Entry> foreign =
+        store.list().stream().filter(entry -> !entry.isIn(journal.epochs())).toList();
     SnapshotFile base =
         store.baseOf(
             journal.firstSequence(),
             journal.epochs(),
             cluster,
             plan.service().get(),
-            events::onSkipped);
+            (path, why) -> {
+              if (foreign.stream().noneMatch(entry -> entry.path().equals(path))) {
+                events.onSkipped(path, why);
+              }
+            });
+    // Oldest first, because only the last few are kept.
+    for (int i = foreign.size() - 1; i >= 0; i--) {
+      catchUpFiles.setAside(foreign.get(i));
+    }
+    if (base != null) {
+      catchUpFiles.finishInstall(base);
+    }
     store.onStart(base);
     return base;
   }

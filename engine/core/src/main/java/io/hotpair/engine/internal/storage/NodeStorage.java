@@ -1,8 +1,10 @@
 package io.hotpair.engine.internal.storage;
 
+import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.nio.file.Path;
@@ -39,12 +41,13 @@ public final class NodeStorage implements AutoCloseable {
     journal = port.openJournal();
     NodeSnapshots opened = null;
     try {
-      opened = new NodeSnapshots(plan, port, journal, health);
+      opened = new NodeSnapshots(plan, port, journal, new OutputLogs(), health);
       snapshots = opened;
-      base = snapshots.base();
+
       if (port.disk().exists(outputDirectory())) {
         outputLog = openOutputLog();
       }
+      base = snapshots.base();
       if (base != null && base.outputs() > 0 && base.outputs() > outputLog().lastSequence()) {
         closeOutputGap(base);
       }
@@ -140,5 +143,17 @@ public final class NodeStorage implements AutoCloseable {
   @Override
   public void close() {
     CloseHelper.closeAll(outputLog, snapshots, journal);
+  }
+
+  private final class OutputLogs implements CatchUpFiles.Logs {
+    @Override
+    public Journal own() {
+      return outputLog();
+    }
+
+    @Override
+    public SegmentedJournal open(Path directory) {
+      return port.openOutputLog(directory);
+    }
   }
 }

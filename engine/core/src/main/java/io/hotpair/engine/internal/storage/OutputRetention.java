@@ -48,8 +48,7 @@ final class OutputRetention {
   /**
    * Deletes the segments that exceed a limit.
    *
-   * @param heldFrom the first position that a link still needs. It is kept regardless of the
-   *     limits.
+   * @param heldFrom the first position that is still needed. It is kept regardless of the limits.
    * @param nowMs the wall-clock time.
    */
   void run(SegmentedJournal log, long heldFrom, long nowMs) {

@@ -30,6 +30,10 @@ public final class StorageRepair {
   private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
   private static final String NOTICE = "repaired";
 
+  /** What derives from the journal, and is therefore set aside with it. */
+  private static final List<String> DERIVED =
+      List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME);
+
   private final StoragePlan plan;
   private final StoragePort port;
   private final AdapterLog log;
@@ -96,13 +100,7 @@ public final class StorageRepair {
    */
   private void setAsideOtherHistory(Throwable error) {
     if (error instanceof DivergentHistoryException other) {
-      // Outputs that differ because of a skip have the same epochs, so catch-up could keep them.
-      Path kept =
-          port.setAside(
-              plan.directory(),
-              other.isOfSkip()
-                  ? List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME)
-                  : List.of(SnapshotStore.DIRECTORY_NAME));
+      Path kept = port.setAside(plan.directory(), DERIVED);
       log.event(
           "historyGivenUp",
           "sharedTo",
@@ -161,8 +159,7 @@ public final class StorageRepair {
   }
 
   private boolean setAside(String cause) {
-    Optional<Path> kept =
-        port.setAsideIfPeerServes(List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME));
+    Optional<Path> kept = port.setAsideIfPeerServes(DERIVED);
     kept.ifPresent(
         path -> {
           log.event("repairing", "keptIn", path.toString(), "message", cause);

@@ -183,6 +183,17 @@ public final class LoggedNodeEvents implements NodeEvents {
   }
 
   @Override
+  public void onCorruptOutputReplaced(String reason) {
+    log.notices()
+        .report(
+            NoticeCode.STORAGE_REPAIRED,
+            "outputsRepaired",
+            "This node's output log was corrupt, so the node recreates those outputs from its"
+                + " journal. Nothing is lost. Check its disk. Cause: "
+                + reason);
+  }
+
+  @Override
   public void onManyEpochs(int limit) {
     log.notices()
         .raise(

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
@@ -123,24 +124,29 @@ final class JournalAligner {
   }
 
   /**
-   * Installs a snapshot from the primary, if one has arrived and can be installed now. Installing
-   * is safe even if the primary has changed since: a snapshot covers only committed records, and no
-   * commit depends on a node outside the view.
+   * Installs a snapshot from the primary, if one has arrived and can be installed now. No commit
+   * depends on a node outside the view. A node that has become a member gives the snapshot up.
    */
   void installReceivedSnapshot() {
-    StateSnapshot snapshot = snapshots.received();
-    if (snapshot == null) {
+    long sequence = snapshots.partialSequence();
+    if (sequence == 0 || protocol.view().version() == 0 || protocol.role() == NodeRole.RECOVERING) {
       return;
     }
-    long sequence = snapshot.header().sequence();
+    pipeline.journalAll();
     if (!protocol.isOutside() || sequence <= journal.lastSequence()) {
-      if (protocol.role() != NodeRole.RECOVERING) {
-        snapshots.onReceivedUsed();
-      }
-    } else if (catchUp.hasOutputsOf(snapshot)
-        && pipeline.replaceWith(snapshot, catchUp::forceOutputs)) {
-      snapshots.onReceivedUsed();
+      snapshots.discard(journal.epochs());
+      return;
+    }
+    StateSnapshot snapshot = catchUp.pollSnapshot();
+    if (snapshot != null && pipeline.replaceWith(snapshot, () -> install(snapshot))) {
       events.onSnapshotInstalled(sequence);
     }
+  }
+
+  private void install(StateSnapshot snapshot) {
+    Invariants.check(
+        snapshot.header().epochs().upTo(journal.lastSequence()).isSameAs(journal.epochs()),
+        "an installed snapshot continues the node's own history");
+    snapshots.install();
   }
 }

@@ -154,7 +154,10 @@ public final class Node implements AutoCloseable {
    * @param late the feeds that serve lagging subscribers on a separate thread.
    */
   public void enableOutputs(Journal log, LaggingFeeds late, LinkHolds holds) {
-    OutputLog kept = log == null ? null : new OutputLog(log);
+    OutputLog kept =
+        log == null
+            ? null
+            : new OutputLog(log, journal.lastSequence(), ports.events()::onCorruptOutputReplaced);
     outputs =
         new OutputSender(
             replicated().outputStreams(),
@@ -166,7 +169,7 @@ public final class Node implements AutoCloseable {
     egress.outputs(outputs);
     skips.outputs(log);
     if (kept != null) {
-      catchUp.withOutputs(kept, log, ports.events()::onUnreadableOutput);
+      catchUp.withOutputs(kept::end, log, ports.events()::onUnreadableOutput);
     }
   }
 
@@ -405,7 +408,8 @@ public final class Node implements AutoCloseable {
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
     if (RecordFlyweight.isOutput(buffer, offset, length)) {
       joinProgress.onOutput(buffer, offset, length);
-      return catchUp.onOutput(buffer, offset, length);
+      catchUp.onOutput(epoch, buffer, offset, length);
+      return true;
     }
     return pipeline.onCatchUpRecord(epoch, buffer, offset, length);
   }

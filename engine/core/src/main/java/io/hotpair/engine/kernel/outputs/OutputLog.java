@@ -1,19 +1,13 @@
 package io.hotpair.engine.kernel.outputs;
 
-import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
-import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
-import io.hotpair.journal.record.PackLayout;
-import java.nio.ByteBuffer;
-import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.MessageHandler;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
-import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
  * Stores a service's outputs in a separate journal, so that subscribers can request what they have
@@ -23,61 +17,42 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  *
  * <p>After a restart, replay produces the same outputs again, and each one is compared with the
  * log. A difference is possible after a power failure. The log is then truncated at the first
- * output that differs. Used on the apply thread unless a method states otherwise.
+ * output that differs or is corrupt. Used on the apply thread unless a method states otherwise.
  */
 public final class OutputLog {
-  private static final int COPIES_CAPACITY = 1 << 20;
-  private static final int COPY = 1;
-
   private final Journal journal;
-  private final OutputRecord copy = new OutputRecord();
-  private final MessageHandler copyHandler = this::onCopy;
+  private final OutputWriter writer;
+  private final long lastReplayed;
+  private final Consumer<String> onCorrupt;
   private final UnsafeBuffer known = new UnsafeBuffer(0, 0);
   private final UnsafeBuffer made = new UnsafeBuffer(0, 0);
-  private final OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
-  private boolean isPacking;
   private JournalCursor former;
   private volatile long end;
-  private volatile long copied;
-  private volatile long firstCopyPosition;
-
-  /**
-   * Whether the outputs that were in the log at startup have been verified, either against another
-   * node's log or by replay.
-   */
-  private volatile boolean isCompared;
-
-  /**
-   * The outputs received from another node's log. They are queued because only the apply thread may
-   * append. The field is null if no copying is in progress.
-   */
-  private volatile OneToOneRingBuffer copies;
 
   /**
    * Creates a log on a journal that holds only outputs. The caller remains responsible for closing
    * the journal.
+   *
+   * @param lastReplayed the last record in the node's own journal at startup.
+   * @param onCorrupt receives the cause when replay replaces corrupt outputs.
    */
-  public OutputLog(Journal journal) {
+  public OutputLog(Journal journal, long lastReplayed, Consumer<String> onCorrupt) {
     this.journal = journal;
+    this.lastReplayed = lastReplayed;
+    this.onCorrupt = onCorrupt;
+    writer = new OutputWriter(journal);
   }
 
   /**
    * Positions the log at the state's last output. Call this at startup and after a snapshot is
    * installed.
    */
-  void start(OutputStreams streams) {
+  void start(long position) {
     closeFormer();
-    long position = streams.position();
     if (position > journal.lastSequence()) {
-      resetAfter(position, streams.lastEpoch());
+      writer.restartAfter(position);
     }
     end = position;
-    copied = position;
-    isCompared = true;
-  }
-
-  private void resetAfter(long position, long epoch) {
-    journal.resetTo(historyUpTo(position, epoch));
   }
 
   /**
@@ -91,136 +66,84 @@ public final class OutputLog {
     return history;
   }
 
-  /**
-   * Sets whether outputs are stored in packs. They must not be while the node could be rolled back
-   * to a build that cannot read packs.
-   */
+  /** See {@link OutputWriter#isPacking}. */
   void isPacking(boolean value) {
-    isPacking = value;
+    writer.isPacking(value);
   }
 
   /** Adds an output that the service has published. It is in the log after {@link #flush}. */
   void append(OutputRecord output) {
     long position = output.position();
-    if (!isPacking || !output.isPackable() || position <= journal.lastSequence()) {
-      flush();
-      keep(output.encode(), 0, output.recordLength(), position);
+    if (position <= journal.lastSequence()) {
+      Invariants.check(position == end + 1, "replay reproduces the outputs in order");
+      if (isKnown(output)) {
+        end = position;
+        return;
+      }
+      dropFrom(position);
+    }
+    writer.append(output);
+    if (writer.isFlushed()) {
       end = position;
-    } else if (!pack.add(output)) {
-      flush();
-      pack.add(output);
     }
   }
 
   /** Returns whether every added output is in the log. */
   boolean isFlushed() {
-    return pack.isEmpty();
+    return writer.isFlushed();
   }
 
   /** Appends the collected outputs. */
   void flush() {
-    if (!pack.isEmpty()) {
-      closeFormer();
-      journal.append(pack);
-      end = pack.lastSequence();
-      pack.clear();
+    if (!writer.isFlushed()) {
+      writer.flush();
+      end = writer.last();
     }
   }
 
-  /**
-   * Queues an output that was copied from another node's log. A node that installs a snapshot needs
-   * such copies, because it never applies the records that produced those outputs. Returns false if
-   * the queue is full. Call this on the sequencing thread.
-   */
-  public boolean offerCopy(DirectBuffer buffer, int offset, int length) {
-    OneToOneRingBuffer queue = copies;
-    if (queue == null) {
-      int bytes = COPIES_CAPACITY + RingBufferDescriptor.TRAILER_LENGTH;
-      queue = new OneToOneRingBuffer(new UnsafeBuffer(ByteBuffer.allocateDirect(bytes)));
-      copies = queue;
+  /** Returns whether the log has this output, or had it until retention deleted it. */
+  private boolean isKnown(OutputRecord output) {
+    if (output.position() < journal.firstSequence()) {
+      // If the log begins after the output of a new record, the log is left from a lost history.
+      return output.madeBy() <= lastReplayed;
     }
-    return queue.write(COPY, buffer, offset, length);
-  }
-
-  /**
-   * Finishes copying outputs from another node's log: releases the queue and fsyncs this log. Call
-   * this on the sequencing thread.
-   */
-  public void endCopies() {
-    copies = null;
-    force();
-  }
-
-  /** Appends the queued outputs that were copied from another node's log. */
-  void pollCopies() {
-    OneToOneRingBuffer queue = copies;
-    if (queue != null) {
-      queue.read(copyHandler);
+    try {
+      return isStored(output);
+    } catch (JournalException e) {
+      if (!e.isCorruption()) {
+        throw e;
+      }
+      onCorrupt.accept(e.getMessage());
+      return false;
     }
   }
 
-  private void onCopy(int type, MutableDirectBuffer buffer, int index, int length) {
-    if (copy.tryWrap(buffer, index, length)) {
-      appendCopy(copy, buffer, index, length);
-    }
-  }
-
-  /**
-   * Appends an output that was copied from another node's log.
-   *
-   * <p>The first copied output may be one that this log already has. If the two versions match, all
-   * earlier outputs match too, because the same record produced both versions. If they differ, all
-   * unverified outputs in this log are copied again and compared.
-   */
-  void appendCopy(OutputRecord output, DirectBuffer buffer, int offset, int length) {
+  private boolean isStored(OutputRecord output) {
     long position = output.position();
-    long last = journal.lastSequence();
-    if (!isCompared && position <= last) {
-      copied = isKnown(buffer, offset, length, position) ? position : end;
-      isCompared = true;
-      return;
-    }
-    boolean isFirst = position == firstCopyPosition && position > last + 1;
-    if (isFirst) {
-      resetAfter(position - 1, output.epoch());
-    } else if (position != copied(position) + 1) {
-      return; // a duplicate, or an earlier copy was lost and will be requested again
-    }
-    keep(buffer, offset, length, position);
-    copied = position;
-    isCompared = true;
-  }
-
-  private void keep(DirectBuffer buffer, int offset, int length, long position) {
-    if (position <= journal.lastSequence() && !isKnown(buffer, offset, length, position)) {
-      closeFormer();
-      journal.cut(position - 1);
-    }
-    if (position > journal.lastSequence()) {
-      closeFormer();
-      journal.append(buffer, offset, length);
-    }
-  }
-
-  private boolean isKnown(DirectBuffer buffer, int offset, int length, long position) {
-    if (position < journal.firstSequence()) {
-      return true; // already pruned
-    }
     if (former == null) {
       former = journal.cursor(position);
     } else if (former.sequence() + 1 != position) {
       former.seek(position);
     }
-    if (!former.next() || former.length() != length) {
+    if (!former.next()) {
       return false;
     }
-    known.wrap(former.buffer(), former.offset(), length);
-    made.wrap(buffer, offset, length);
+    known.wrap(former.buffer(), former.offset(), former.length());
+    made.wrap(output.encode(), 0, output.recordLength());
     boolean isSame = known.equals(made);
     if (position == journal.lastSequence()) {
       closeFormer(); // an idle cursor would keep its segment on disk after it is pruned
     }
     return isSame;
+  }
+
+  private void dropFrom(long position) {
+    closeFormer();
+    if (position <= journal.firstSequence()) {
+      writer.restartAfter(position - 1);
+    } else {
+      journal.cut(position - 1);
+    }
   }
 
   private void closeFormer() {
@@ -234,28 +157,8 @@ public final class OutputLog {
    * Returns the position of the last output produced since startup. Later outputs in the log may
    * still turn out to belong to a different history. Thread-safe.
    */
-  long end() {
+  public long end() {
     return end;
-  }
-
-  /**
-   * Sets the first position that is available in the log from which outputs are being copied.
-   * Earlier outputs cannot be copied. Thread-safe.
-   */
-  public void firstCopyPosition(long position) {
-    firstCopyPosition = position;
-  }
-
-  /**
-   * Returns the position after which outputs must be copied from another node's log. If this log
-   * has unverified outputs from before the restart, the result is lowered by one. The caller then
-   * fetches an output that this log already has, so that the two can be compared. Thread-safe.
-   *
-   * @param position the position of the last output that the snapshot covers.
-   */
-  public long copied(long position) {
-    long found = Math.min(journal.lastSequence(), position);
-    return isCompared || found <= end ? Math.max(end, copied) : Math.max(end, found - 1);
   }
 
   /** Returns the position of the first retained output. Thread-safe. */

@@ -141,7 +141,7 @@ public final class OutputSender {
   /** Repositions the log and the feeds after the state was restored from a snapshot. */
   public void onStateReplaced() {
     if (streams != null) {
-      log.start(streams);
+      log.start(streams.position());
       said.lazySet(streams.position());
       // Feeds that the background thread owns are returned when it finds that the log has changed.
       followers.stream().filter(follower -> !follower.isLate).forEach(this::begin);
@@ -189,7 +189,6 @@ public final class OutputSender {
     lack = clientRefusalReason;
     if (log != null) {
       log.flush(); // an output is logged before it is sent (O4)
-      log.pollCopies();
     }
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {

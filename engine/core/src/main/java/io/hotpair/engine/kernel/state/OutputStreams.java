@@ -37,6 +37,7 @@ public final class OutputStreams implements Outputs {
   private final List<String> names;
   private final AnswerOutput output;
   private final OutputDigest digest;
+  private final HostFailure failure;
   private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
   private final byte[] bytes = new byte[MAX_LENGTH];
   private final UnsafeBuffer payload = new UnsafeBuffer(bytes);
@@ -47,7 +48,8 @@ public final class OutputStreams implements Outputs {
   private long madeBy;
   private long timestampNs;
 
-  OutputStreams(AnswerOutput output, OutputDigest digest, String... names) {
+  OutputStreams(AnswerOutput output, OutputDigest digest, HostFailure failure, String... names) {
+    this.failure = failure;
     this.output = output;
     this.digest = digest;
     this.names = List.of(names);
@@ -119,6 +121,16 @@ public final class OutputStreams implements Outputs {
     if (!isEnabled) {
       return 0;
     }
+    failure.rethrow();
+    try {
+      return add(streamId, length);
+    } catch (RuntimeException | Error e) {
+      failure.record(e);
+      throw e;
+    }
+  }
+
+  private long add(long streamId, int length) {
     Stream stream = streams.get(streamId);
     if (stream == null) {
       stream = new Stream();
@@ -158,15 +170,6 @@ public final class OutputStreams implements Outputs {
   /** Returns the epoch of the record being applied, or 0 if no record was applied since startup. */
   public long epoch() {
     return epoch;
-  }
-
-  /** Returns the epoch of the last output, or 0 if there is none. */
-  public long lastEpoch() {
-    long last = 0;
-    for (Stream stream : streams.values()) {
-      last = Math.max(last, stream.epoch);
-    }
-    return last;
   }
 
   /** Returns the epoch of a stream's last output, or 0 if there is none. */

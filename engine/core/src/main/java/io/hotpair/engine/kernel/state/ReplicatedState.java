@@ -71,6 +71,7 @@ public final class ReplicatedState implements ServiceContext {
   private final TimerTable timers = new TimerTable();
   private final OutputDigest digest = new OutputDigest();
   private final ClosedSessions closed = new ClosedSessions();
+  private final HostFailure hostFailure = new HostFailure();
   private final SessionNames names;
   private final ReplyBudget replies;
   private final ExpandableDirectByteBuffer answer =
@@ -212,7 +213,10 @@ public final class ReplicatedState implements ServiceContext {
     try {
       length = service.onOperation(operation, answer);
     } catch (RuntimeException e) {
+      hostFailure.rethrow();
       length = service.onFailedOperation(operation, e, answer);
+    } finally {
+      hostFailure.rethrow();
     }
     failedAt = 0;
     return length;
@@ -240,11 +244,12 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns the sequence of the operation on which the service threw, or 0 if there is none. After
-   * such a failure, the state may be inconsistent.
+   * Returns the sequence of the operation on which the service threw, or 0 if there is none. A
+   * failure of this node's disk or memory does not count. After an exception, the state may be
+   * inconsistent.
    */
   public long failedAt() {
-    return failedAt;
+    return hostFailure.hasOccurred() ? 0 : failedAt;
   }
 
   /**
@@ -264,7 +269,11 @@ public final class ReplicatedState implements ServiceContext {
       sessions.put(sessionId, session);
       replies.onCachesChanged();
       isServiceRunning = true;
-      service.onSessionOpen(sessionId, timestampNs);
+      try {
+        service.onSessionOpen(sessionId, timestampNs);
+      } finally {
+        hostFailure.rethrow();
+      }
       isServiceRunning = false;
     }
     output.onOpened(session);
@@ -297,7 +306,11 @@ public final class ReplicatedState implements ServiceContext {
       closed.add(sessionId);
       replies.onCachesChanged();
       isServiceRunning = true;
-      service.onSessionClose(sessionId, timestampNs);
+      try {
+        service.onSessionClose(sessionId, timestampNs);
+      } finally {
+        hostFailure.rethrow();
+      }
       isServiceRunning = false;
       output.onClosed(session);
     }
@@ -320,7 +333,11 @@ public final class ReplicatedState implements ServiceContext {
     }
     if (next.service() != rules.service()) {
       isServiceRunning = true;
-      service.onRulesVersion(next.service());
+      try {
+        service.onRulesVersion(next.service());
+      } finally {
+        hostFailure.rethrow();
+      }
       isServiceRunning = false;
     }
     rules = next;
@@ -347,7 +364,11 @@ public final class ReplicatedState implements ServiceContext {
             : timers.cancel(correlationId);
     if (isFiring) {
       isServiceRunning = true;
-      service.onTimer(correlationId, timestampNs);
+      try {
+        service.onTimer(correlationId, timestampNs);
+      } finally {
+        hostFailure.rethrow();
+      }
       isServiceRunning = false;
     }
   }
@@ -463,7 +484,7 @@ public final class ReplicatedState implements ServiceContext {
     if (outputs != null) {
       throw new IllegalStateException("a service may declare its outputs only once, in onStart");
     }
-    outputs = new OutputStreams(output, digest, streams);
+    outputs = new OutputStreams(output, digest, hostFailure, streams);
     updateOutputsEnabled();
     return outputs;
   }
@@ -481,7 +502,12 @@ public final class ReplicatedState implements ServiceContext {
 
   @Override
   public void scheduleTimer(long correlationId, long deadlineNs) {
-    timers.schedule(correlationId, deadlineNs);
+    try {
+      timers.schedule(correlationId, deadlineNs);
+    } catch (RuntimeException | Error e) {
+      hostFailure.record(e);
+      throw e;
+    }
   }
 
   @Override

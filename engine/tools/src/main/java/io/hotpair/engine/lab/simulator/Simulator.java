@@ -12,6 +12,7 @@ import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
 import io.hotpair.engine.lab.simulator.scripts.LongLife;
 import io.hotpair.engine.lab.simulator.scripts.PermanentFaults;
+import io.hotpair.engine.lab.simulator.scripts.QuietHours;
 import io.hotpair.engine.lab.simulator.scripts.Recoveries;
 import io.hotpair.engine.lab.simulator.scripts.Scenarios;
 import io.hotpair.engine.lab.simulator.service.UserService;
@@ -166,5 +167,6 @@ public final class Simulator {
       new PermanentFaults(sim, sim.newRandom()).run();
     }
     sim.heal();
+    QuietHours.run(sim, sim.newRandom());
   }
 }

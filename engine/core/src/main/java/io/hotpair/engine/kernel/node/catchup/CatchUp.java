@@ -7,12 +7,13 @@ import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.engine.kernel.outputs.OutputLog;
+import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.StateSnapshot;
-import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -22,10 +23,6 @@ import org.agrona.concurrent.NanoClock;
  * the sequencing thread.
  */
 public final class CatchUp {
-  private static final long LEAST_OUTPUTS = 1024;
-
-  /** The length of a typical output on the catch-up stream, with a margin. */
-  private static final long OUTPUT_BYTES = 384;
 
   private final Journal journal;
   private final AdoptedView protocol;
@@ -37,13 +34,10 @@ public final class CatchUp {
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
 
-  /** The node's output log, or null if it has none. In that case, {@link #outputs} is null too. */
-  private OutputLog outputLog;
-
+  /** Null if the node has no output log. */
   private CatchUpServer outputs;
 
-  /** Null unless outputs are being fetched. */
-  private TransferWindow outputsWindow;
+  private LongSupplier outputsEnd;
 
   private volatile long heldFrom = Long.MAX_VALUE;
 
@@ -66,21 +60,25 @@ public final class CatchUp {
     this.output = output;
     isTurnOver = budget::isOver;
     clock = budget.clock();
-    records = new CatchUpServer(journal, protocol, output, isTurnOver, onUnreadable);
+    records = new CatchUpServer(journal, protocol, output, isTurnOver, error -> true, onUnreadable);
     snapshots = new SnapshotServer(records, holds, protocol, transfers, output);
-    receiver = new SnapshotReceiver(transfers, output);
+    receiver = new SnapshotReceiver(transfers, protocol, output);
   }
 
   /**
    * Makes snapshot transfers include the output log.
    *
+   * @param end returns the last output that is known to be of this node's history.
    * @param ofLog the journal in which the output log is stored.
    * @param onUnreadable a callback that receives the reason if an output cannot be read for a
    *     joining replica. That replica's output log then starts after the unreadable output.
    */
-  public void withOutputs(OutputLog log, Journal ofLog, Consumer<String> onUnreadable) {
-    outputLog = log;
-    outputs = new CatchUpServer(ofLog, protocol, output, isTurnOver, onUnreadable);
+  public void withOutputs(LongSupplier end, Journal ofLog, Consumer<String> onUnreadable) {
+    outputsEnd = end;
+    // A snapshot replaces a record, but nothing replaces an output. So other errors are retried.
+    outputs =
+        new CatchUpServer(
+            ofLog, protocol, output, isTurnOver, JournalException::isCorruption, onUnreadable);
   }
 
   /** Sends the data that standbys have requested, as far as flow control allows. */
@@ -129,9 +127,10 @@ public final class CatchUp {
       onRequest(request);
     } else if (message instanceof PeerMessage.SnapshotRequest request) {
       snapshots.onRequest(request);
-    } else if (outputs != null && message instanceof PeerMessage.OutputsReply reply) {
-      if (reply.epoch() == protocol.view().epoch()) {
-        outputLog.firstCopyPosition(reply.firstPosition());
+    } else if (message instanceof PeerMessage.OutputsReply reply) {
+      CopiedOutputs copy = receiver.outputsFrom(reply.epoch());
+      if (copy != null) {
+        copy.onFirstAvailable(reply.firstPosition());
       }
     } else if (outputs != null && message instanceof PeerMessage.OutputsRequest request) {
       onRequest(request);
@@ -152,6 +151,11 @@ public final class CatchUp {
   }
 
   private void onRequest(PeerMessage.OutputsRequest request) {
+    if (!protocol.isSequencing()
+        || request.epoch() != protocol.view().epoch()
+        || request.toPosition() > outputsEnd.getAsLong()) {
+      return; // a new primary may still be restoring its own outputs
+    }
     long first = outputs.firstFor(request.from());
     if (first > request.fromPosition()) {
       int nodeId = protocol.self().nodeId();
@@ -169,54 +173,30 @@ public final class CatchUp {
    */
   public void askForSnapshot(long nowNs) {
     if (protocol.isOutside()) {
-      receiver.ask(protocol.self(), protocol.view(), nowNs);
+      receiver.ask(nowNs);
     }
   }
 
   /** Handles a chunk of the snapshot that the primary is sending to this node. */
   public void onSnapshotPiece(long epoch, SnapshotChunk chunk) {
     if (epoch == protocol.view().epoch() && protocol.isOutside()) {
-      receiver.onChunk(chunk);
+      receiver.onChunk(epoch, chunk);
     }
   }
 
-  /** Handles a record from the primary's output log. Returns false if there is no room now. */
-  public boolean onOutput(DirectBuffer buffer, int offset, int length) {
-    return outputs == null || !protocol.isOutside() || outputLog.offerCopy(buffer, offset, length);
-  }
-
-  /**
-   * Returns whether this node's output log has all outputs that were published before a snapshot.
-   * If outputs are missing, this method also requests them from the primary.
-   */
-  public boolean hasOutputsOf(StateSnapshot snapshot) {
-    long position = snapshot.outputs();
-    long held = outputs == null ? position : outputLog.copied(position);
-    if (held >= position) {
-      outputsWindow = null;
-      return true;
+  /** Handles a record from the primary's output log. */
+  public void onOutput(long epoch, DirectBuffer buffer, int offset, int length) {
+    CopiedOutputs copy = receiver.outputsFrom(epoch);
+    if (copy != null) {
+      copy.onOutput(buffer, offset, length);
     }
-    if (outputsWindow == null) {
-      outputsWindow = new TransferWindow(LEAST_OUTPUTS, output.transferWindow() / OUTPUT_BYTES);
-    }
-    if (outputsWindow.isDue(held, clock.nanoTime()) && outputsWindow.from() < position) {
-      long to = Math.min(position, outputsWindow.to());
-      View view = protocol.view();
-      output.send(
-          new PeerMessage.OutputsRequest(
-              protocol.self(), view.primaryId(), view.epoch(), outputsWindow.from() + 1, to));
-    }
-    return false;
   }
 
   /**
-   * Fsyncs the outputs that were copied from the primary's output log. Call this before installing
-   * a snapshot from the primary.
+   * Returns the snapshot from the primary once its outputs have arrived too, and null until then.
    */
-  public void forceOutputs() {
-    if (outputs != null) {
-      outputLog.endCopies();
-    }
+  public StateSnapshot pollSnapshot() {
+    return receiver.poll(clock.nanoTime());
   }
 
   /** Closes the journal cursors. */

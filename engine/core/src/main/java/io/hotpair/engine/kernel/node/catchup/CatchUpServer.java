@@ -13,6 +13,7 @@ import io.hotpair.journal.record.RecordFields;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
@@ -36,6 +37,7 @@ final class CatchUpServer {
   private final CatchUpOutput output;
   private final BooleanSupplier isTurnOver;
   private final Follower[] followers = new Follower[NodeIds.MAX];
+  private final Predicate<JournalException> isUnreadable;
   private final Consumer<String> onUnreadable;
   private int active;
 
@@ -79,13 +81,16 @@ final class CatchUpServer {
    *
    * @param isTurnOver a check that returns true when {@link #poll} must stop. A time limit is
    *     needed because long or uncached records are slow to read.
+   * @param isUnreadable selects the errors after which a joining replica must do without a record.
    */
   CatchUpServer(
       Journal journal,
       AdoptedView protocol,
       CatchUpOutput output,
       BooleanSupplier isTurnOver,
+      Predicate<JournalException> isUnreadable,
       Consumer<String> onUnreadable) {
+    this.isUnreadable = isUnreadable;
     this.onUnreadable = onUnreadable;
     this.journal = journal;
     this.protocol = protocol;
@@ -257,6 +262,9 @@ final class CatchUpServer {
   private void onReadError(Follower follower, JournalException error) {
     if (isMember(follower.nodeId, follower.incarnation)) {
       throw error;
+    }
+    if (!isUnreadable.test(error)) {
+      return;
     }
     unreadable = Math.max(unreadable, follower.next);
     if (follower.next != reported || protocol.view().version() != reportedInVersion) {

@@ -1,32 +1,48 @@
 package io.hotpair.engine.kernel.node.catchup;
 
+import io.hotpair.engine.kernel.model.AdoptedView;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.kernel.outputs.CopiedOutputs;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.protocol.View;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the primary's snapshot in chunks, on a replica that is too far behind to catch up from
- * the primary's journal (P8 a). Lost chunks are requested again. Used on the sequencing thread.
+ * Fetches the primary's snapshot and then its outputs, on a replica that is too far behind to catch
+ * up from the primary's journal (P8 a). Whatever is lost is requested again. Used on the sequencing
+ * thread.
  */
 final class SnapshotReceiver {
   private static final long LEAST_WINDOW = 256 << 10;
+  private static final long LEAST_OUTPUTS = 1024;
+
+  /** The length of a typical output on the catch-up stream, with a margin. */
+  private static final long OUTPUT_BYTES = 384;
 
   private final SnapshotTransfers transfers;
+  private final AdoptedView protocol;
   private final CatchUpOutput output;
 
   /** Null unless a snapshot is being fetched. */
   private TransferWindow window;
 
-  SnapshotReceiver(SnapshotTransfers transfers, CatchUpOutput output) {
+  /** Null unless outputs are being fetched. */
+  private TransferWindow outputsWindow;
+
+  /** The epoch of the primary that has sent the latest chunk. */
+  private long sourceEpoch;
+
+  SnapshotReceiver(SnapshotTransfers transfers, AdoptedView protocol, CatchUpOutput output) {
     this.transfers = transfers;
+    this.protocol = protocol;
     this.output = output;
   }
 
   /** Requests the next range of the snapshot, if that is due. */
-  void ask(Member self, View view, long nowNs) {
+  void ask(long nowNs) {
     if (!transfers.isAcceptingChunks()) {
       window = null;
       return;
@@ -36,9 +52,10 @@ final class SnapshotReceiver {
       window = new TransferWindow(LEAST_WINDOW, output.transferWindow() * 2 / 3);
     }
     if (window.isDue(transfers.partialLength(), nowNs)) {
+      View view = protocol.view();
       output.send(
           new PeerMessage.SnapshotRequest(
-              self,
+              protocol.self(),
               view.primaryId(),
               view.epoch(),
               transfers.partialSequence(),
@@ -47,10 +64,50 @@ final class SnapshotReceiver {
     }
   }
 
-  void onChunk(SnapshotChunk chunk) {
+  void onChunk(long epoch, SnapshotChunk chunk) {
     if (window != null) {
       window.onData();
     }
-    transfers.onChunk(chunk);
+    if (transfers.isAcceptingChunks()) {
+      sourceEpoch = epoch;
+      outputsWindow = null;
+      transfers.onChunk(chunk);
+    }
+  }
+
+  /** Returns the copy to which a message of the given epoch belongs, or null. */
+  @Nullable CopiedOutputs outputsFrom(long epoch) {
+    return epoch == sourceEpoch ? transfers.copiedOutputs() : null;
+  }
+
+  /** Returns the received snapshot once its outputs have arrived too. Requests them until then. */
+  @Nullable StateSnapshot poll(long nowNs) {
+    StateSnapshot snapshot = transfers.received();
+    if (snapshot == null) {
+      return null;
+    }
+    if (sourceEpoch != protocol.view().epoch()) {
+      transfers.reopen(); // after a forced promotion, the new primary has another history
+      return null;
+    }
+    CopiedOutputs copy = transfers.copiedOutputs();
+    if (copy == null || copy.tryComplete()) {
+      return snapshot;
+    }
+    askForOutputs(copy.position(), snapshot.outputs(), nowNs);
+    return null;
+  }
+
+  private void askForOutputs(long position, long last, long nowNs) {
+    if (outputsWindow == null) {
+      outputsWindow = new TransferWindow(LEAST_OUTPUTS, output.transferWindow() / OUTPUT_BYTES);
+    }
+    if (outputsWindow.isDue(position, nowNs) && outputsWindow.from() < last) {
+      View view = protocol.view();
+      long to = Math.min(last, outputsWindow.to());
+      output.send(
+          new PeerMessage.OutputsRequest(
+              protocol.self(), view.primaryId(), view.epoch(), outputsWindow.from() + 1, to));
+    }
   }
 }

@@ -133,6 +133,10 @@ final class SnapshotServer {
     transfer.follower = request.from();
     holds.onSnapshotRequest(followerId, snapshot.sequence());
     long from = snapshot.sequence() == sequence ? Math.min(request.offset(), snapshot.length()) : 0;
+    if (from == snapshot.length() && (!isRunning || transfer.next >= transfer.end)) {
+      // The replica may have a longer file of this sequence. It learns that only from a chunk.
+      from--;
+    }
     // A request that follows the current range extends it, even if a request between them was lost.
     transfer.next = isRunning && from >= transfer.end ? transfer.next : from;
     transfer.end =

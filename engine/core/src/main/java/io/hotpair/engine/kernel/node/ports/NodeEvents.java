@@ -67,6 +67,9 @@ public interface NodeEvents {
    */
   default void onUnreadableOutput(String reason) {}
 
+  /** Called on the apply thread when replay finds a corrupt output, and writes it again. */
+  default void onCorruptOutputReplaced(String reason) {}
+
   /**
    * Called with each new view once the journal has more than half of the maximum number of epochs.
    */

@@ -1,7 +1,9 @@
 package io.hotpair.engine.kernel.node.ports;
 
+import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.journal.record.EpochTable;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -65,7 +67,10 @@ public interface SnapshotTransfers {
     return null;
   }
 
-  /** Returns the sequence number of the partly received snapshot, or 0 if there is none. */
+  /**
+   * Returns the sequence number of the snapshot that is partly or fully received, and neither
+   * installed nor discarded. Returns 0 if there is none.
+   */
   default long partialSequence() {
     return 0;
   }
@@ -89,10 +94,40 @@ public interface SnapshotTransfers {
    */
   default void onChunk(SnapshotChunk chunk) {}
 
-  /** Returns the snapshot that has been fully received, verified and fsynced, or null. */
+  /**
+   * Returns the snapshot that has been fully received, verified and fsynced, or null. It does not
+   * count as one of this node's snapshots until {@link #install} (J1).
+   */
   default StateSnapshot received() {
     return null;
   }
+
+  /**
+   * Returns the copy of the outputs before the {@link #received} snapshot, or null if there are
+   * none.
+   */
+  default CopiedOutputs copiedOutputs() {
+    return null;
+  }
+
+  /**
+   * Makes the received snapshot and its outputs durable as this node's own. This waits for the
+   * disk. The journal must be reset next, and that step decides whether they count after a crash.
+   */
+  default void install() {}
+
+  /**
+   * Makes the received snapshot partial again, so that only a primary that has the same snapshot
+   * can complete it.
+   */
+  default void reopen() {}
+
+  /**
+   * Gives up whatever has been received and not installed.
+   *
+   * @param own this node's history. A complete snapshot outside that history is set aside (R3).
+   */
+  default void discard(EpochTable own) {}
 
   /**
    * Runs a task that replaces the service's state with a snapshot. No other code uses the state
@@ -102,7 +137,4 @@ public interface SnapshotTransfers {
   default void restore(Runnable work) {
     work.run();
   }
-
-  /** Called when the received snapshot has been installed or is no longer needed. */
-  default void onReceivedUsed() {}
 }

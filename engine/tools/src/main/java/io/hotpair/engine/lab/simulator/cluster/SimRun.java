@@ -225,8 +225,13 @@ public final class SimRun {
   /** Removes all faults, waits for the recovery, and makes the final checks. */
   public void heal() {
     faults.heal();
-    require(() -> checks.hasRecovered() && builds.hasRecovered());
+    requireRecovery();
     checkTime();
+  }
+
+  /** Waits until every process has caught up, and checks what the nodes have stored. */
+  public void requireRecovery() {
+    require(() -> checks.hasRecovered() && builds.hasRecovered());
     checks.atEnd();
     processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
   }

@@ -153,6 +153,9 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void onPruning(long upTo) {
+      if (log != disk.outputs()) {
+        return; // these are copies, which the output log has taken over
+      }
       sim.history().onOutputsReleased(log, upTo);
       sim.event(node.name(), "prunes its outputs up to #", upTo);
       sim.count("pruned output segments");

@@ -51,7 +51,12 @@ public final class SimFiles {
   /** Renames a file or a log, and fsyncs its directory. */
   void rename(Path from, Path to) {
     entries.put(to, entries.remove(from));
-    deleted.keySet().removeIf(path -> path.getParent().equals(to.getParent()));
+    deleted
+        .keySet()
+        .removeIf(
+            path ->
+                path.getParent().equals(to.getParent())
+                    || path.getParent().equals(from.getParent()));
   }
 
   void delete(Path path) {

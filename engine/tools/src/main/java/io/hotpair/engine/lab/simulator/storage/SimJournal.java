@@ -241,8 +241,14 @@ public final class SimJournal implements SegmentedJournal {
     if (history.lastSequence() <= disk.last()) {
       throw new IllegalArgumentException("a snapshot that is not ahead of the journal");
     }
+    restartAfter(history);
+  }
+
+  @Override
+  public void restartAfter(EpochTable history) {
     points.pass();
     disk.resetTo(history.copy());
+    cursors.forEach(cursor -> cursor.isCut |= cursor.sequence > history.lastSequence());
     begin(history);
     roll();
     points.spend(disk.takesNs());

@@ -1,0 +1,62 @@
+package io.hotpair.engine.kernel.outputs;
+
+import io.hotpair.engine.kernel.model.Invariants;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.record.OutputPackWriter;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.PackLayout;
+
+/** Appends outputs to a journal, in packs where possible. Not thread-safe. */
+final class OutputWriter {
+  private final Journal journal;
+  private final OutputPackWriter pack = new OutputPackWriter(PackLayout.MAX_LENGTH);
+  private boolean isPacking;
+
+  OutputWriter(Journal journal) {
+    this.journal = journal;
+  }
+
+  /**
+   * Sets whether outputs are stored in packs. They must not be while the node could be rolled back
+   * to a build that cannot read packs.
+   */
+  void isPacking(boolean value) {
+    isPacking = value;
+  }
+
+  /** Adds the next output. It is in the journal after {@link #flush}. */
+  void append(OutputRecord output) {
+    Invariants.check(output.position() == last() + 1, "an output log has no gaps");
+    if (!isPacking || !output.isPackable()) {
+      flush();
+      journal.append(output.encode(), 0, output.recordLength());
+    } else if (!pack.add(output)) {
+      flush();
+      pack.add(output);
+    }
+  }
+
+  /** Returns the position of the last added output. */
+  long last() {
+    return pack.isEmpty() ? journal.lastSequence() : pack.lastSequence();
+  }
+
+  boolean isFlushed() {
+    return pack.isEmpty();
+  }
+
+  void flush() {
+    if (!pack.isEmpty()) {
+      journal.append(pack);
+      pack.clear();
+    }
+  }
+
+  /** Empties the journal atomically, so that its next output follows the given position. */
+  void restartAfter(long position) {
+    pack.clear();
+    // An output of any epoch can follow the lowest epoch.
+    journal.restartAfter(position == 0 ? new EpochTable() : OutputLog.historyUpTo(position, 1));
+  }
+}
