@@ -12,6 +12,13 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 
 @AnalyzeClasses(packages = "io.hotpair", importOptions = ArchitectureTest.ProductOnly.class)
 class ArchitectureTest {
@@ -74,9 +81,29 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage("io.hotpair.engine.simulation", "io.hotpair.engine.lab.simulator..")
           .should()
+          .dependOnClassesThat(
+              JavaClass.Predicates.resideInAnyPackage(
+                      "java.io", "java.nio.file..", "java.net..", "io.aeron..", "net.openhft..")
+                  // The storage port names its files with paths, and throws these exceptions.
+                  .and(
+                      DescribedPredicate.not(
+                          JavaClass.Predicates.belongToAnyOf(
+                              Path.class,
+                              IOException.class,
+                              UncheckedIOException.class,
+                              NoSuchFileException.class))));
+
+  /** The simulator would not see a file that is accessed in another way. */
+  @ArchTest
+  static final ArchRule snapshotsShouldUseTheStoragePort =
+      noClasses()
+          .that()
+          .resideInAPackage("io.hotpair.engine.internal.snapshot")
+          .and()
+          .haveNameNotMatching(".*LocalDisk.*")
+          .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "java.io", "java.nio.file..", "java.net..", "io.aeron..", "net.openhft..");
+          .belongToAnyOf(Files.class, FileChannel.class, File.class);
 
   /** The kernel has no threads, sockets, files, clocks or settings, so the simulator can run it. */
   @ArchTest

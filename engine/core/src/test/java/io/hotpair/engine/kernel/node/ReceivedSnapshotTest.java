@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.SkipRow;
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -19,6 +20,7 @@ import io.hotpair.journal.record.EpochTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,8 +40,14 @@ class ReceivedSnapshotTest {
     if (methodName.equals("baseline")) {
       return Baseline.NONE;
     }
+    if (methodName.equals("partialSequence")) {
+      return received == null ? 0 : received.header().sequence();
+    }
+    if (methodName.equals("isAcceptingChunks")) {
+      return received == null;
+    }
     StateSnapshot snapshot = received;
-    if (methodName.equals("onReceivedUsed")) {
+    if (List.of("install", "discard", "reopen").contains(methodName)) {
       received = null;
     }
     if (methodName.equals("restore")) {
@@ -68,7 +76,7 @@ class ReceivedSnapshotTest {
     received = null;
     try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
-      received = snapshot;
+      receive(node, snapshot);
       node.pass(4 * LonePrimary.TURN_NS);
       assertNull(received);
       assertEquals(1, restored);
@@ -86,7 +94,7 @@ class ReceivedSnapshotTest {
     try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       long before = node.node.applied();
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
-      received = snapshot;
+      receive(node, snapshot);
       node.pass(4 * LonePrimary.TURN_NS);
       assertEquals(0, restored);
       assertEquals(before, node.node.applied());
@@ -126,7 +134,7 @@ class ReceivedSnapshotTest {
     try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
       for (int i = 1; i <= 3; i++) {
-        received = new ReceivedSnapshot(i * LAST);
+        receive(node, new ReceivedSnapshot(i * LAST));
         node.pass(4 * LonePrimary.TURN_NS);
       }
       for (int i = 1; i <= 3; i++) {
@@ -135,6 +143,27 @@ class ReceivedSnapshotTest {
         assertEquals(i * LAST, node.node.applied());
       }
     }
+  }
+
+  @Test
+  void shouldNotInstallTheSnapshotOfAnEarlierPrimary() {
+    received = null;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.adopt(new View(3, 3, 1, List.of(new Member(1, 3))));
+      receive(node, new ReceivedSnapshot(LAST));
+      node.node.onView(new View(4, 4, 2, List.of(new Member(2, 4))));
+      node.pass(4 * LonePrimary.TURN_NS);
+
+      assertNull(received);
+      assertEquals(0, restored);
+    }
+  }
+
+  private void receive(LonePrimary node, StateSnapshot snapshot) {
+    node.node.onSnapshotPiece(
+        node.node.protocol().view().epoch(),
+        new SnapshotChunk(LAST, 1, 1, 0, new UnsafeBuffer(new byte[1])));
+    received = snapshot;
   }
 
   private final class ReceivedSnapshot implements StateSnapshot {

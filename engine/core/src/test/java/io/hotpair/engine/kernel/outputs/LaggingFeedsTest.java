@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
                 .blockBytes(1 << 20)
                 .segmentMaxRecords(SEGMENT_RECORDS)
                 .minFreeBytes(0));
-    log = new OutputLog(journal);
+    log = new OutputLog(journal, 0, Assertions::fail);
     state = new ReplicatedState(this, this, 8);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     streams = state.outputStreams();

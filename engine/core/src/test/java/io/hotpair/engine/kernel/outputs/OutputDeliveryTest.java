@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,7 @@ class OutputDeliveryTest implements OutputMerge.Taker {
                   .blockBytes(1 << 20)
                   .minFreeBytes(0));
       state = new ReplicatedState(this, this, 8);
-      OutputLog log = new OutputLog(journal);
+      OutputLog log = new OutputLog(journal, 0, Assertions::fail);
       sender = new OutputSender(state.outputStreams(), log, (s, c) -> own, late, LinkHolds.NONE, 8);
       sender.clients(this);
       state.onRules(new RuleVersions(ReplicatedState.RULES, 1));

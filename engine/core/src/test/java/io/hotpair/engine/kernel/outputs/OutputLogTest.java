@@ -1,12 +1,23 @@
 package io.hotpair.engine.kernel.outputs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.segment.SegmentQueues;
+import io.hotpair.journal.segment.SegmentStore;
 import io.hotpair.journal.writer.ChronicleJournal;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +28,8 @@ class OutputLogTest {
   @TempDir private Path directory;
   private ChronicleJournal journal;
   private OutputLog log;
+  private final List<String> corruptions = new ArrayList<>();
+  private long lastRecord = Long.MAX_VALUE;
 
   @BeforeEach
   void open() {
@@ -28,7 +41,7 @@ class OutputLogTest {
                 .nodeId(0)
                 .blockBytes(1 << 20)
                 .minFreeBytes(0));
-    log = new OutputLog(journal);
+    log = new OutputLog(journal, lastRecord, corruptions::add);
   }
 
   @AfterEach
@@ -79,42 +92,45 @@ class OutputLogTest {
     assertEquals(5, epochAt(13));
   }
 
-  private void appendCopy(long number, long epoch) {
-    UnsafeBuffer record = OutputRecords.record(number, epoch, epoch);
-    log.appendCopy(OutputRecords.output(number, epoch, epoch), record, 0, record.capacity());
+  @Test
+  void shouldLogNewOutputsIfALostHistoryWasPrunedBeyondThem() {
+    make(1, 20, 7);
+    lastRecord = 50; // the record of output 5
+    restart();
+    journal.prune(20);
+
+    make(1, 5, 3);
+    assertEquals(21, log.first(), "replayed outputs stay pruned");
+    make(6, 8, 4);
+    restart();
+
+    assertEquals(6, log.first());
+    assertEquals(8, journal.lastSequence());
+    assertEquals(4, epochAt(6));
   }
 
   @Test
-  void shouldCompareAllWithAnotherNodesIfTheLastDiffers() {
+  void shouldRecreateCorruptOutputs() throws IOException {
     make(1, 20, 3);
     restart();
-    assertEquals(19, log.copied(100));
-    assertEquals(11, log.copied(12));
-    appendCopy(21, 3);
-    assertEquals(20, journal.lastSequence());
-    appendCopy(20, 4);
-    assertEquals(0, log.copied(100));
-    for (long number = 1; number <= 9; number++) {
-      appendCopy(number, 3);
+    Path file =
+        SegmentQueues.dataFile(
+            new SegmentStore(directory).path(new SegmentStore(directory).list().holding(7)));
+    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+    String seventh =
+        new String(OutputRecords.record(7, 3, 3).byteArray(), StandardCharsets.ISO_8859_1);
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.write(
+          ByteBuffer.wrap(new byte[] {1}), content.indexOf(seventh) + seventh.length() - 1L);
     }
-    appendCopy(10, 4);
-    assertEquals(10, log.copied(100));
-    assertEquals(10, journal.lastSequence());
-  }
 
-  @Test
-  void shouldCopyAnotherNodesOutputs() {
-    make(1, 5, 3);
-    for (long number = 6; number <= 9; number++) {
-      appendCopy(number, 3);
+    make(1, 20, 3);
+
+    assertEquals(1, corruptions.size(), corruptions::toString);
+    assertNull(journal.corruption());
+    restart();
+    for (long position = 1; position <= 20; position++) {
+      assertEquals(3, epochAt(position));
     }
-    assertEquals(9, log.copied(100));
-    assertEquals(5, log.end());
-    appendCopy(11, 3);
-    assertEquals(9, log.copied(100));
-    log.firstCopyPosition(100);
-    appendCopy(100, 4);
-    assertEquals(100, log.first());
-    assertEquals(100, journal.lastSequence());
   }
 }

@@ -23,6 +23,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,7 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
     sender =
         new OutputSender(
             state.outputStreams(),
-            new OutputLog(journal),
+            new OutputLog(journal, 0, Assertions::fail),
             (streamId, channel) -> this,
             late,
             LinkHolds.NONE,

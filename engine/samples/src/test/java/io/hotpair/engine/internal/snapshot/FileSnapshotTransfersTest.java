@@ -11,12 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.record.EpochTable;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +67,12 @@ class FileSnapshotTransfersTest {
             skipped.add(path + ": " + why);
           }
         };
-    return new FileSnapshotTransfers(of, "test", service, 1000, Pacer.none(), events);
+    // The service has no outputs, so no log is opened.
+    CatchUpFiles files = new CatchUpFiles(of, null, events);
+    FileSnapshotTransfers transfers =
+        new FileSnapshotTransfers(of, files, "test", service, 1000, Pacer.none(), events);
+    transfers.work();
+    return transfers;
   }
 
   private SnapshotTransfers.Served served(long least, long preferred) {
@@ -107,7 +116,10 @@ class FileSnapshotTransfersTest {
       assertNull(to.received());
       to.work();
       assertEquals(200, to.received().header().sequence());
-      to.onReceivedUsed();
+      assertEquals(List.of(), store.list(), "it counts only once it is installed");
+      to.install();
+      to.restore(() -> {});
+      to.work();
       assertTrue(to.isAcceptingChunks());
     }
     assertArrayEquals(
@@ -133,12 +145,15 @@ class FileSnapshotTransfersTest {
   }
 
   @Test
-  void shouldVerifyASnapshotThatWasCompletelyReceivedBeforeARestart() {
+  void shouldFetchOnlyTheEndOfACompleteSnapshotAfterARestart() {
     SnapshotTransfers.Served snapshot = served(50, 0);
     try (FileSnapshotTransfers to = transfers(store, service())) {
       send(snapshot, to, snapshot.length());
     }
     try (FileSnapshotTransfers to = transfers(store, service())) {
+      assertNull(to.received());
+      assertEquals(snapshot.length() - 64, to.partialLength());
+      send(snapshot, to, snapshot.length());
       to.work();
       assertNotNull(to.received());
     }
@@ -169,22 +184,43 @@ class FileSnapshotTransfersTest {
   }
 
   @Test
-  void shouldReportAStorageFailureOnceAndRestartTheTransfer() throws IOException {
+  void shouldNotInstallASnapshotThatCannotBeStored() throws IOException {
     SnapshotTransfers.Served snapshot = served(50, 0);
     Path inTheWay = store.path(snapshot.sequence(), snapshot.epoch());
     try (FileSnapshotTransfers to = transfers(store, service())) {
       send(snapshot, to, snapshot.length());
       Files.createDirectory(inTheWay);
       to.work();
-      assertEquals(0, to.work());
-      assertEquals(1, skipped.size(), skipped.toString());
-      assertTrue(skipped.get(0).contains(inTheWay.toString()), skipped.get(0));
-      assertTrue(to.isAcceptingChunks());
+      String message = assertThrows(SnapshotException.class, to::install).getMessage();
+      assertTrue(message.contains(inTheWay.toString()), message);
+    }
+  }
 
-      Files.delete(inTheWay);
-      send(snapshot, to, snapshot.length());
-      to.work();
-      assertEquals(200, to.received().header().sequence());
+  @Test
+  void shouldKeepTheLastThreeSnapshotsThatWereNeverInstalled() throws IOException {
+    SnapshotTransfers.Served snapshot = served(50, 0);
+    try (FileSnapshotTransfers to = transfers(store, service())) {
+      for (int i = 0; i < 4; i++) {
+        send(snapshot, to, snapshot.length());
+        to.work();
+        to.discard(new EpochTable());
+        to.work();
+      }
+    }
+
+    Path kept = store.directory().resolve("given-up");
+    assertEquals(List.of(kept), DurableFiles.list(store.directory()));
+    assertEquals(Stream.of("2", "3", "4").map(kept::resolve).toList(), DurableFiles.list(kept));
+    assertEquals(200, SnapshotFile.verify(kept.resolve("4/s200-e1"), Pacer.none()).sequence());
+  }
+
+  @Test
+  void shouldStartAgainIfANewPrimaryHasAnotherFileOfTheSameSequence() {
+    SnapshotTransfers.Served snapshot = served(50, 0);
+    try (FileSnapshotTransfers to = transfers(store, service())) {
+      send(snapshot, to, 200);
+      to.onChunk(new SnapshotChunk(200, 2, snapshot.length(), 200, chunk));
+      assertEquals(0, to.partialLength());
     }
   }
 

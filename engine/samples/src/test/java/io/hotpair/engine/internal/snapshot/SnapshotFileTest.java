@@ -144,9 +144,10 @@ class SnapshotFileTest {
       history.restore(1, 1);
       history.restore(2, 5);
       history.restoreEnd(20);
+      assertNull(store.baseOf(1, history, "test", service, (path, why) -> {}), "replay needs none");
       assertThrows(
           SnapshotException.class,
-          () -> store.baseOf(1, history, "test", service, (path, why) -> {}));
+          () -> store.baseOf(5, history, "test", service, (path, why) -> {}));
     }
   }
 

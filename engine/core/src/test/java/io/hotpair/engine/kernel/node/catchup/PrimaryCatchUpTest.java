@@ -9,7 +9,6 @@ import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
@@ -51,6 +50,7 @@ class PrimaryCatchUpTest {
   private long damaged;
   private boolean isOlderBuild;
   private int room = Integer.MAX_VALUE;
+  private boolean isTemporary;
   private boolean hasSnapshot = true;
   private int snapshotUsers;
   private long nowNs = SECOND_NS;
@@ -157,7 +157,7 @@ class PrimaryCatchUpTest {
   void shouldReportAnUnreadableOutputAndSkipItUntilTheNextAlignment() {
     List<String> outputErrors = new ArrayList<>();
     Journal log = new FakeJournal();
-    catchUp.withOutputs(new OutputLog(log), log, outputErrors::add);
+    catchUp.withOutputs(() -> LAST, log, outputErrors::add);
     damaged = 7;
     requestOutputs(1, 20);
     assertEquals(List.of("record 7 is damaged"), outputErrors);
@@ -170,6 +170,18 @@ class PrimaryCatchUpTest {
     catchUp.firstRecordFor(new PeerMessage.AlignRequest(JOINER, 0, 1, 0, 0));
     requestOutputs(1, 20);
     assertEquals(List.of(), sent, "the error was temporary, so no output is skipped");
+  }
+
+  @Test
+  void shouldSkipNoOutputBecauseOfATemporaryError() {
+    catchUp.withOutputs(() -> LAST, new FakeJournal(), unreadable::add);
+    damaged = 7;
+    isTemporary = true;
+    requestOutputs(1, 20);
+    requestOutputs(7, 20);
+
+    assertEquals(List.of(), sent);
+    assertEquals(List.of(), unreadable);
   }
 
   private void requestOutputs(long from, long to) {
@@ -321,6 +333,22 @@ class PrimaryCatchUpTest {
     @Override
     public JournalCursor cursor(long from) {
       return new FakeCursor(from);
+      long[] next = {from};
+      return (JournalCursor)
+          Proxy.newProxyInstance(
+              JournalCursor.class.getClassLoader(),
+              new Class<?>[] {JournalCursor.class},
+              (proxy, method, arguments) ->
+                  method.getName().equals("next") ? has(next[0]++) : null);
+    }
+
+    private boolean has(long sequence) {
+      if (sequence == damaged) {
+        throw isTemporary
+            ? new JournalException("too many open files")
+            : JournalException.ofCorruption("record " + sequence + " is damaged", null);
+      }
+      return sequence <= LAST;
     }
 
     @Override

@@ -1,0 +1,155 @@
+package io.hotpair.engine.kernel.outputs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.nio.file.Path;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CopiedOutputsTest {
+  private static final long TARGET = 100;
+
+  @TempDir private Path directory;
+  private Journal own;
+  private Journal copies;
+  private CopiedOutputs copy;
+
+  @BeforeEach
+  void open() {
+    own = open("own");
+    copies = open("copies");
+    StateSnapshot snapshot =
+        Silent.except(
+            StateSnapshot.class,
+            (method, arguments) ->
+                method.equals("outputs")
+                    ? (Object) TARGET
+                    : new RuleVersions(ReplicatedState.RULES, 1));
+    copy = new CopiedOutputs(own, copies, snapshot);
+  }
+
+  private Journal open(String name) {
+    return ChronicleJournal.open(
+        new ChronicleJournal.Context()
+            .directory(directory.resolve(name))
+            .clusterName("test")
+            .nodeId(0)
+            .blockBytes(1 << 20)
+            .segmentMaxRecords(40)
+            .minFreeBytes(0));
+  }
+
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(own, copies);
+  }
+
+  private void beginWithOwn(long last, long epoch) {
+    for (long number = 1; number <= last; number++) {
+      UnsafeBuffer record = OutputRecords.record(number, epoch, epoch);
+      own.append(record, 0, record.capacity());
+    }
+    copy.begin();
+  }
+
+  private void receive(long from, long to) {
+    for (long number = from; number <= to; number++) {
+      UnsafeBuffer record = OutputRecords.record(number, 3, 3);
+      copy.onOutput(record, 0, record.capacity());
+    }
+  }
+
+  private void assertInstalledFrom(long first) {
+    assertTrue(copy.tryComplete());
+    copy.install(() -> {});
+    close();
+    open();
+    assertEquals(first, own.firstSequence());
+    assertEquals(TARGET, own.lastSequence());
+    try (JournalCursor cursor = own.cursor(first)) {
+      while (cursor.next()) {
+        assertEquals(
+            OutputRecords.record(cursor.sequence(), 3, 3),
+            new UnsafeBuffer(cursor.buffer(), cursor.offset(), cursor.length()));
+      }
+    }
+  }
+
+  @Test
+  void shouldCopyOnlyWhatTheOwnLogLacks() {
+    beginWithOwn(20, 3);
+    receive(21, 30);
+    assertEquals(19, copy.position(), "one output is compared");
+    receive(20, TARGET + 5);
+    assertInstalledFrom(1);
+  }
+
+  @Test
+  void shouldLeaveTheOwnLogAloneUntilTheInstallation() {
+    beginWithOwn(20, 3);
+    copy.onFirstAvailable(60);
+    receive(60, TARGET);
+    assertTrue(copy.tryComplete());
+    assertEquals(1, own.firstSequence());
+    assertEquals(20, own.lastSequence());
+    assertInstalledFrom(60);
+  }
+
+  @Test
+  void shouldNotWaitIfThePrimaryHasNoOutputsLeft() {
+    copy.begin();
+    copy.onFirstAvailable(TARGET + 50);
+    assertInstalledFrom(TARGET + 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 30})
+  void shouldReplaceALongerLogOfAnotherHistory(long firstOfPrimary) {
+    beginWithOwn(TARGET + 10, 9);
+    receive(TARGET, TARGET);
+    assertFalse(copy.tryComplete());
+    copy.onFirstAvailable(firstOfPrimary);
+    receive(firstOfPrimary, TARGET);
+    assertInstalledFrom(firstOfPrimary);
+  }
+
+  @Test
+  void shouldResumeACopyAndAnInstallationAfterARestart() {
+    beginWithOwn(20, 3);
+    receive(20, TARGET);
+    assertTrue(copy.tryComplete());
+    close();
+    open();
+    copy.begin();
+    assertEquals(TARGET, copy.position());
+
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            copy.install(
+                () -> {
+                  if (copies.firstSequence() > 20) {
+                    throw new IllegalStateException("crash");
+                  }
+                }));
+    close();
+    open();
+    assertInstalledFrom(1);
+  }
+}
