@@ -10,6 +10,7 @@ import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Manages what a catch-up leaves in the snapshot directory: the log of copied outputs, and the
@@ -25,6 +26,7 @@ public final class CatchUpFiles {
   private final Disk disk;
   private final Logs logs;
   private final SnapshotEvents events;
+  private final AtomicLong installedOutputs = new AtomicLong();
 
   /** Opens logs of outputs. */
   public interface Logs {
@@ -98,7 +100,7 @@ public final class CatchUpFiles {
     try (Journal copies = logs.open(path)) {
       // A copy that ends early was never installed: the node has taken this snapshot itself.
       if (copies.lastSequence() == installed.outputs()) {
-        copyInto(copies, installed).install(CatchUpFiles::stopIfInterrupted);
+        copyInto(copies, installed).install(this::onOutputInstalled);
       }
     }
     try {
@@ -108,7 +110,13 @@ public final class CatchUpFiles {
     }
   }
 
-  private static void stopIfInterrupted() {
+  /** Thread-safe. */
+  long installedOutputs() {
+    return installedOutputs.get();
+  }
+
+  private void onOutputInstalled() {
+    installedOutputs.incrementAndGet();
     if (Thread.currentThread().isInterrupted()) {
       throw new SnapshotException("interrupted while installing outputs");
     }

@@ -22,6 +22,7 @@ import org.agrona.CloseHelper;
 public final class FileSnapshotTransfers implements SnapshotTransfers, AutoCloseable {
 
   private final SnapshotStore store;
+  private final CatchUpFiles files;
   private final String cluster;
   private final String service;
   private final long shortcutRecords;
@@ -53,6 +54,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
       Pacer pacer,
       SnapshotEvents events) {
     this.store = store;
+    this.files = files;
     this.cluster = cluster;
     this.service = service;
     this.shortcutRecords = shortcutRecords;
@@ -114,6 +116,11 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   @Override
   public void install() {
     incoming.install();
+  }
+
+  @Override
+  public long installedOutputs() {
+    return files.installedOutputs();
   }
 
   @Override

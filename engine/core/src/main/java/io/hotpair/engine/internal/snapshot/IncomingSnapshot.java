@@ -50,6 +50,9 @@ final class IncomingSnapshot implements AutoCloseable {
   private boolean isOutsideHistory;
   private long reportedTenths;
 
+  /** The length of the latest snapshot. Only the sequencing thread uses it, in any step. */
+  private long totalLength;
+
   /** Picks up any partial snapshot that an earlier process received. */
   IncomingSnapshot(
       SnapshotStore store,
@@ -83,6 +86,9 @@ final class IncomingSnapshot implements AutoCloseable {
   }
 
   long length() {
+    if (step == Step.VERIFYING) {
+      return totalLength;
+    }
     return isPending() ? partial.length() : 0;
   }
 
@@ -109,7 +115,8 @@ final class IncomingSnapshot implements AutoCloseable {
       if (chunk.offset() == partial.length()) {
         partial.append(chunk.bytes());
         report();
-        step = partial.length() == partial.totalLength ? Step.VERIFYING : Step.RECEIVING;
+        totalLength = partial.totalLength;
+        step = partial.length() == totalLength ? Step.VERIFYING : Step.RECEIVING;
       }
     } catch (IOException e) {
       throw cannotWrite(e);

@@ -5,8 +5,7 @@ import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.pipeline.ApplyStage;
 import io.hotpair.engine.kernel.node.pipeline.Pipeline;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.journal.record.RecordFlyweight;
-import org.agrona.DirectBuffer;
+import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 
 /**
  * Determines what a node outside the view is waiting for, and how far that work has come (J3). Used
@@ -42,8 +41,6 @@ public final class JoinProgress {
   private final Pipeline pipeline;
   private final ApplyStage applyStage;
   private final SnapshotTransfers snapshots;
-  private final RecordFlyweight output = new RecordFlyweight();
-  private long lastOutput;
   private long snapshot;
   private long committedBefore;
 
@@ -56,11 +53,6 @@ public final class JoinProgress {
     this.pipeline = pipeline;
     this.applyStage = applyStage;
     this.snapshots = snapshots;
-  }
-
-  /** Notes an output that has arrived from the primary's output log. */
-  void onOutput(DirectBuffer buffer, int offset, int length) {
-    lastOutput = output.wrap(buffer, offset, length).sequence();
   }
 
   /** Returns whether this node is outside the view. An observer counts only while it is behind. */
@@ -79,11 +71,12 @@ public final class JoinProgress {
     committedBefore = protocol.committed();
     snapshot = snapshots.partialSequence() == 0 ? snapshot : snapshots.partialSequence();
     long lag = protocol.alignment().heldByPrimary() - applyStage.applied();
+    CopiedOutputs copied = snapshots.copiedOutputs();
     long position =
         switch (phase) {
           case FETCHING_SNAPSHOT -> snapshots.partialLength();
-          case COPYING_OUTPUTS -> lastOutput;
-          case RESTORING -> applyStage.state().restoredFrames();
+          case COPYING_OUTPUTS -> copied == null ? 0 : copied.position();
+          case RESTORING -> snapshots.installedOutputs() + applyStage.state().restoredFrames();
           case TRIAL -> -lag;
           case ALIGNING, VERIFYING_SNAPSHOT, FETCHING_RECORDS, APPLYING -> 0;
         };

@@ -43,6 +43,9 @@ class ReceivedSnapshotTest {
     if (methodName.equals("partialSequence")) {
       return received == null ? 0 : received.header().sequence();
     }
+    if (methodName.equals("installedOutputs")) {
+      return 0L;
+    }
     if (methodName.equals("isAcceptingChunks")) {
       return received == null;
     }
@@ -111,7 +114,7 @@ class ReceivedSnapshotTest {
     isRestoringLater = true;
     try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
       node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
-      received = new ReceivedSnapshot(LAST);
+      receive(node, new ReceivedSnapshot(LAST));
       node.pass(4 * LonePrimary.TURN_NS);
       Member self = node.node.protocol().self();
       node.node.on(new PeerMessage.AlignReply(1, self, 2, 1, LAST, 1, LAST, 1, SkipRow.ABSENT));

@@ -116,6 +116,11 @@ public interface SnapshotTransfers {
    */
   default void install() {}
 
+  /** Returns how many copied outputs have entered the output log. This is a part of restoring. */
+  default long installedOutputs() {
+    return 0;
+  }
+
   /**
    * Makes the received snapshot partial again, so that only a primary that has the same snapshot
    * can complete it.

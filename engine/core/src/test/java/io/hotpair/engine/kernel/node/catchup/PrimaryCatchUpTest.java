@@ -333,22 +333,6 @@ class PrimaryCatchUpTest {
     @Override
     public JournalCursor cursor(long from) {
       return new FakeCursor(from);
-      long[] next = {from};
-      return (JournalCursor)
-          Proxy.newProxyInstance(
-              JournalCursor.class.getClassLoader(),
-              new Class<?>[] {JournalCursor.class},
-              (proxy, method, arguments) ->
-                  method.getName().equals("next") ? has(next[0]++) : null);
-    }
-
-    private boolean has(long sequence) {
-      if (sequence == damaged) {
-        throw isTemporary
-            ? new JournalException("too many open files")
-            : JournalException.ofCorruption("record " + sequence + " is damaged", null);
-      }
-      return sequence <= LAST;
     }
 
     @Override
@@ -388,7 +372,9 @@ class PrimaryCatchUpTest {
         return false;
       }
       if (++sequence == damaged) {
-        throw new JournalException("record " + sequence + " is damaged");
+        throw isTemporary
+            ? new JournalException("too many open files")
+            : JournalException.ofCorruption("record " + sequence + " is damaged", null);
       }
       RecordKind kind = sequence == TIMER ? RecordKind.TIMER : RecordKind.OPERATION;
       UnsafeBuffer payload = new UnsafeBuffer(new byte[sequence == LONG_OPERATION ? 2000 : 100]);
