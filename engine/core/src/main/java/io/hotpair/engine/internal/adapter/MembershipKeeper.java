@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.frame.ClusterId;
 
 /**
@@ -15,6 +16,7 @@ public final class MembershipKeeper {
   private final Store store;
   private final FollowedRegister register;
   private final Node node;
+  private final int nodeId;
   private final ClusterId cluster;
 
   /**
@@ -51,6 +53,7 @@ public final class MembershipKeeper {
     this.cluster = cluster;
     this.store = store;
     this.node = node;
+    nodeId = node.protocol().self().nodeId();
     register = new FollowedRegister(store.registerId());
     if (store.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(store.clusterId());
@@ -63,6 +66,10 @@ public final class MembershipKeeper {
     StoredRegister kept = node.keptRegister();
     if (kept != null) {
       kept.flush();
+      if (kept.kept().needsPredecessorOf(new Member(nodeId, node.sharedRole().incarnation()))) {
+        // A cold start may yet examine this directory. Its version must still reveal an old copy.
+        version = 0;
+      }
     }
     if (version > 0 || register.wanted() != register.id()) {
       store(ClusterId.UNKNOWN, register.wanted(), version);

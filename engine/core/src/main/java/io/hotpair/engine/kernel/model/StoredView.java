@@ -57,6 +57,15 @@ public record StoredView(
     return view.names(process.nodeId(), process.incarnation()) || former.contains(process);
   }
 
+  /** Returns whether an earlier process of the same node is a member or a former member. */
+  public boolean needsPredecessorOf(Member process) {
+    long needed = view.incarnationOf(process.nodeId());
+    for (int i = 0; i < former.size() && needed == 0; i++) {
+      needed = former.get(i).nodeId() == process.nodeId() ? former.get(i).incarnation() : 0;
+    }
+    return needed != 0 && needed < process.incarnation();
+  }
+
   /** Returns a process's storage identity, or null if it is unknown. */
   public StorageIdentity storage(Member member) {
     return ProcessRegistration.storageOf(member, registrations);

@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Collection;
 import java.util.List;
@@ -91,7 +92,9 @@ public final class FakeProcess {
       return;
     }
     view = told;
-    directory.ownVersion = Math.max(directory.ownVersion, told.version());
+    if (!kept.needsPredecessorOf(new Member(nodeId, incarnation))) {
+      directory.ownVersion = Math.max(directory.ownVersion, told.version());
+    }
     if (isPrimary() && directory.journal.epoch() < told.epoch()) {
       directory.journal = new Position(told.epoch(), directory.journal.sequence() + 1);
     }

@@ -105,6 +105,7 @@ final class Scenario {
       case "reboot" -> directory.host.boot();
       case "hang-disk" -> directory.isHung = true;
       case "repair-disk" -> directory.isHung = false;
+      case "restore" -> directory.putBack(directories.get(words[2]));
       case "empty" -> directory.empty();
       case "forget-view" -> directory.kept = StoredView.NONE;
       case "unsynced" -> directory.unsynced = parseInt(words[2]);

@@ -23,7 +23,7 @@ public final class StoredRegister implements AutoCloseable {
 
   private final FollowedRegister followed;
   private final Store store;
-  private StoredView kept;
+  private volatile StoredView kept;
   private Member newcomer;
   private int edition;
   private PrepareRequest prepareRequest;
@@ -211,7 +211,7 @@ public final class StoredRegister implements AutoCloseable {
     store.force();
   }
 
-  /** Returns the latest view that was received. */
+  /** Returns the latest view that was received. Any thread may call this. */
   public StoredView kept() {
     return kept;
   }

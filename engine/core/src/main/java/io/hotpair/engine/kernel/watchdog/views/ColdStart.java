@@ -87,7 +87,7 @@ public final class ColdStart {
     }
     Member best = needed.get(0);
     for (Member member : needed) {
-      best = FailoverRule.isAhead(nodeOf(member), nodeOf(best)) ? member : best;
+      best = isBetter(nodeOf(member), nodeOf(best)) ? member : best;
     }
     NodeWatch chosen = nodeOf(best);
     // It may have died while all nodes were silent, when the failure detector suspects none.
@@ -96,6 +96,14 @@ public final class ColdStart {
     }
     Reason loss = restartCheck.findLoss(chosen, needed.stream().map(this::nodeOf).toList());
     return loss == null ? start(view, chosen) : new Verdict.Block(Blocker.of(loss));
+  }
+
+  /** Of two equal journals, an old copy must not be chosen, because it would block the start. */
+  private boolean isBetter(NodeWatch node, NodeWatch other) {
+    return FailoverRule.isAhead(node, other)
+        || (!FailoverRule.isAhead(other, node)
+            && restartCheck.findLoss(other, List.of()) != null
+            && restartCheck.findLoss(node, List.of()) == null);
   }
 
   private Verdict start(View view, NodeWatch node) {

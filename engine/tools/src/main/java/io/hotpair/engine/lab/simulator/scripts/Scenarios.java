@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
@@ -226,6 +227,30 @@ public final class Scenarios {
     run(10);
     primary.crash(true, MS);
     run(20);
+  }
+
+  /** Restarts the only member with a copy from an earlier view, which must stay detected (I2). */
+  public void restoreOldView() {
+    SimDisk disk = primary.disk();
+    SimDisk old = disk.copy(disk.host());
+    standby.end();
+    sim.require(() -> watchdog.register().lastSeen(primary.id()).ownVersion() > old.ownVersion());
+    primary.end();
+    SimDisk newest = disk.copy(disk.host());
+    disk.restoreFrom(old);
+    primary.revive();
+    run(200);
+    sim.require(
+        () ->
+            watchdog
+                .protocol()
+                .blocker()
+                .filter(it -> it.reason() instanceof Reason.DirectoryRolledBack)
+                .isPresent());
+    primary.end();
+    disk.restoreFrom(newest);
+    primary.revive();
+    standby.revive();
   }
 
   /** Restarts the primary with an old copy of its directory while the standby is down. */
