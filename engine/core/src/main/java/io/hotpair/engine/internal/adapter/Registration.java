@@ -127,9 +127,21 @@ public final class Registration {
     }
     isAsked = true;
     nextNs = nowNs + (isRegistered() ? timings.reminderNs() : timings.retryNs());
-    new RegistrationRequestFrame(
-            request.clusterName(),
-            now(rule.mustRegisterAgain() ? 0 : node.protocol().incarnation()))
+    return send(publisher, now(rule.mustRegisterAgain() ? 0 : node.protocol().incarnation()));
+  }
+
+  /**
+   * Withdraws this process's boot id, because its disk may have lost writes (J4). The note on that
+   * disk may be lost too. The report is sent once, and is not acknowledged.
+   */
+  public void reportFailedWrite(ControlPublisher publisher) {
+    if (isRegistered() && !own().isObserver()) {
+      send(publisher, now(node.protocol().incarnation()).at(own().storage().withLostWrites()));
+    }
+  }
+
+  private int send(ControlPublisher publisher, RegistrationRequest self) {
+    new RegistrationRequestFrame(request.clusterName(), self)
         .encode(publisher.beginJoin(), publisher.maxBodyLength());
     return publisher.send() ? 1 : 0;
   }

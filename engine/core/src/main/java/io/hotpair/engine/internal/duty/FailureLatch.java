@@ -2,8 +2,11 @@ package io.hotpair.engine.internal.duty;
 
 import io.aeron.exceptions.AeronException;
 import io.hotpair.journal.JournalException;
+import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
@@ -11,6 +14,9 @@ import org.agrona.concurrent.AgentTerminationException;
  * an untrustworthy state or journal sends nothing more. Thread-safe.
  */
 public final class FailureLatch {
+  /** A chain of causes can be circular. */
+  private static final int MAX_CAUSES = 16;
+
   private final AtomicReference<Failure> failure = new AtomicReference<>();
   private final Consumer<Throwable> onFailure;
   private final Consumer<Throwable> onWarning;
@@ -74,6 +80,20 @@ public final class FailureLatch {
   /** Returns whether the replica stopped because its disk failed. */
   public boolean hasJournalFailed() {
     return cause() instanceof JournalException;
+  }
+
+  /**
+   * Returns whether the failure may come from a lost volume. Any of the node's files can be the
+   * first to show that, and a mapped file does so with an InternalError.
+   */
+  boolean mayHaveLostWrites() {
+    return Stream.iterate(cause(), Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .anyMatch(
+            each ->
+                each instanceof JournalException
+                    || each instanceof IOException
+                    || each instanceof InternalError);
   }
 
   /** Ends the calling agent if there was a failure. */

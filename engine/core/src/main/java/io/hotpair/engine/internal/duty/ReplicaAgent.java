@@ -173,6 +173,14 @@ public final class ReplicaAgent implements Agent {
   @Override
   public void onClose() {
     monitor.onClose();
+    if (failure.mayHaveLostWrites()) {
+      try {
+        registration.reportFailedWrite(transport.control());
+        driver.invokeInARow();
+      } catch (RuntimeException | InternalError e) {
+        failure.onError(e); // The node must finish stopping, even without the report.
+      }
+    }
   }
 
   @Override

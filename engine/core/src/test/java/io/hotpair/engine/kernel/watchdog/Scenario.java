@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Ballot;
 import io.hotpair.engine.kernel.model.Position;
+import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.WireVersions;
@@ -106,6 +107,8 @@ final class Scenario {
       case "hang-disk" -> directory.isHung = true;
       case "repair-disk" -> directory.isHung = false;
       case "restore" -> directory.putBack(directories.get(words[2]));
+      case "fail-write" -> failWrite(processes.get(processes.size() - 1));
+      case "late-fail-write" -> failWrite(processes.get(0));
       case "empty" -> directory.empty();
       case "forget-view" -> directory.kept = StoredView.NONE;
       case "unsynced" -> directory.unsynced = parseInt(words[2]);
@@ -135,6 +138,12 @@ final class Scenario {
     FakeProcess process = site.start(nodeId, directory);
     site.watchdog.onClaim(process.request(), site.nowNs);
     return process;
+  }
+
+  private void failWrite(FakeProcess process) {
+    RegistrationRequest request = process.request().as(process.incarnation);
+    site.watchdog.onClaim(request.at(request.storage().withLostWrites()), site.nowNs);
+    process.isRunning = false;
   }
 
   private void heartbeat(FakeProcess process) {

@@ -147,8 +147,27 @@ public final class Registrar {
           registrationsWith(new ProcessRegistration(member, request.storage()), view);
       long last = Math.max(metadata.lastIncarnation(), request.incarnation());
       register.keep(metadata.with(last, metadata.configuration()).with(registrations));
+    } else if (request.storage().bootId().isEmpty() && isNeeded(member, view)) {
+      forgetBoot(member);
     }
     return accept(request.incarnation());
+  }
+
+  /**
+   * Records that a member has reported a failed write, so that a cold start treats it like one that
+   * has lost power (J4). The node's next process has its own registration.
+   */
+  private void forgetBoot(Member member) {
+    ClusterMetadata metadata = register.metadata();
+    StorageIdentity served = metadata.storage(member);
+    if (!served.bootId().isEmpty() && !served.isAccepted()) {
+      ProcessRegistration failed = new ProcessRegistration(member, served.withLostWrites());
+      register.keep(
+          metadata.with(
+              metadata.registrations().stream()
+                  .map(each -> each.member().equals(member) ? failed : each)
+                  .toList()));
+    }
   }
 
   /**

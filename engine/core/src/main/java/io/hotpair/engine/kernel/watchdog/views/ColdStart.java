@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the primary after all members have died (P9). The last primary may restart alone if its
- * host has not rebooted (I7). Otherwise all members must restart in their original directories
- * (I1). The member with the most advanced journal then becomes primary, provided that it has every
- * record that is known to be committed (I2).
+ * host has not rebooted (I7), and nothing shows that it has lost writes (J4). Otherwise all members
+ * must restart in their original directories (I1). The member with the most advanced journal then
+ * becomes primary, provided that it has every record that is known to be committed (I2).
  *
  * <p>Before comparing journals, the watchdog issues a roll call: a view with the same members and a
  * new version. Only heartbeats with that version are compared, because an older heartbeat may not
@@ -45,10 +45,9 @@ public final class ColdStart {
   Verdict judge(View view, List<Member> former, boolean isRollCalled, long nowNs) {
     assert view.version() > 0 : "a cold start follows an earlier view";
     NodeWatch last = nodes.get(view.primaryId());
-    Member primary = new Member(last.nodeId(), view.incarnationOf(last.nodeId()));
     if (nodes.isEveryoneHeard()
         && last.isAlive(last.report().incarnation(), nowNs)
-        && restartCheck.hasLostNothing(primary, last)) {
+        && hasAllCommitted(view, last)) {
       // The primary appends each record before any other node can (P4).
       return start(view, last);
     }
@@ -113,8 +112,8 @@ public final class ColdStart {
 
   /**
    * Returns whether the chosen node provably has every committed record (R3). A longer journal in
-   * the last epoch reveals a rollback (P4), whereas one in an earlier epoch only has an uncommitted
-   * end.
+   * the last epoch reveals lost writes (P4, J4), whereas one in an earlier epoch only has an
+   * uncommitted end.
    */
   private boolean hasAllCommitted(View view, NodeWatch chosen) {
     Member last = new Member(view.primaryId(), view.incarnationOf(view.primaryId()));

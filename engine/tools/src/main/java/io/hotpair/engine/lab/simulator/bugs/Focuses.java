@@ -66,6 +66,14 @@ public final class Focuses {
           detectedBy("one-operation-per-sequence")
               .durability(Durability.MAPPED)
               .scenario(Scenarios::failBothNodes);
+      case IGNORE_A_LONGER_JOURNAL ->
+          detectedBy("one-operation-per-sequence")
+              .durability(Durability.MAPPED)
+              .scenario(script -> script.remount().withLongerJournal());
+      case IGNORE_A_FAILED_WRITE ->
+          detectedBy("one-operation-per-sequence")
+              .durability(Durability.MAPPED)
+              .scenario(script -> script.remount().withReport());
       case FORGET_TO_FORCE_BEFORE_A_SNAPSHOT ->
           detectedBy("snapshots-are-history", Fault.SNAPSHOT)
               .nodes(3)

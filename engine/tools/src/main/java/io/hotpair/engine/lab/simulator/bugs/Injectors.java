@@ -30,6 +30,9 @@ public final class Injectors {
       case GIVE_UP_A_NEWCOMER_AFTER_ASKING_FOR_IT -> new NodeBugs.GiveUpNewcomer();
       case ADMIT_BY_AN_EARLIER_VIEWS_REQUEST -> atWatchdogs(WatchdogBugs::ofThisView);
       case COLD_START_WITHOUT_ALL_MEMBERS -> new WatchdogBugs.ColdStartWithoutAll();
+      case IGNORE_A_LONGER_JOURNAL, FORGET_THAT_A_HOST_LOST_ITS_POWER ->
+          new OnlyBootIds(new LeftOut(bug));
+      case IGNORE_A_FAILED_WRITE -> new OnlyBootIds(atWatchdogs(WatchdogBugs::withoutFailedWrite));
       case COLD_START_WITHOUT_A_ROLL_CALL -> new WatchdogBugs.NoRollCall();
       case FORGET_TO_FORCE_WHEN_ALONE -> new DiskBugs.NeverForced();
       case FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE -> new DiskBugs.HeldNotForced();
@@ -52,7 +55,7 @@ public final class Injectors {
       case KEEP_EVERY_PROMISE -> new WatchdogBugs.KeepEveryPromise();
       case FORGET_THE_REPLY_CACHE -> fromNodes(NodeBugs::withoutRepeats);
       case ORDER_HISTORIES_BY_BALLOT -> inRegisters(WatchdogBugs::withoutTimeline);
-      case ACCEPT_THE_NEW_HOSTS_BOOT -> inRegisters(WatchdogBugs::withFirstBoots);
+      case ACCEPT_THE_NEW_HOSTS_BOOT -> new OnlyBootIds(inRegisters(WatchdogBugs::withFirstBoots));
       default -> new LeftOut(bug);
     };
   }
@@ -62,6 +65,24 @@ public final class Injectors {
     @Override
     public boolean injects(InjectedBug rule) {
       return rule == what;
+    }
+  }
+
+  /** Also hides longer journals, which would nearly always make up for a wrong boot id (J4). */
+  private record OnlyBootIds(BugInjector bug) implements BugInjector {
+    @Override
+    public boolean injects(InjectedBug rule) {
+      return bug.injects(rule);
+    }
+
+    @Override
+    public ClusterMetadata stored(ClusterMetadata metadata) {
+      return bug.stored(metadata);
+    }
+
+    @Override
+    public Frame arriving(SimWatchdog watchdog, Frame frame) {
+      return WatchdogBugs.withoutLongerJournal(watchdog, bug.arriving(watchdog, frame));
     }
   }
 

@@ -12,10 +12,12 @@ import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.lab.simulator.cluster.BugInjector;
+import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimBuilds;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.FrameEdits;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.PromiseDecoder;
@@ -89,6 +91,31 @@ final class WatchdogBugs {
               .kept()
               .with(new View(view.version(), view.epoch(), nodeId, List.of(own), view.isForced()));
         });
+  }
+
+  /**
+   * Lets the restarted primary's journal appear the longest, until a roll call is possible. Only
+   * the boot id then keeps that primary from starting alone.
+   */
+  static Frame withoutLongerJournal(SimWatchdog watchdog, Frame frame) {
+    View view = watchdog.view();
+    boolean areAllBack =
+        view.members().stream()
+            .allMatch(each -> watchdog.protocol().node(each.nodeId()).isGone(each));
+    return FrameEdits.heartbeat(
+        frame,
+        (sent, copy) -> {
+          if (!areAllBack
+              && sent.nodeId() == view.primaryId()
+              && sent.incarnation() > view.incarnationOf(sent.nodeId())) {
+            copy.held(Integer.MAX_VALUE);
+          }
+        });
+  }
+
+  /** Moves the report of a failed write to another cluster, so that the watchdog drops it. */
+  static Frame withoutFailedWrite(SimWatchdog watchdog, Frame frame) {
+    return Remounts.isReport(frame) ? frame.from(RunParameters.CLUSTER_ID + 1) : frame;
   }
 
   static ClusterMetadata withoutTimeline(ClusterMetadata metadata) {

@@ -54,6 +54,7 @@ public final class SimWatchdog {
   private WatchdogWire wire;
 
   private Frame lastAdmitRequest;
+  private int failedWriteReports;
 
   private IntPredicate isListed = id -> true;
   private WatchdogProtocol protocol;
@@ -405,6 +406,11 @@ public final class SimWatchdog {
     return name;
   }
 
+  /** Returns how many reports of a failed write have reached this watchdog while it was active. */
+  int failedWriteReports() {
+    return failedWriteReports;
+  }
+
   public Frame lastAdmitRequest() {
     return lastAdmitRequest;
   }
@@ -440,6 +446,9 @@ public final class SimWatchdog {
     if (frame.is(AdmitRequestDecoder.TEMPLATE_ID)) {
       sim.checks().onAdmitRequest(frame);
       lastAdmitRequest = frame;
+    }
+    if (!protocol.isStandingBy() && Remounts.isReport(sent)) {
+      failedWriteReports++;
     }
     wire.receive(frame);
     if (second != null) {

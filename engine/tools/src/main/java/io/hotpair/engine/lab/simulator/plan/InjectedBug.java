@@ -104,6 +104,10 @@ public enum InjectedBug {
   CARRY_A_DECISION_OUT_AGAIN("I5"),
   /** The last primary resumes alone although its host has lost power (I7). */
   FORGET_THAT_A_HOST_LOST_ITS_POWER("I7"),
+  /** The last primary restarts alone, although a standby reports a longer journal (J4). */
+  IGNORE_A_LONGER_JOURNAL("J4"),
+  /** The last primary restarts alone, although it has reported a failed write (J4). */
+  IGNORE_A_FAILED_WRITE("J4"),
   /** A watchdog becomes active with a copy of the register (I8). */
   TAKE_A_COPY_FOR_THE_REGISTER("I8"),
   /**

@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
@@ -50,10 +51,12 @@ public final class Recoveries {
     for (int incidents = 1 + random.below(3); incidents > 0; incidents--) {
       pause();
       sim.require(this::isSettled);
-      switch (random.below(6)) {
+      switch (random.below(8)) {
         case 0, 1 -> moveVolume();
         case 2 -> acceptOldCopies();
         case 3 -> promoteBothSides();
+        case 4 -> new Remounts(sim).withLongerJournal();
+        case 5 -> new Remounts(sim).withReport();
         default -> promoteStaleNode();
       }
       while (!returns.isEmpty()) {
@@ -222,8 +225,8 @@ public final class Recoveries {
         () -> {
           PromotionPlan plan =
               watchdog.protocol().planPromotion(chosen.id(), watchdog.monotonicNs());
-          sim.loseHistoryAfter(
-              sim.history().sharedWith(chosen.disk(), plan.chosen().end().sequence()));
+          // A late heartbeat makes the plan overstate the loss. The whole journal must survive.
+          sim.loseHistoryAfter(sim.history().sharedWith(chosen.disk(), chosen.disk().last()));
           sim.checks().choose(chosen);
           return plan.decision();
         });

@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.scripts;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
@@ -229,6 +230,10 @@ public final class Scenarios {
     run(20);
   }
 
+  public Remounts remount() {
+    return new Remounts(sim);
+  }
+
   /** Restarts the only member with a copy from an earlier view, which must stay detected (I2). */
   public void restoreOldView() {
     SimDisk disk = primary.disk();
@@ -237,7 +242,7 @@ public final class Scenarios {
     sim.require(() -> watchdog.register().lastSeen(primary.id()).ownVersion() > old.ownVersion());
     primary.end();
     SimDisk newest = disk.copy(disk.host());
-    disk.restoreFrom(old);
+    sim.faults().mistakes().restore(primary, old);
     primary.revive();
     run(200);
     sim.require(
