@@ -417,13 +417,14 @@ public enum NoticeCode {
       "Remove the setting."),
   SERVICE_UPGRADE_PENDING(
       "The primary supports a newer rules version, but a node is missing or runs an older build.",
-      "The older version stays in effect, so a rollback is still possible.",
+      "The older version stays in effect. Other changes can still prevent a rollback.",
       "Start the new build on the nodes that the notice names. If a node is"
           + " permanently lost, run the `hotpair rules` command in the notice."),
   WIRE_UPGRADE_PENDING(
       "Some processes support a newer wire protocol version, but another is missing or"
           + " runs an older build.",
-      "The older version stays in effect, so a rollback is still possible.",
+      "The older wire version stays in effect. An older build may already be unable to"
+          + " read the nodes' directories.",
       "Start the new build on the processes that the notice names. If a process is"
           + " permanently lost, run the `hotpair wire` command in the notice."),
   WIRE_INCOMPATIBLE(

@@ -355,10 +355,10 @@ final class LoggedEvents implements WatchdogEvents {
         "version",
         awaited.version(),
         "wayBackOpen",
-        awaited.canRollBack(),
+        awaited.isPending(),
         "waitsFor",
         awaited.processes());
-    if (awaited.canRollBack()) {
+    if (awaited.isPending()) {
       notices.raise(NoticeCode.WIRE_UPGRADE_PENDING, WIRE, awaited.text());
     } else {
       notices.clear(WIRE);

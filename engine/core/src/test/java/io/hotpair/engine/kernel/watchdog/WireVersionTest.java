@@ -108,6 +108,7 @@ class WireVersionTest {
     upgradeAll(new Roster(Set.of(9), 2, 0, SEVEN));
     long both = 1L << 9 | 1L << ProcessIds.watchdog(1);
     String why = assertThrows(IllegalStateException.class, () -> raise(7, 1L << 9)).getMessage();
+    assertTrue(why.contains("may already be unable to read the nodes' directories"), why);
     assertTrue(why.contains("'hotpair wire 7 --without 9,watchdog-1'"), why);
     assertThrows(IllegalArgumentException.class, () -> raise(8, both));
     assertEquals(6, version());

@@ -29,7 +29,8 @@ public record BlockedUpgrade(RuleVersions next, RuleVersions inForce, long away,
         + String.join(", ", nodes)
         + ". Version "
         + inForce
-        + " stays in effect, so it does not prevent a rollback. Start this build there."
+        + " stays in effect, and a rollback needs a build that supports it."
+        + " Start this build on those nodes."
         + (away == 0
             ? ""
             : " If a missing node is permanently lost, run '" + command() + "' on this host.");

@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
  */
 public record WireAwaited(int version, int next, long away, long older) {
   /**
-   * Returns whether an upgrade is pending. While it is pending, any process can still be rolled
-   * back to its previous build.
+   * Returns whether an upgrade is pending. That does not make a rollback possible: the nodes raise
+   * their rules version without waiting for watchdogs and observers.
    */
-  public boolean canRollBack() {
+  public boolean isPending() {
     return next > version;
   }
 
@@ -34,7 +34,8 @@ public record WireAwaited(int version, int next, long away, long older) {
     String command = "hotpair wire " + next + " --without " + without;
     return BlockerTexts.format(
             "The upgrade to wire protocol version %d is waiting for %s. The cluster stays at"
-                + " version %d, so a rollback is still possible. Start the newer build there.",
+                + " version %d. Start the newer build there. An older build may already be unable"
+                + " to read the nodes' directories: see docs/upgrade.md before a rollback.",
             next, String.join(", ", processes()), version)
         + (away == 0
             ? ""
