@@ -27,6 +27,13 @@ class ThreeHostsTest {
           Setting.PATIENCE_FLOOR_US);
 
   @ParameterizedTest
+  @ValueSource(strings = {"node-a", "node-b"})
+  void shouldKeepOutputsForAWeek(String name) {
+    Settings settings = Settings.load(DIRECTORY.resolve(name + ".properties"));
+    assertEquals("168", settings.get(Setting.OUTPUT_LOG_HOURS));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b", "watchdog", "client", "gateway"})
   void shouldReadTheDocumentedSettingsAndAgreeOnThePair(String name) {
     Settings settings = Settings.load(DIRECTORY.resolve(name + ".properties"));
