@@ -153,7 +153,7 @@ inline align(n) {
 #define PEER(n) MAX(OWN(n).member[OTHER(n)], dir[n].newcomer)
 #define CAN_COMMIT(n) (LEADS(n) && (!PEER(n) || (PEER(n) == incarnation[OTHER(n)] && CAUGHT_UP(OTHER(n)))))
 
-/* P5. A sole member fsyncs. */
+/* P5. A sole member fsyncs, as with forced-when-alone. The default durability does not. */
 inline commit(n) {
   operations < OPERATIONS && CAN_COMMIT(n) ->
   dir[n].journal = dir[n].journal | BIT(operations);
