@@ -75,7 +75,9 @@ final class JournalAligner {
     }
   }
 
-  /** Requests as many records as the ring has room for, and returns the last sequence requested. */
+  /**
+   * Requests as many records as this node has room for, and returns the last sequence requested.
+   */
   private long requestRecords(View view, long from) {
     long room = pipeline.roomForCatchUp();
     long to = from + room - 1;

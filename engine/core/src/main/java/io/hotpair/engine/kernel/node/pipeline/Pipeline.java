@@ -114,7 +114,7 @@ public final class Pipeline {
     return !replay.isDone() || (!journalStage.isBehind() && records.onLive(buffer, offset, length));
   }
 
-  /** Like {@link #onLiveRecord}, for a record from the primary's journal. */
+  /** Like {@link #onLiveRecord}, for records from the primary's journal. */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
     if (!replay.isDone()) {
       return true;

@@ -129,7 +129,8 @@ public final class Focuses {
           detectedBy("one-operation-per-sequence")
               .kind(RunKind.RECOVERY)
               .durability(Durability.MAPPED);
-      case ADMIT_BEFORE_APPLYING -> detectedBy("hot-means-ready").kind(RunKind.PERMANENT);
+      case ADMIT_BEFORE_APPLYING ->
+          detectedBy("hot-means-ready").scenario(Scenarios::rejoinWithHungService);
       case COUNT_ON_AN_OBSERVER -> detectedBy("observers-do-not-count", Fault.CRASH);
       case GIVE_AN_OUTPUTS_NUMBER_TWICE, TAKE_AN_OUTPUT_OF_EACH_NODE ->
           detectedBy("outputs-exactly-once");

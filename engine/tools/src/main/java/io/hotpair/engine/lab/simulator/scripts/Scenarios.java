@@ -60,6 +60,14 @@ public final class Scenarios {
     }
   }
 
+  /** Hangs the standby's service, and has the standby removed while it can still append records. */
+  public void rejoinWithHungService() {
+    standby.hang(SimNode.Hang.SERVICE);
+    standby.stall(60 * MS);
+    run(300);
+    standby.repair();
+  }
+
   /**
    * Gives each node epochs that the other lacks, so that alignment needs two requests. The old
    * primary then rejoins after the other node has committed its own records.
