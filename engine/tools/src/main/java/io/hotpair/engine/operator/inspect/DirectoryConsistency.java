@@ -160,6 +160,7 @@ final class DirectoryConsistency {
             + finding
             + ". If this is a copy of a running node, do not start from it: use 'hotpair backup'"
             + " and 'hotpair restore'. If it is a node's own directory, start the node while the"
-            + " other one serves.");
+            + " other one serves. After a power failure, outputs may be ahead of the journal:"
+            + " start the node as usual, and it removes them.");
   }
 }
