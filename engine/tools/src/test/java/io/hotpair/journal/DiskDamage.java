@@ -56,9 +56,12 @@ public final class DiskDamage {
     }
   }
 
-  /** Flips a bit in the last fsynced record of a closed journal. */
-  public void corruptLastRecord() throws IOException {
-    long last = fsynced();
+  /** Flips a bit in the entry that holds an fsynced record of a closed journal. */
+  public void corrupt(long sequence) throws IOException {
+    long last = sequence;
+    while (continuesBatch(last + 1)) {
+      last++;
+    }
     SegmentId segment = store.list().holding(last);
     long position = endOf(segment, last) - Integer.BYTES; // before any padding
     try (RandomAccessFile file = open(segment)) {
@@ -67,6 +70,10 @@ public final class DiskDamage {
       file.seek(position);
       file.write(value ^ 1);
     }
+  }
+
+  public boolean isInLastSegment(long sequence) throws IOException {
+    return sequence >= store.list().last().firstSequence();
   }
 
   /** Returns the file position after a record, or that of the segment's first record if later. */

@@ -20,6 +20,11 @@ final class AbandonedHosts {
     STRANGER
   }
 
+  /** Starts a former member. */
+  interface Join {
+    void start(NodeHost host) throws IOException;
+  }
+
   private record Left<T>(T host, Kind kind) {}
 
   private final Cluster cluster;
@@ -74,7 +79,7 @@ final class AbandonedHosts {
   }
 
   /** Starts the node again, instead of any node that has replaced it. */
-  void returnNode() throws IOException {
+  void returnNode(Join join) throws IOException {
     NodeHost host = node.host;
     Kind kind = node.kind;
     node = null;
@@ -88,15 +93,19 @@ final class AbandonedHosts {
     traffic.run();
     Cluster.Roles serving = cluster.settle();
     Position acknowledged = host.lastApplied();
-    host.start(cluster.build());
     if (kind == Kind.STRANGER) {
+      host.start(cluster.build());
       traffic.check();
       host.stop();
       return;
     }
     cluster.nodes.add(host);
-    traffic.run();
-    if (kind == Kind.RIVAL) {
+    if (kind == Kind.FORMER_MEMBER) {
+      join.start(host);
+      traffic.run();
+    } else {
+      host.start(cluster.build());
+      traffic.run();
       String promote = "promote --node " + serving.primary().id;
       cluster.await(
           "the rival has joined, or the conflict is resolved",

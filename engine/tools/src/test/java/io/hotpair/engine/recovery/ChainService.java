@@ -14,29 +14,48 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the new state and the service version, and its output is the new state.
  *
  * <p>The operation {@code -n} makes build {@code n} throw. Later builds apply it, so a forgotten
- * skip either stops a node or changes its state.
+ * skip either stops a node or changes its state. Some other operations throw before they change
+ * anything, and the service rejects every operation that fails in that way.
  */
 public final class ChainService implements ReplicatedService {
   static final String STREAM = "states";
+
+  /** This operation also sends an output of the maximum length to an owner who is absent. */
+  static final long BULKY = Long.MAX_VALUE;
+
+  /** This operation is rejected. Its answer is only the unchanged state. */
+  static final long INVALID = 0;
 
   /** The build of the commands. It supports every version, and has the bugs of all builds. */
   private static final int OF_COMMANDS = 10_000;
 
   /**
-   * Like a real state, larger than the recent records, so {@code backup --follow} rarely copies it.
+   * A snapshot has two such frames. Like a real one, it exceeds the transfer window. It is also
+   * larger than the recent records, so {@code backup --follow} rarely copies it.
    */
-  private static final int SNAPSHOT_BYTES = 256 << 10;
+  private static final int FRAME_BYTES = 384 << 10;
 
+  /** Lets the host act on the thread of a callback. */
+  interface Hooks {
+    default void onStart() {}
+
+    default void onHalfRead() {}
+
+    default void onHalfWritten() {}
+  }
+
+  private final Hooks hooks;
   private final int build;
   private Outputs outputs;
   private volatile int version = 1;
   private volatile long state;
 
   public ChainService() {
-    this(OF_COMMANDS);
+    this(OF_COMMANDS, new Hooks() {});
   }
 
-  ChainService(int build) {
+  ChainService(int build, Hooks hooks) {
+    this.hooks = hooks;
     this.build = build;
   }
 
@@ -61,15 +80,23 @@ public final class ChainService implements ReplicatedService {
   @Override
   public void onStart(ServiceContext context) {
     outputs = context.outputs(STREAM);
+    hooks.onStart();
   }
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     long number = operation.buffer().getLong(operation.offset());
+    if (number == INVALID) {
+      throw new IllegalArgumentException("an invalid operation");
+    }
+    if (number == BULKY) {
+      outputs.buffer().setMemory(0, Outputs.MAX_LENGTH, (byte) state);
+      outputs.toOwner(1, Outputs.MAX_LENGTH);
+    }
     long next = next(state, number, version);
-    state = next;
     outputs.buffer().putLong(0, next);
     outputs.toStream(1, Long.BYTES);
+    state = next;
     if (number == -build || (number < 0 && build == OF_COMMANDS)) {
       throw new IllegalStateException("the bug of build " + -number);
     }
@@ -79,19 +106,37 @@ public final class ChainService implements ReplicatedService {
   }
 
   @Override
+  public int onFailedOperation(
+      Operation operation, RuntimeException failure, MutableDirectBuffer answer) {
+    long number = operation.buffer().getLong(operation.offset());
+    if (number < 0) {
+      throw failure;
+    }
+    if (number != INVALID) {
+      failure.printStackTrace(System.out); // The model will report only the wrong state.
+    }
+    answer.putLong(0, state);
+    return Long.BYTES;
+  }
+
+  @Override
   public long digest() {
     return state;
   }
 
   @Override
   public void writeSnapshot(SnapshotOutput output) {
-    UnsafeBuffer frame = new UnsafeBuffer(new byte[SNAPSHOT_BYTES]);
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[FRAME_BYTES]);
+    output.frame(frame, 0, FRAME_BYTES);
+    hooks.onHalfWritten();
     frame.putLong(0, state);
-    output.frame(frame, 0, SNAPSHOT_BYTES);
+    output.frame(frame, 0, FRAME_BYTES);
   }
 
   @Override
   public void readSnapshot(SnapshotInput input) {
+    input.poll((frame, offset, length) -> state = 0);
+    hooks.onHalfRead();
     input.poll((frame, offset, length) -> state = frame.getLong(offset));
   }
 }

@@ -30,10 +30,12 @@ import org.agrona.CloseHelper;
 final class Cluster implements AutoCloseable {
   static final int SESSION_WINDOW = 64;
   static final int SEGMENT_RECORDS = 200;
+  static final int OUTPUT_LOG_BYTES = 16 << 20;
   static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("walk.timeout.s", 120));
   private static final Await WAIT =
       new Await(TIMEOUT, Duration.ofNanos(TimeUnit.MILLISECONDS.toNanos(5)));
 
+  final ClusterClock clock;
   final List<NodeHost> nodes = new ArrayList<>();
   final List<NodeHost> observers = new ArrayList<>();
   final List<WatchdogHost> watchdogs = new ArrayList<>();
@@ -48,7 +50,8 @@ final class Cluster implements AutoCloseable {
   private int paths;
   private Runnable duty = () -> {};
 
-  Cluster(Path root, int port) {
+  Cluster(Path root, int port, ClusterClock clock) {
+    this.clock = clock;
     this.root = root;
 
     common =
@@ -66,7 +69,7 @@ final class Cluster implements AutoCloseable {
             .with(Setting.MTU, 1408)
             .with(Setting.RING_SIZE, 256)
             .with(Setting.DIGEST_INTERVAL, 8)
-            .with(Setting.OUTPUT_LOG_BYTES, 16 << 20)
+            .with(Setting.OUTPUT_LOG_BYTES, OUTPUT_LOG_BYTES)
             .with(Setting.JOURNAL_SEGMENT_RECORDS, SEGMENT_RECORDS)
             .with(Setting.SNAPSHOT_CPU_PERCENT, 100);
   }
@@ -104,9 +107,9 @@ final class Cluster implements AutoCloseable {
   }
 
   NodeHost newNode(int id) throws IOException {
-    NodeHost node = new NodeHost(id, newPath("node-" + id));
+    NodeHost node = new NodeHost(id, newPath("node-" + id), clock);
     node.configure(settings());
-    everyHost.add(node::stop);
+    everyHost.add(node::close);
     return node;
   }
 
@@ -127,6 +130,14 @@ final class Cluster implements AutoCloseable {
 
   List<NodeHost> replicas() {
     return Stream.concat(nodes.stream(), observers.stream()).toList();
+  }
+
+  NodeHost peerOf(NodeHost node) {
+    return nodes.get(1 - nodes.indexOf(node));
+  }
+
+  boolean hasPrimary() {
+    return nodes.stream().anyMatch(node -> node.status().role() == ReplicaRole.PRIMARY);
   }
 
   /** Starts the nodes and observers that are not running. */

@@ -14,6 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The named client. It reports every answer and every session to the model. */
 final class Gateway implements AutoCloseable {
+  private static final int INVALID_EVERY = 17;
+
   private record Pending(long operation, CompletableFuture<Response> answer) {}
 
   private final Cluster cluster;
@@ -43,7 +45,7 @@ final class Gateway implements AutoCloseable {
   /** Submits operations without waiting for their answers. */
   void submitBurst(int count) {
     for (int i = 0; i < count; i++) {
-      submit(++operations);
+      submit(++operations % INVALID_EVERY == 0 ? ChainService.INVALID : operations);
     }
   }
 

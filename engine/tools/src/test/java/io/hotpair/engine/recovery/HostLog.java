@@ -2,6 +2,7 @@ package io.hotpair.engine.recovery;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.process.EventTail;
 import io.hotpair.engine.process.LoggedEvent;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** A host's event log. It lies outside the data directory, so it outlives a lost disk. */
@@ -17,6 +19,7 @@ final class HostLog implements AutoCloseable {
   private final Path file;
   private final EventTail tail;
   private final List<LoggedEvent> events = new ArrayList<>();
+  private int ofEarlierProcesses;
   private EventLog log;
 
   HostLog(Path root) {
@@ -28,22 +31,34 @@ final class HostLog implements AutoCloseable {
   /** Opens the log for a new process. */
   EventLog open() throws IOException {
     tail.poll(events);
-    events.clear();
+    ofEarlierProcesses = events.size();
     log = EventLog.open(file, root.getFileName().toString());
     return log;
   }
 
   /** Returns a field of the latest process's last event that has it, or an empty string. */
   String last(String event, String field) {
+    return events()
+        .skip(ofEarlierProcesses)
+        .filter(each -> each.is(event) && each.fields().containsKey(field))
+        .map(each -> each.text(field))
+        .reduce("", (earlier, later) -> later);
+  }
+
+  /** Counts a notice over all processes of the host. */
+  long count(NoticeCode code) {
+    return events()
+        .filter(each -> each.is("notice") && each.text("code").equals(code.name()))
+        .count();
+  }
+
+  private Stream<LoggedEvent> events() {
     try {
       tail.poll(events);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return events.stream()
-        .filter(each -> each.is(event) && each.fields().containsKey(field))
-        .map(each -> each.text(field))
-        .reduce("", (earlier, later) -> later);
+    return events.stream();
   }
 
   List<Notice> notices() {

@@ -6,44 +6,58 @@ import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
+import io.hotpair.engine.recovery.Variant.Moment;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.ReplicaStatus;
 import io.hotpair.engine.replica.TestHosts;
 import io.hotpair.engine.replica.TestReplica;
 import io.hotpair.journal.DiskDamage;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.disk.DurableFiles;
+import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** The host of a node or an observer: its ids, its disk, and the process that may run on it. */
 final class NodeHost {
   final int id;
   final Path directory;
+  final Path outputLog;
+  private final Path snapshots;
+  private final ClusterClock clock;
   private final Path root;
   private final HostLog log;
   private Settings settings;
   private ChainService service;
   private TestReplica process;
-  private boolean isRunning;
+  private volatile boolean isRunning;
+  private volatile Optional<Breakpoint> breakpoint = Optional.empty();
   private CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-  NodeHost(int id, Path root) throws IOException {
+  NodeHost(int id, Path root, ClusterClock clock) throws IOException {
+    this.clock = clock;
     this.id = id;
     this.root = root;
     directory = root.resolve("data");
+    outputLog = directory.resolve(NodeFiles.OUTPUTS);
+    snapshots = directory.resolve("snapshots");
     log = new HostLog(root);
     moveVolumeToNewMachine();
   }
@@ -80,17 +94,93 @@ final class NodeHost {
   }
 
   void start(int build) throws IOException {
-    service = new ChainService(build);
+    ReplicaContext context = new ReplicaContext();
+    service = new ChainService(build, servingHooks(context));
     failure = new CompletableFuture<>();
-    ReplicaContext context =
-        new ReplicaContext()
-            .settings(settings)
-            .service(service)
-            .serviceFactory(() -> new ChainService(build))
-            .eventLog(log.open())
-            .failureHandler(failure::complete);
+    context
+        .settings(settings.with(Setting.OUTPUT_LOG_HOURS, clock.outputLogHours()))
+        .service(service)
+        .serviceFactory(() -> new ChainService(build, snapshotHooks()))
+        .eventLog(log.open())
+        .failureHandler(failure::complete);
+    if (clock.lags()) {
+      context.clock(clock);
+    }
     process = TestHosts.launch(context, root);
     isRunning = true;
+  }
+
+  private ChainService.Hooks servingHooks(ReplicaContext context) {
+    return new ChainService.Hooks() {
+      @Override
+      public void onStart() {
+        TestHosts.betweenDutyCycles(
+            context, () -> breakpoint.ifPresent(Breakpoint::onDutyCycle), failure::complete);
+      }
+
+      @Override
+      public void onHalfRead() {
+        breakpoint.ifPresent(armed -> armed.onCallback(Moment.RESTORE));
+      }
+    };
+  }
+
+  private ChainService.Hooks snapshotHooks() {
+    return new ChainService.Hooks() {
+      @Override
+      public void onHalfWritten() {
+        breakpoint.ifPresent(armed -> armed.onCallback(Moment.WRITE));
+      }
+    };
+  }
+
+  /** Sets a breakpoint, which also applies to later processes until one reaches it. */
+  Breakpoint breakAt(Moment moment) {
+    Breakpoint armed = new Breakpoint(this, moment);
+    breakpoint = Optional.of(armed);
+    return armed;
+  }
+
+  /** Also puts back a half-written snapshot, which only a live process would delete. */
+  void killAtBreakpoint() throws IOException {
+    crash();
+    Map<Path, byte[]> unfinished = new HashMap<>();
+    for (Path file : snapshotFiles(".tmp-")) {
+      unfinished.put(file, Files.readAllBytes(file));
+    }
+    stop();
+    for (Map.Entry<Path, byte[]> file : unfinished.entrySet()) {
+      Files.write(file.getKey(), file.getValue());
+    }
+  }
+
+  /** Does what {@code hotpair snapshot} does, without waiting for the result. */
+  void requestSnapshot() throws IOException {
+    Files.writeString(snapshots.resolve("REQUEST"), "");
+  }
+
+  List<Path> snapshotFiles(String prefix) {
+    String[] names = snapshots.toFile().list((parent, name) -> name.startsWith(prefix));
+    return Stream.ofNullable(names).flatMap(Stream::of).map(snapshots::resolve).toList();
+  }
+
+  /** Returns the snapshots whose last record is not in the history of this node's journal. */
+  List<Path> foreignSnapshots() {
+    List<Path> files = snapshotFiles("s");
+    EpochTable epochs = JournalReader.open(directory).epochs();
+    return files.stream()
+        .filter(
+            file -> {
+              long sequence =
+                  Long.parseLong(Operator.read("s(\\d+)", file.getFileName().toString()));
+              return sequence > epochs.lastSequence()
+                  || !file.endsWith("s" + sequence + "-e" + epochs.epochOf(sequence));
+            })
+        .toList();
+  }
+
+  long lastOutput() {
+    return JournalReader.open(outputLog).lastSequence();
   }
 
   /** Restarts the replica after the failures after which {@code hotpair node} does so. */
@@ -134,7 +224,14 @@ final class NodeHost {
 
   void stop() {
     isRunning = false;
+    breakpoint.filter(Breakpoint::isReached).ifPresent(Breakpoint::abort);
     CloseHelper.closeAll(process, log);
+  }
+
+  /** Stops the process for good, even if it is about to reach a breakpoint. */
+  void close() {
+    breakpoint.ifPresent(Breakpoint::abort);
+    stop();
   }
 
   Position lastApplied() {
@@ -160,7 +257,7 @@ final class NodeHost {
   /** Reboots the host without its unsynced records and outputs. Returns the last record left. */
   long losePower() throws IOException {
     DiskDamage journal = new DiskDamage(directory);
-    DiskDamage outputs = new DiskDamage(directory.resolve(NodeFiles.OUTPUTS));
+    DiskDamage outputs = new DiskDamage(outputLog);
     // Read the positions first, because releasing the files fsyncs them.
     long lastRecord = journal.fsynced();
     long lastOutput = outputs.fsynced();
@@ -171,16 +268,26 @@ final class NodeHost {
     return lastRecord;
   }
 
-  /** Reads the output log. A subscriber would not notice a loss that the other node covers. */
+  /**
+   * Reads the stream from the output log. A subscriber would not notice a loss that the other node
+   * covers.
+   */
   List<Long> storedOutputs() {
-    JournalReader reader = JournalReader.open(directory.resolve(NodeFiles.OUTPUTS));
+    JournalReader reader = JournalReader.open(outputLog);
     List<Long> outputs = new ArrayList<>();
     OutputRecord output = new OutputRecord();
     try (JournalCursor cursor = reader.cursor(reader.firstSequence())) {
       while (cursor.next()) {
         output.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        outputs.add(output.buffer().getLong(output.offset()));
+        if (output.length() == Long.BYTES) {
+          outputs.add(output.buffer().getLong(output.offset()));
+        }
       }
+    } catch (JournalException e) {
+      if (JournalReader.open(outputLog).firstSequence() == reader.firstSequence()) {
+        throw e;
+      }
+      return storedOutputs(); // The log was pruned meanwhile.
     }
     return outputs;
   }

@@ -7,14 +7,20 @@ import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.SequenceRange;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.recovery.Variant.Age;
+import io.hotpair.engine.recovery.Variant.Damage;
+import io.hotpair.engine.recovery.Variant.Fault;
+import io.hotpair.engine.recovery.Variant.Moment;
+import io.hotpair.engine.recovery.Variant.Start;
 import io.hotpair.journal.DiskDamage;
-import io.hotpair.journal.directory.JournalReader;
-import io.hotpair.journal.directory.NodeFiles;
+import io.hotpair.journal.JournalException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
 
 /**
@@ -31,6 +37,9 @@ final class Procedures {
   private final Operator operator;
   private final Backups backups;
   private final AbandonedHosts abandoned;
+  private final Aging aging;
+  private final Losses losses;
+  private final Interruptions interruptions;
 
   Procedures(Cluster cluster, Traffic traffic, Random random) {
     this.cluster = cluster;
@@ -39,6 +48,9 @@ final class Procedures {
     operator = new Operator(cluster);
     backups = new Backups(cluster);
     abandoned = new AbandonedHosts(cluster, traffic, operator);
+    aging = new Aging(cluster, traffic, operator);
+    losses = new Losses(cluster, traffic, operator, backups);
+    interruptions = new Interruptions(cluster, abandoned, losses);
   }
 
   void createCluster() throws IOException {
@@ -46,19 +58,45 @@ final class Procedures {
     cluster.completePair();
     traffic.restart();
     NodeHost source = any(cluster.nodes);
-    takeSnapshot(source);
+    aging.takeSnapshot(source);
     backups.runOnce(source);
   }
 
   /** The primary crashes with operations in flight, and restarts. */
-  void failOver() throws IOException {
+  void failOver(Variant variant) throws IOException {
+    if (!variant.options().isEmpty()) {
+      requirePair();
+    }
     NodeHost primary = cluster.settle().primary();
+    long shared = primary.status().applied();
     traffic.gateway.submitBurst(Traffic.BURST);
     primary.kill();
     if (cluster.nodes.size() > 1) {
       traffic.run();
     }
-    cluster.startReplicas();
+    join(primary, shared, variant);
+  }
+
+  /**
+   * Starts a replica that has the records up to {@code shared}. The variant may age the cluster
+   * before, and interrupt the catch-up.
+   */
+  private void join(NodeHost joiner, long shared, Variant variant) throws IOException {
+    Optional<Age> age = variant.option(Age.class);
+    if (age.isPresent()) {
+      aging.run(age.get());
+    }
+    Optional<Moment> moment = variant.option(Moment.class);
+    if (moment.isPresent()) {
+      interruptions.inCatchUp(
+          joiner, shared, moment.get(), variant.option(Fault.class).orElseThrow());
+    } else {
+      joiner.start(cluster.build());
+    }
+    if (variant.has(Age.QUIET)) {
+      cluster.settle();
+      traffic.awaitState(joiner); // A new output could release a join that is stuck.
+    }
   }
 
   /** The active watchdog is lost. The standby takes over, or else a new watchdog does. */
@@ -81,7 +119,7 @@ final class Procedures {
       restartWatchdogs();
     }
     cluster.startReplicas();
-    resumeAfter(surviving);
+    losses.resumeAfter(surviving);
   }
 
   /**
@@ -99,7 +137,7 @@ final class Procedures {
     }
     roles.primary().moveVolumeToNewMachine();
     startAndAccept();
-    resumeAfter(surviving);
+    losses.resumeAfter(surviving);
   }
 
   /** All processes stop, and the nodes' directories move to new hosts without the register. */
@@ -131,7 +169,7 @@ final class Procedures {
     cluster.nodes.addAll(copies);
     cluster.addWatchdog().start(0);
     startAndAccept();
-    resumeAfter(copied);
+    losses.resumeAfter(copied);
   }
 
   private void startAndAccept() throws IOException {
@@ -181,7 +219,8 @@ final class Procedures {
     cluster.addWatchdog().start(0);
     startAndPromote(shared);
     if (!cluster.observers.isEmpty()) {
-      addObserver(); // The watchdog refuses an observer of the rival's history, and advises this.
+      // The watchdog refuses an observer of the rival's history, and advises this.
+      replaceObserver().start(cluster.build());
     }
   }
 
@@ -195,10 +234,7 @@ final class Procedures {
 
   private void startAndPromote(long shared) throws IOException {
     cluster.startReplicas();
-    String plan = cluster.awaitValue("a node is promoted", () -> operator.decide("promote"));
-    long stated = Long.parseLong(Operator.read("sequence (\\d+) is LOST", plan));
-    assertTrue(stated >= shared, "the node had record " + shared + ", but the plan is: " + plan);
-    resumeAfter(stated);
+    losses.resumeAfter(losses.promote(shared));
   }
 
   /** The service throws in the middle of a burst, and the operator skips that operation. */
@@ -217,47 +253,74 @@ final class Procedures {
     cluster.startReplicas();
   }
 
-  /** A node finds its journal or its output log corrupt while the other node serves. */
-  void repair() throws IOException {
-    NodeHost node = stopOneOfPair();
-    Path log = random.nextBoolean() ? node.directory : node.directory.resolve(NodeFiles.OUTPUTS);
-    new DiskDamage(log).corruptLastRecord();
-    traffic.run();
-    cluster.startReplicas();
-    cluster.await(
-        "the node repairs itself", () -> !node.log().last("repairing", "keptIn").isEmpty());
-  }
-
-  void emptyNode() throws IOException {
-    IoUtil.delete(stopOneOfPair().directory.toFile(), false);
-    traffic.run();
-    cluster.startReplicas();
-  }
-
-  private NodeHost stopOneOfPair() throws IOException {
+  /** A node finds its journal or its output log corrupt. */
+  void repair(Variant variant) throws IOException {
     requirePair();
-    NodeHost node = any(cluster.nodes);
+    boolean isCold = variant.has(Start.COLD);
+    NodeHost node = isCold ? cluster.settle().primary() : any(cluster.nodes);
+    DiskDamage log = new DiskDamage(variant.has(Damage.JOURNAL) ? node.directory : node.outputLog);
+    long earlier = variant.has(Damage.JOURNAL) ? node.status().appended() : node.lastOutput();
+    // A starting node verifies its last segment. It reads an earlier one only in the replay, which
+    // a snapshot from the primary would cut short.
+    boolean isAtEnd = variant.option(Moment.class).isPresent() || random.nextInt(4) == 0;
+    long record = earlier + 1 + random.nextInt(Traffic.BURST);
+    while (!isAtEnd && log.isInLastSegment(record)) {
+      traffic.fillSegments();
+    }
+    long shared = traffic.run();
+    traffic.awaitState(node);
+    if (isCold) {
+      cluster.peerOf(node).stop();
+      cluster.settle();
+    }
     node.stop();
-    return node;
+    log.corrupt(isAtEnd ? log.fsynced() : record);
+    long repairs = node.log().count(NoticeCode.STORAGE_REPAIRED);
+    BooleanSupplier isRepaired = () -> node.log().count(NoticeCode.STORAGE_REPAIRED) > repairs;
+    if (isCold) {
+      startCold(node, shared, isRepaired);
+    } else {
+      traffic.run();
+      join(node, 0, variant);
+    }
+    cluster.await("the node repairs itself", isRepaired);
   }
 
-  /** Every replica replaces both of its snapshots, and prunes the records of all earlier steps. */
-  void prune() throws IOException {
-    long earlier = traffic.run();
-    traffic.gateway.submitBurst(Cluster.SEGMENT_RECORDS);
-    for (NodeHost replica : cluster.replicas()) {
-      takeSnapshot(replica);
-      takeSnapshot(replica);
-      cluster.await(
-          "node " + replica.id + " has pruned record " + earlier,
-          () -> JournalReader.open(replica.directory).firstSequence() > earlier);
+  /** The corrupt node was the last primary. If it stops, the operator promotes the other node. */
+  private void startCold(NodeHost corrupt, long shared, BooleanSupplier isRepaired)
+      throws IOException {
+    // The answers show the state of whichever node serves first.
+    traffic.gateway.submitBurst(Traffic.BURST);
+    cluster.peerOf(corrupt).start(cluster.build());
+    try {
+      corrupt.start(cluster.build());
+      cluster.await("the node stops or repairs itself", isRepaired);
+    } catch (JournalException e) {
+      assertTrue(e.getMessage().contains(NoticeCode.STORAGE_CORRUPT.name()), e::toString);
+      corrupt.stop();
+      losses.resumeAfter(losses.promoteIfBlocked(shared));
+      cluster.settle();
+      corrupt.start(cluster.build());
     }
   }
 
-  private void takeSnapshot(NodeHost replica) throws IOException {
-    long last = traffic.run();
-    cluster.await("record " + last + " is applied", () -> replica.status().applied() >= last);
-    operator.run(replica.settings(), "snapshot");
+  void emptyNode(Variant variant) throws IOException {
+    requirePair();
+    NodeHost node = any(cluster.nodes);
+    node.stop();
+    IoUtil.delete(node.directory.toFile(), false);
+    traffic.run();
+    join(node, 0, variant);
+  }
+
+  /** Every replica replaces both of its snapshots, and prunes the records of all earlier steps. */
+  void prune(Variant variant) throws IOException {
+    aging.run(variant.option(Age.class).orElseThrow());
+    if (variant.has(Moment.WRITE)) {
+      requirePair();
+      interruptions.inSnapshot(
+          any(cluster.nodes), traffic.run(), variant.option(Fault.class).orElseThrow());
+    }
   }
 
   void backUp() throws IOException {
@@ -302,13 +365,13 @@ final class Procedures {
   }
 
   /** The node that was abandoned last returns. If there is none, one is replaced first. */
-  void returnNode() throws IOException {
+  void returnNode(Variant variant) throws IOException {
     if (!abandoned.hasNode()) {
       requirePair();
       abandoned.add(any(cluster.nodes));
       cluster.completePair();
     }
-    abandoned.returnNode();
+    abandoned.returnNode(host -> join(host, 0, variant));
   }
 
   void returnWatchdog() throws IOException {
@@ -319,16 +382,20 @@ final class Procedures {
   }
 
   /** An observer starts with an empty directory, and stays for the following steps. */
-  void addObserver() throws IOException {
+  void addObserver(Variant variant) throws IOException {
+    join(replaceObserver(), 0, variant);
+  }
+
+  private NodeHost replaceObserver() throws IOException {
     cluster.observers.forEach(NodeHost::stop);
     cluster.observers.clear();
-    cluster.addNode(cluster.observerId()).start(cluster.build());
+    return cluster.addNode(cluster.observerId());
   }
 
   /** The nodes and watchdogs are lost. Only what the observer had not received may be lost. */
   void promoteObserver() throws IOException {
     if (cluster.observers.isEmpty()) {
-      addObserver();
+      replaceObserver().start(cluster.build());
       traffic.check();
     }
     NodeHost observer = cluster.observers.remove(0);
@@ -382,14 +449,6 @@ final class Procedures {
   private void requirePair() throws IOException {
     cluster.completePair();
     traffic.checkReplicas();
-  }
-
-  /** Accepts the loss of all later records. A client that has lost operations must restart. */
-  private void resumeAfter(long sequence) throws IOException {
-    backups.onLossAfter(sequence);
-    if (traffic.loseAfter(sequence)) {
-      traffic.gateway.restart();
-    }
   }
 
   private <T> T any(List<T> choices) {

@@ -17,15 +17,19 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs the recovery procedures in combination, and checks that they lose only what they state (R1).
- * CONTRIBUTING.md describes {@code -Dwalk}, which selects other walks than the fixed one.
+ * CONTRIBUTING.md describes {@code -Dwalk}, which selects other walks than the fixed ones.
  */
 final class RecoveryWalkTest {
   private static final String FIXED =
       """
-      failover, accept, skip, restore, repair, add_observer, prune, promote_without_register,
-      return_node, return_watchdog, takeover, power_failure, backup, skip, upgrade, empty_node,
-      promote, skip, return_node, move_cluster, promote_observer, return_watchdog, restore_earlier,
-      promote_each, return_node, roll_back, return_node
+      failover, accept, skip, restore, repair:journal, add_observer, prune:pruned,
+      promote_without_register, return_node, return_watchdog, takeover, power_failure, backup, skip,
+      upgrade, empty_node, promote, skip, return_node, move_cluster, promote_observer,
+      return_watchdog, restore_earlier, promote_each, return_node, roll_back, return_node
+      /
+      prune:full, empty_node:pruned:copy:kill, failover:full:copy:promote, return_node,
+      repair:outputs:cold, empty_node:quiet:transfer:kill_peer, repair:journal:emptied:kill,
+      prune:pruned:write:kill, failover:pruned:restore:kill_and_promote, return_node
       """;
 
   private static final String PAIRS = "pairs";
@@ -70,8 +74,23 @@ final class RecoveryWalkTest {
   }
 
   @Test
-  void theFixedWalkHasEveryStep() {
-    assertEquals(Set.of(Step.values()), Set.copyOf(Walk.parse(1, FIXED).steps()));
+  void theFixedWalksHaveEveryStepAndEveryOption() {
+    assertEquals(
+        words(
+            Stream.of(Step.values())
+                .flatMap(step -> Variant.groups(step).stream())
+                .flatMap(List::stream)),
+        words(walks(FIXED, 1).flatMap(walk -> walk.steps().stream())));
+  }
+
+  private static Set<Enum<?>> words(Stream<Variant> variants) {
+    Set<Enum<?>> words = new HashSet<>();
+    variants.forEach(
+        variant -> {
+          words.add(variant.step());
+          words.addAll(variant.options());
+        });
+    return words;
   }
 
   @Test
@@ -79,7 +98,7 @@ final class RecoveryWalkTest {
     Set<List<Step>> pairs = new HashSet<>();
     for (Walk walk : Walk.allPairs(1).toList()) {
       for (int i = 2; i <= walk.steps().size(); i++) {
-        pairs.add(walk.steps().subList(i - 2, i));
+        pairs.add(walk.steps().subList(i - 2, i).stream().map(Variant::step).toList());
       }
     }
     assertEquals(Step.values().length * Step.values().length, pairs.size());

@@ -5,28 +5,35 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.Response;
 import io.hotpair.engine.client.SessionInfo;
+import io.hotpair.engine.service.Outputs;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The acknowledged history. It shrinks only by the loss that a procedure has stated (R1). */
 final class ReferenceModel {
-  private record Entry(long sequence, long state, boolean isSkipped) {}
+  private record Entry(long sequence, long state, long operation) {
+    boolean hasOutput() {
+      return operation > ChainService.INVALID;
+    }
+  }
 
   /** The operations of the named client, by client sequence. */
   private final List<Entry> entries = new ArrayList<>();
 
   private long generation;
 
+  /** The number of outputs that are older than the age limit. */
+  private int expired;
+
   /** Checks an answer, and adds its operation. A negative operation must have been skipped. */
   void onAnswer(long operation, Response answer) {
     assertEquals(entries.size() + 1, answer.clientSequence(), "the client sequence");
     assertTrue(answer.sequence() > lastSequence(), "a sequence number was used again");
-    boolean isSkipped = operation < 0;
     long state =
-        isSkipped
+        operation <= ChainService.INVALID
             ? state()
             : ChainService.next(state(), operation, answer.buffer().getLong(Long.BYTES));
-    entries.add(new Entry(answer.sequence(), state, isSkipped));
+    entries.add(new Entry(answer.sequence(), state, operation));
     check(answer);
   }
 
@@ -47,7 +54,7 @@ final class ReferenceModel {
   private void check(Response answer) {
     Entry entry = entries.get((int) answer.clientSequence() - 1);
     assertEquals(entry.sequence, answer.sequence(), "the sequence of " + answer);
-    if (entry.isSkipped) {
+    if (entry.operation < 0) {
       assertEquals(0, answer.bytes().length, "the length of a skipped operation's answer");
     } else {
       assertEquals(entry.state, answer.buffer().getLong(0), "the state in " + answer);
@@ -56,7 +63,23 @@ final class ReferenceModel {
 
   /** Forgets the operations after a record, and returns whether there were any. */
   boolean loseAfter(long sequence) {
-    return entries.removeIf(entry -> entry.sequence > sequence);
+    boolean isLoss = entries.removeIf(entry -> entry.sequence > sequence);
+    expired = Math.min(expired, outputs().size());
+    return isLoss;
+  }
+
+  void expireOutputs() {
+    expired = outputs().size();
+  }
+
+  /** Returns the number of newest outputs that have not expired, and fit into so many bytes. */
+  int retainedOutputs(int bytes) {
+    List<Entry> published = entries.stream().filter(Entry::hasOutput).toList();
+    int first = published.size();
+    for (int room = bytes; first > expired && room > 0; first--) {
+      room -= published.get(first - 1).operation == ChainService.BULKY ? Outputs.MAX_LENGTH : 0;
+    }
+    return published.size() - first;
   }
 
   long lastSequence() {
@@ -68,6 +91,6 @@ final class ReferenceModel {
   }
 
   List<Long> outputs() {
-    return entries.stream().filter(entry -> !entry.isSkipped).map(Entry::state).toList();
+    return entries.stream().filter(Entry::hasOutput).map(Entry::state).toList();
   }
 }

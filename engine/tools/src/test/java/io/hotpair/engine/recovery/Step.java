@@ -26,9 +26,9 @@ enum Step {
   PROMOTE_OBSERVER,
   UPGRADE;
 
-  void run(Procedures procedures) throws IOException, InterruptedException {
+  void run(Procedures procedures, Variant variant) throws IOException, InterruptedException {
     switch (this) {
-      case FAILOVER -> procedures.failOver();
+      case FAILOVER -> procedures.failOver(variant);
       case TAKEOVER -> procedures.takeOver();
       case POWER_FAILURE -> procedures.losePower();
       case ACCEPT -> procedures.acceptVolume();
@@ -38,15 +38,15 @@ enum Step {
       case PROMOTE_WITHOUT_REGISTER -> procedures.promoteWithoutRegister();
       case PROMOTE_EACH -> procedures.promoteEach();
       case SKIP -> procedures.skip();
-      case REPAIR -> procedures.repair();
-      case EMPTY_NODE -> procedures.emptyNode();
-      case PRUNE -> procedures.prune();
+      case REPAIR -> procedures.repair(variant);
+      case EMPTY_NODE -> procedures.emptyNode(variant);
+      case PRUNE -> procedures.prune(variant);
       case BACKUP -> procedures.backUp();
       case RESTORE -> procedures.restore();
       case RESTORE_EARLIER -> procedures.restoreEarlier();
-      case RETURN_NODE -> procedures.returnNode();
+      case RETURN_NODE -> procedures.returnNode(variant);
       case RETURN_WATCHDOG -> procedures.returnWatchdog();
-      case ADD_OBSERVER -> procedures.addObserver();
+      case ADD_OBSERVER -> procedures.addObserver(variant);
       case PROMOTE_OBSERVER -> procedures.promoteObserver();
       case UPGRADE -> procedures.upgrade();
     }

@@ -1,7 +1,9 @@
 package io.hotpair.engine.recovery;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.DiskDamage;
 import java.io.IOException;
 import java.util.List;
@@ -10,6 +12,11 @@ import org.agrona.CloseHelper;
 /** Runs the client and the subscriber, and compares all that can be observed with the model. */
 final class Traffic implements AutoCloseable {
   static final int BURST = 10;
+
+  /**
+   * More than a segment of the output log and than a transfer window, but never enough to prune.
+   */
+  private static final int BULK_BYTES = Cluster.OUTPUT_LOG_BYTES / 6;
 
   final Gateway gateway;
   private final ReferenceModel model = new ReferenceModel();
@@ -40,6 +47,27 @@ final class Traffic implements AutoCloseable {
     return model.lastSequence();
   }
 
+  /** Appends a segment's worth of records, and a segment's worth of outputs. */
+  void fillSegments() throws IOException {
+    gateway.submitBurst(Cluster.SEGMENT_RECORDS);
+    publish(BULK_BYTES);
+  }
+
+  /** Publishes in portions, so that retention never overtakes the subscriber. */
+  void publish(int bytes) throws IOException {
+    for (int published = 0; published < bytes; published += BULK_BYTES) {
+      for (int i = 0; i < BULK_BYTES / Outputs.MAX_LENGTH; i++) {
+        gateway.submit(ChainService.BULKY);
+      }
+      run();
+    }
+  }
+
+  /** Allows the replicas to delete all outputs so far. */
+  void expireOutputs() {
+    model.expireOutputs();
+  }
+
   /** Runs traffic that is about to be lost, together with a generation of the name. */
   void runDoomed() throws IOException {
     run();
@@ -64,17 +92,32 @@ final class Traffic implements AutoCloseable {
     checkReplicas();
   }
 
-  /** Checks the state and the output log of every node and observer. */
+  /** Checks the state, the snapshots and the output log of every node and observer. */
   void checkReplicas() throws IOException {
     run();
     List<Long> outputs = model.outputs();
+    int retained = model.retainedOutputs(BULK_BYTES);
     for (NodeHost replica : cluster.replicas()) {
       awaitState(replica);
+      assertEquals(List.of(), replica.foreignSnapshots(), "snapshots of another history");
       // A new node copies the old outputs after it has joined.
       cluster.await(
-          "node " + replica.id + " stores all " + outputs.size() + " outputs",
-          () -> replica.storedOutputs().equals(outputs));
+          "node "
+              + replica.id
+              + " stores the last "
+              + retained
+              + " of "
+              + outputs.size()
+              + " outputs",
+          () -> isSuffix(replica.storedOutputs(), outputs, retained));
     }
+  }
+
+  private static boolean isSuffix(List<Long> stored, List<Long> all, int leastSize) {
+    int pruned = all.size() - stored.size();
+    return stored.size() >= leastSize
+        && pruned >= 0
+        && stored.equals(all.subList(pruned, all.size()));
   }
 
   /** Runs bursts until the primary has stored several operations in one journal entry. */
@@ -85,7 +128,7 @@ final class Traffic implements AutoCloseable {
     }
   }
 
-  private void awaitState(NodeHost replica) throws IOException {
+  void awaitState(NodeHost replica) throws IOException {
     cluster.await(
         "node "
             + replica.id

@@ -1,42 +1,52 @@
 package io.hotpair.engine.recovery;
 
+import io.hotpair.engine.recovery.Variant.Age;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * A series of steps on a new cluster.
+ * A series of steps on a new cluster. A first step {@code prune} makes it an aged cluster.
  *
  * @param seed selects what a step leaves open, such as the node to damage. Timing is not
  *     repeatable.
  */
-record Walk(long seed, List<Step> steps) {
+record Walk(long seed, List<Variant> steps) {
   private static final int RANDOM_LENGTH = 40;
 
-  /** Parses a list of steps such as {@code skip,empty_node}. */
+  /** Parses a list of steps such as {@code skip,empty_node:quiet}. */
   static Walk parse(long seed, String names) {
-    return new Walk(
-        seed,
-        Stream.of(names.split(",", -1))
-            .map(name -> Step.valueOf(name.strip().toUpperCase(Locale.ROOT)))
-            .toList());
+    return new Walk(seed, Stream.of(names.split(",", -1)).map(Variant::parse).toList());
   }
 
   static Walk random(long seed) {
     Step[] all = Step.values();
-    return new Walk(
-        seed, new Random(seed).ints(RANDOM_LENGTH, 0, all.length).mapToObj(i -> all[i]).toList());
+    Random random = new Random(seed);
+    return draw(
+        seed, random.ints(RANDOM_LENGTH, 0, all.length).mapToObj(i -> all[i]).toList(), random);
+  }
+
+  /** Draws the cluster's age at the start, and a variant of each step. */
+  private static Walk draw(long seed, List<Step> steps, Random random) {
+    List<Variant> variants = new ArrayList<>();
+    for (Age age : List.of(Age.FULL, Age.QUIET)) {
+      if (random.nextBoolean()) {
+        variants.add(new Variant(Step.PRUNE, List.of(age)));
+      }
+    }
+    steps.forEach(step -> variants.add(Variant.draw(step, random)));
+    return new Walk(seed, variants);
   }
 
   /** Returns walks in which every step directly follows every step: a a b a c a, b b c b, c c. */
   static Stream<Walk> allPairs(long seed) {
+    Random random = new Random(seed);
     return Stream.of(Step.values())
         .map(
             first -> {
@@ -44,7 +54,7 @@ record Walk(long seed, List<Step> steps) {
               Stream.of(Step.values())
                   .filter(other -> other.compareTo(first) > 0)
                   .forEach(other -> steps.addAll(List.of(other, first)));
-              return new Walk(seed, steps);
+              return draw(seed, steps, random);
             });
   }
 
@@ -52,23 +62,25 @@ record Walk(long seed, List<Step> steps) {
   void run(int portBase) throws IOException {
     System.out.println("Walking " + this);
     Path root = Files.createTempDirectory("hotpair-walk-");
-    try (Cluster cluster = new Cluster(root, portBase);
+    int weekends = (int) steps.stream().filter(step -> step.has(Age.QUIET)).count();
+    try (Cluster cluster = new Cluster(root, portBase, new ClusterClock(weekends));
         Traffic traffic = new Traffic(cluster)) {
       Procedures procedures = new Procedures(cluster, traffic, new Random(seed));
-      List<Step> begun = new ArrayList<>();
+      List<Variant> begun = new ArrayList<>();
       try {
         procedures.createCluster();
         traffic.runUntilBatched();
         traffic.check();
-        for (Step step : steps) {
+        for (Variant variant : steps) {
           long startNs = System.nanoTime();
-          begun.add(step);
-          step.run(procedures);
+          begun.add(variant);
+          variant.step().run(procedures, variant);
           traffic.check();
-          System.out.println(step + ": " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
+          System.out.println(variant + ": " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
         }
       } catch (Exception | AssertionError e) {
         System.out.println("Failed: " + new Walk(seed, begun) + " in " + root + ": " + e);
+        Files.writeString(root.resolve("threads.txt"), threadDump());
         throw new AssertionError(
             "%s%nRepeat with %s%nThe files are in %s%n%s"
                 .formatted(e, new Walk(seed, begun), root, cluster),
@@ -78,9 +90,20 @@ record Walk(long seed, List<Step> steps) {
     IoUtil.delete(root.toFile(), false);
   }
 
+  private static String threadDump() {
+    StringBuilder text = new StringBuilder();
+    Thread.getAllStackTraces()
+        .forEach(
+            (thread, frames) -> {
+              text.append(thread.getName()).append('\n');
+              Stream.of(frames).forEach(frame -> text.append("    ").append(frame).append('\n'));
+            });
+    return text.toString();
+  }
+
   @Override
   public String toString() {
-    String names = steps.stream().map(Step::name).collect(Collectors.joining(","));
-    return "-Dhotpair.test.seed=" + seed + " -Dwalk=" + names.toLowerCase(Locale.ROOT);
+    String names = steps.stream().map(Variant::toString).collect(Collectors.joining(","));
+    return "-Dhotpair.test.seed=" + seed + " -Dwalk=" + names;
   }
 }

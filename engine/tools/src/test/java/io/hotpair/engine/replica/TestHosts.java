@@ -2,6 +2,8 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.internal.launch.LaunchProfile;
 import java.nio.file.Path;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
 
 /** Lets a test run each node as if on a host of its own. */
 public final class TestHosts {
@@ -14,5 +16,22 @@ public final class TestHosts {
         new LaunchProfile(
             usual.protocol(), usual.registration(), systemRoot, 1 << 20, usual.driver());
     return new TestReplica(context);
+  }
+
+  /**
+   * Runs a task on a node's duty thread before each duty cycle. Call this from the service's {@code
+   * onStart}, which precedes the first cycle.
+   */
+  public static void betweenDutyCycles(
+      ReplicaContext context, Runnable task, ErrorHandler onError) {
+    context.plan.threading().process().start(new TaskAgent("test-task", task), onError);
+  }
+
+  private record TaskAgent(String roleName, Runnable task) implements Agent {
+    @Override
+    public int doWork() {
+      task.run();
+      return 0;
+    }
   }
 }
