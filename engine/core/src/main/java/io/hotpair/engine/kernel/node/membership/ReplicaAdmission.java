@@ -28,6 +28,8 @@ public final class ReplicaAdmission {
    */
   private static final int SLACK = 16;
 
+  private static final int SAMPLES_IN_ADMIT_TIMEOUT = 10;
+
   /** The primary's next action for the joining replica. */
   public enum Step {
     NOTHING,
@@ -68,6 +70,14 @@ public final class ReplicaAdmission {
   private long deadlineNs;
   private long lastNewcomerHeld;
 
+  /**
+   * A recent sample of the primary's append position, against which a replica's lag is measured. A
+   * saturated primary always has more than {@link ProtocolSettings#admitLag} records in flight.
+   */
+  private long sampledHeld;
+
+  private long sampledNs;
+
   ReplicaAdmission(
       int nodeId,
       AppendPositions holds,
@@ -94,6 +104,7 @@ public final class ReplicaAdmission {
     state = State.IDLE;
     newcomerId = NO_NODE;
     isAnyClose = false;
+    sampledHeld = 0;
     Arrays.fill(close, 0);
   }
 
@@ -152,6 +163,11 @@ public final class ReplicaAdmission {
 
   /** Watches all replicas, so that one with a bad link cannot keep the others waiting. */
   private boolean isAnyReplicaReady(View view, long held, long nowNs) {
+    if (Math.abs(nowNs - sampledNs) >= settings.admitTimeoutNs() / SAMPLES_IN_ADMIT_TIMEOUT
+        || sampledHeld == 0) {
+      sampledHeld = held;
+      sampledNs = nowNs;
+    }
     newcomerId = NO_NODE;
     isAnyClose = false;
     for (int id = 0; id < NodeIds.MAX; id++) {
@@ -166,7 +182,8 @@ public final class ReplicaAdmission {
 
   private boolean isReady(int id, View view, long held, long nowNs) {
     long lag = settings.admitLag();
-    boolean isCaughtUp = isClose(id, peers.incarnation(id), view, held - lag, nowNs);
+    long leastHeld = Math.max(sampledHeld - lag, held - SLACK * lag);
+    boolean isCaughtUp = isClose(id, peers.incarnation(id), view, leastHeld, nowNs);
     if (!isClose(id, close[id], view, held - SLACK * lag, nowNs)) {
       close[id] = isCaughtUp ? peers.incarnation(id) : 0;
       beginTrial(id, held, nowNs);

@@ -159,6 +159,16 @@ class ReplicaAdmissionTest {
     assertEquals("admit v1 1.11", rig.output.last());
   }
 
+  @Test
+  void shouldAdmitAReplicaThatTrailsASaturatedPrimaryByTwoMilliseconds() {
+    for (int i = 0; i < 150; i++) {
+      rig.ack(1, 11, 1, rig.epochs.lastSequence());
+      journal(2 * SETTINGS.admitLag());
+      rig.tick(2_000_000);
+    }
+    assertEquals("admit v1 1.11", rig.output.last());
+  }
+
   private void keepCloseHavingApplied(long applied) {
     rig.ack(1, 11, 1, rig.epochs.lastSequence(), applied);
     rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);

@@ -128,14 +128,10 @@ class RecordFeedTest {
   }
 
   @Test
-  void shouldAcceptACatchUpBatchOfAnEarlierEpochWhateverItsBytesResemble() {
-    UnsafeBuffer payload = new UnsafeBuffer(new byte[100]);
-    payload.setMemory(0, payload.capacity(), (byte) RecordKind.OUTPUT.value());
+  void shouldAcceptACatchUpBatchOfAnEarlierEpoch() {
     BatchWriter batch = new BatchWriter();
     for (int n = 1; n <= 3; n++) {
-      int length =
-          writer.encode(record, 0, RecordKind.OPERATION, 5, n, payload, 0, payload.capacity());
-      writer.stamp(1, held + n, 0).seal();
+      int length = encode(held + n);
       batch.add(new RecordFlyweight().wrap(record, 0, length));
     }
 
@@ -146,5 +142,16 @@ class RecordFeedTest {
     node.node.onCatchUpRecord(2, batch.seal(), 0, batch.length());
     node.pass(LonePrimary.TURN_NS);
     assertEquals(held + 3, node.kinds().size());
+  }
+
+  @Test
+  void shouldNotMistakeABatchForAnOutput() {
+    BatchWriter batch = new BatchWriter();
+    batch.add(new RecordFlyweight().wrap(record, 0, encode(1)));
+    // After its marker, a batch can have any byte where a record has its kind.
+    record.setMemory(0, record.capacity(), (byte) RecordKind.OUTPUT.value());
+    assertTrue(RecordFlyweight.isOutput(record, 0, record.capacity()));
+    record.putShort(0, batch.seal().getShort(0));
+    assertFalse(RecordFlyweight.isOutput(record, 0, record.capacity()));
   }
 }
