@@ -26,8 +26,11 @@ final class Aging {
     traffic.fillSegments();
     for (NodeHost replica : running) {
       // A replica keeps two snapshots, and the records after the older one.
-      takeSnapshot(replica);
-      takeSnapshot(replica);
+      for (int i = 0; i < 2; i++) {
+        // Outputs after the snapshot would outlive the restart by one interval of the retention
+        // task.
+        takeSnapshot(replica, age == Age.QUIET ? traffic.runWithoutOutputs() : traffic.run());
+      }
       cluster.await(
           "node " + replica.id + " has pruned record " + earlier,
           () -> JournalReader.open(replica.directory).firstSequence() > earlier);
@@ -44,10 +47,6 @@ final class Aging {
   }
 
   private void expireOutputs(List<NodeHost> running) throws IOException {
-    long applied = traffic.run();
-    for (NodeHost replica : running) {
-      awaitApplied(replica, applied);
-    }
     long last = running.get(0).lastOutput();
     traffic.expireOutputs();
     running.forEach(NodeHost::crash);
@@ -68,12 +67,8 @@ final class Aging {
     }
   }
 
-  void takeSnapshot(NodeHost replica) throws IOException {
-    awaitApplied(replica, traffic.run());
-    operator.run(replica.settings(), "snapshot");
-  }
-
-  private void awaitApplied(NodeHost replica, long record) throws IOException {
+  void takeSnapshot(NodeHost replica, long record) throws IOException {
     cluster.await("record " + record + " is applied", () -> replica.status().applied() >= record);
+    operator.run(replica.settings(), "snapshot");
   }
 }

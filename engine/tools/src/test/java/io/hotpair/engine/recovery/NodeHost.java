@@ -21,6 +21,7 @@ import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.testing.Program;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,6 +178,16 @@ final class NodeHost {
                   || !file.endsWith("s" + sequence + "-e" + epochs.epochOf(sequence));
             })
         .toList();
+  }
+
+  long outputLogBytes() {
+    return bytesIn(outputLog.resolve("segments").toFile());
+  }
+
+  /** Unlike {@code Files.walk}, this tolerates files that the node deletes meanwhile. */
+  private static long bytesIn(File file) {
+    File[] files = file.listFiles((parent, name) -> !name.startsWith("."));
+    return files == null ? file.length() : Stream.of(files).mapToLong(NodeHost::bytesIn).sum();
   }
 
   long lastOutput() {

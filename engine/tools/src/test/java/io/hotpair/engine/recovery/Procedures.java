@@ -58,7 +58,7 @@ final class Procedures {
     cluster.completePair();
     traffic.restart();
     NodeHost source = any(cluster.nodes);
-    aging.takeSnapshot(source);
+    aging.takeSnapshot(source, traffic.run());
     backups.runOnce(source);
   }
 

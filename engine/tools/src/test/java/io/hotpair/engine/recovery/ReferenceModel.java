@@ -22,7 +22,7 @@ final class ReferenceModel {
 
   private long generation;
 
-  /** The number of outputs that are older than the age limit. */
+  /** The number of outputs that retention was entitled to delete. */
   private int expired;
 
   /** Checks an answer, and adds its operation. A negative operation must have been skipped. */
@@ -70,6 +70,13 @@ final class ReferenceModel {
 
   void expireOutputs() {
     expired = outputs().size();
+  }
+
+  /** Accepts that a full output log has lost all but its newest outputs. */
+  void onFullLog(int stored) {
+    if (entries.stream().anyMatch(entry -> entry.operation == ChainService.BULKY)) {
+      expired = Math.max(expired, outputs().size() - stored);
+    }
   }
 
   /** Returns the number of newest outputs that have not expired, and fit into so many bytes. */

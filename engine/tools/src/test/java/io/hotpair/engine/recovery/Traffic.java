@@ -13,10 +13,11 @@ import org.agrona.CloseHelper;
 final class Traffic implements AutoCloseable {
   static final int BURST = 10;
 
-  /**
-   * More than a segment of the output log and than a transfer window, but never enough to prune.
-   */
+  /** More than a segment of the output log, and more than a transfer window. */
   private static final int BULK_BYTES = Cluster.OUTPUT_LOG_BYTES / 6;
+
+  /** A pruned log can be this small: retention leaves room, and a segment can be half the limit. */
+  private static final int FULL_LOG_BYTES = Cluster.OUTPUT_LOG_BYTES / 4;
 
   final Gateway gateway;
   private final ReferenceModel model = new ReferenceModel();
@@ -44,6 +45,15 @@ final class Traffic implements AutoCloseable {
     gateway.submitBurst(BURST);
     gateway.awaitAnswers();
     subscriber.check(model.outputs());
+    return model.lastSequence();
+  }
+
+  /** Has some operations rejected. Returns the last sequence. */
+  long runWithoutOutputs() throws IOException {
+    for (int i = 0; i < BURST; i++) {
+      gateway.submit(ChainService.INVALID);
+    }
+    gateway.awaitAnswers();
     return model.lastSequence();
   }
 
@@ -95,29 +105,28 @@ final class Traffic implements AutoCloseable {
   /** Checks the state, the snapshots and the output log of every node and observer. */
   void checkReplicas() throws IOException {
     run();
-    List<Long> outputs = model.outputs();
-    int retained = model.retainedOutputs(BULK_BYTES);
     for (NodeHost replica : cluster.replicas()) {
       awaitState(replica);
       assertEquals(List.of(), replica.foreignSnapshots(), "snapshots of another history");
-      // A new node copies the old outputs after it has joined.
-      cluster.await(
-          "node "
-              + replica.id
-              + " stores the last "
-              + retained
-              + " of "
-              + outputs.size()
-              + " outputs",
-          () -> isSuffix(replica.storedOutputs(), outputs, retained));
     }
+    cluster.await("every replica stores the retained outputs", this::areOutputsStored);
   }
 
-  private static boolean isSuffix(List<Long> stored, List<Long> all, int leastSize) {
-    int pruned = all.size() - stored.size();
-    return stored.size() >= leastSize
-        && pruned >= 0
-        && stored.equals(all.subList(pruned, all.size()));
+  private boolean areOutputsStored() {
+    List<Long> all = model.outputs();
+    int fewest = all.size();
+    for (NodeHost replica : cluster.replicas()) {
+      List<Long> stored = replica.storedOutputs();
+      if (stored.isEmpty()
+          || !stored.equals(all.subList(Math.max(0, all.size() - stored.size()), all.size()))) {
+        return false;
+      }
+      if (replica.outputLogBytes() >= FULL_LOG_BYTES) {
+        model.onFullLog(stored.size());
+      }
+      fewest = Math.min(fewest, stored.size());
+    }
+    return fewest >= model.retainedOutputs(BULK_BYTES);
   }
 
   /** Runs bursts until the primary has stored several operations in one journal entry. */
