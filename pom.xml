@@ -39,6 +39,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.4.2</archunit.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <philadelphia.version>2.0.0</philadelphia.version>
     <tls-channel.version>0.10.1</tls-channel.version>

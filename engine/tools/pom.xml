@@ -95,6 +95,27 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <!-- These jars contain their own ASM, which Chronicle needs in another version. -->
+        <dependency>
+          <groupId>org.jacoco</groupId>
+          <artifactId>org.jacoco.agent</artifactId>
+          <version>${jacoco.version}</version>
+          <classifier>runtime</classifier>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.jacoco</groupId>
+          <artifactId>org.jacoco.cli</artifactId>
+          <version>${jacoco.version}</version>
+          <classifier>nodeps</classifier>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
     </profile>
     <!-- .ci/run runs the long simulations separately. They are this module's "optimized" tests. -->

@@ -142,7 +142,10 @@ final class SizeLimits {
     Arrays.stream(roots).forEach(root -> open.add(new Reached(process, root)));
     while (!open.isEmpty()) {
       Reached next = open.remove();
-      if (next.value() != null && seen.add(next.value())) {
+      // A snapshot has the sessions of an earlier time. Its size is checked as a file.
+      if (next.value() != null
+          && !(next.value() instanceof SnapshotFile)
+          && seen.add(next.value())) {
         visit(process, next, open);
       }
     }
