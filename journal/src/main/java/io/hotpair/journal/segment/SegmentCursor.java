@@ -139,8 +139,7 @@ public final class SegmentCursor implements JournalCursor {
   private RecordCheck read() {
     try {
       if (tailer == null || nextSequence > segmentEnd) {
-        openSegment();
-        if (!tailer.seek(nextSequence)) {
+        if (!openSegment()) {
           closeTailer();
           return null;
         }
@@ -160,11 +159,17 @@ public final class SegmentCursor implements JournalCursor {
     }
   }
 
-  private void openSegment() {
+  /** Opens the segment of the next record. Returns false if that record is not found. */
+  private boolean openSegment() {
     closeTailer();
     segment = map.holding(nextSequence);
     segmentEnd = map.end(segment);
-    tailer = new SegmentTailer(view.path(segment), segment.firstSequence());
+    return view.ifPresent(
+        segment,
+        () -> {
+          tailer = new SegmentTailer(view.path(segment), segment.firstSequence());
+          return tailer.seek(nextSequence);
+        });
   }
 
   private JournalException damaged(String how, Throwable cause) {

@@ -1,6 +1,7 @@
 package io.hotpair.journal.segment;
 
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /** A cursor's view of a journal. Thread-safe. */
 public interface SegmentView {
@@ -21,4 +22,12 @@ public interface SegmentView {
    * maintenance thread closes the tailer if the journal has such a thread.
    */
   void release(SegmentTailer tailer);
+
+  /**
+   * Runs an action that opens a segment's files, unless the segment has been removed. Returns the
+   * action's result, or else false.
+   */
+  default boolean ifPresent(SegmentId segment, BooleanSupplier opening) {
+    return opening.getAsBoolean();
+  }
 }

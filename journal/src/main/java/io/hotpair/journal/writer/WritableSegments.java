@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -43,6 +46,7 @@ public final class WritableSegments implements AutoCloseable {
   private final AtomicReference<List<Unforced>> unforced = new AtomicReference<>(List.of());
   private final Queue<AutoCloseable> left = new ConcurrentLinkedQueue<>();
   private final ReentrantLock removal = new ReentrantLock();
+  private final ReadWriteLock opening = new ReentrantReadWriteLock();
   private volatile boolean isRemovalDue;
   private volatile boolean isMaintained;
   private volatile boolean isClosed;
@@ -242,6 +246,7 @@ public final class WritableSegments implements AutoCloseable {
       superseded.removeAll(map.get().effective());
       // The superseding segment must be durable before the old segments are removed.
       store.forceNames();
+      awaitOpeningCursors();
       store.remove(superseded);
     }
   }
@@ -359,11 +364,22 @@ public final class WritableSegments implements AutoCloseable {
         // Update the map first, so that a cursor that finds a segment missing also sees a changed
         // map.
         map.updateAndGet(now -> now.without(gone));
+        awaitOpeningCursors();
         pruner.dispose(gone);
       }
     } finally {
       removal.unlock();
     }
+  }
+
+  /**
+   * Waits for the cursors that may have seen an earlier map. Chronicle blocks for up to 40 seconds
+   * if a segment vanishes while it is being opened, and a primary's sequencing thread opens
+   * segments.
+   */
+  private void awaitOpeningCursors() {
+    opening.writeLock().lock();
+    opening.writeLock().unlock();
   }
 
   void append(DirectBuffer buffer, int offset, int length) {
@@ -411,6 +427,16 @@ public final class WritableSegments implements AutoCloseable {
       @Override
       public boolean isGone(SegmentId segment) {
         return false; // only this journal removes segments, after updating the map
+      }
+
+      @Override
+      public boolean ifPresent(SegmentId segment, BooleanSupplier action) {
+        opening.readLock().lock();
+        try {
+          return map.get().effective().contains(segment) && action.getAsBoolean();
+        } finally {
+          opening.readLock().unlock();
+        }
       }
 
       @Override
