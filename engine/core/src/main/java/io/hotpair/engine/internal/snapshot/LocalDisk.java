@@ -47,10 +47,6 @@ public enum LocalDisk implements Disk {
   @Override
   public void rename(Path from, Path to) throws IOException {
     DurableFiles.rename(from, to);
-    Path source = from.toAbsolutePath().getParent();
-    if (!source.equals(to.toAbsolutePath().getParent())) {
-      DurableFiles.forceDirectory(source);
-    }
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.snapshot;
 
-
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
 import java.nio.file.Path;

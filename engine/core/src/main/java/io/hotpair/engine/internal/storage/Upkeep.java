@@ -49,6 +49,11 @@ public final class Upkeep {
     } catch (IOException e) {
       throw new IllegalStateException("cannot find the disk of " + directory + ": " + e, e);
     }
+    try {
+      rulesRequests.withdraw();
+    } catch (IOException e) {
+      log.event("requestNotTakenBack", "why", e.toString());
+    }
     checkDiskSpace();
   }
 
