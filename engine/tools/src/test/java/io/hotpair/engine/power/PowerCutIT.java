@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -169,7 +170,13 @@ class PowerCutIT {
     awaitPair();
     long lost = load.connect();
     String outcome =
-        "power cut %s, %s: %d of %d operations lost".formatted(cut, durability, lost, acknowledged);
+        String.format(
+            Locale.ROOT,
+            "power cut %s, %s: %d of %d operations lost",
+            cut,
+            durability,
+            lost,
+            acknowledged);
     System.out.println(outcome);
     assertTrue(lost == 0 || cut.mayLoseOperations(durability), outcome);
   }

@@ -368,7 +368,10 @@ public final class Checks {
       boolean isAtRest =
           node.disk().last() == end && node.pipeline().replicated().timers().size() == 0;
       boolean isGoingOn = node.pipeline().applied() >= endOfWaiting;
-      if (!(isAtRest || isGoingOn) || !isCaughtUp(node, end) || !hasAllOfItsSource(node)) {
+      if (!(isAtRest || isGoingOn)
+          || !isCaughtUp(node, end)
+          || !hasAllOfItsSource(node)
+          || !node.embedded().isIdle()) {
         return false;
       }
     }

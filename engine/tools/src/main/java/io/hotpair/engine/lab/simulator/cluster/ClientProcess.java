@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.SimClientStreams;
@@ -81,6 +82,9 @@ public final class ClientProcess implements SimClientStreams.Network {
   }
 
   void step() {
+    if (consumer.takeRestart()) {
+      crash(0);
+    }
     long nowNs = sim.nowNs();
     nextNs = nowNs + random.about(sim.parameters().stepNs());
     if (!isUp) {
@@ -116,7 +120,8 @@ public final class ClientProcess implements SimClientStreams.Network {
     int nodes = sim.parameters().nodes();
     int observerId =
         sim.followers() > nodes && random.happens(0.5) ? nodes : SessionOptions.NO_OBSERVER;
-    separateSubscriber = random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
+    separateSubscriber =
+        isLink() || random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
     wire = connect("session", reply -> session.onReply(reply));
     session =
         new ClientSession(
@@ -152,7 +157,9 @@ public final class ClientProcess implements SimClientStreams.Network {
   /** Runs the production {@link Subscriber} on a connection of its own. */
   private final class SeparateSubscriber implements Runnable {
     private final ClientWire port = connect("subscriber", this::onReply);
-    private final Subscription subscription = consumer.subscribe(++lastId, port);
+    private final Subscription subscription =
+        consumer.subscribe(
+            isLink() ? LinkHolds.newFollowerId(name(), random.anyLong()) : ++lastId, port);
     private final Subscriber subscriber =
         new Subscriber(
             subscription, RunParameters.CLUSTER_ID, port, TIMINGS.discoveryNs(), sim.nowNs());
@@ -244,6 +251,10 @@ public final class ClientProcess implements SimClientStreams.Network {
     }
   }
 
+  void stall(long forNs) {
+    nextNs = Math.max(nextNs, sim.nowNs() + forNs);
+  }
+
   /** Restarts the client if it is down, and exempts it from the run's limit on operations. */
   public void keepOffering() {
     workload.removeLimit();
@@ -261,8 +272,13 @@ public final class ClientProcess implements SimClientStreams.Network {
     return workload.lastAnsweredOfferNs();
   }
 
+  /** Returns whether the subscriber stands for a link, whose outputs the nodes must retain (O9). */
+  boolean isLink() {
+    return index == 1 && sim.source() != null;
+  }
+
   boolean isIdle() {
-    return isUp && session.isOpen() && workload.isIdle();
+    return isUp && session.isOpen() && workload.isIdle() && consumer.isSettled();
   }
 
   boolean isListening(String responseChannel) {

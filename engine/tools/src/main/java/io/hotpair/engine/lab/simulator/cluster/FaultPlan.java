@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
@@ -11,9 +12,12 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Injects the faults of a simulation run, and repairs the temporary ones. */
 public final class FaultPlan {
+  static final String SHORTAGE = "a simulated shortage";
+
   private static final String NAME = "fault";
   private static final long PROMOTION_NS = 10_000_000;
   private static final long MIN_CLOCK_SKEW_NS = 1_000_000_000L;
@@ -150,7 +154,8 @@ public final class FaultPlan {
           LONG_ANSWER,
           SHORT_RETENTION,
           REJECTED_OPERATION,
-          SKIPPED_OPERATION -> {
+          SKIPPED_OPERATION,
+          IN_PROCESS_CLIENT -> {
         // Other code injects these faults throughout the run.
       }
       case DELAY -> delay();
@@ -178,6 +183,9 @@ public final class FaultPlan {
           idleUntilNs = sim.nowNs() + 3 * lasting();
         }
       }
+      case LOW_DISK -> restrict(node, SharedRole::stopIntake);
+      case CLIENT_LIMIT -> restrict(node, (role, why) -> role.limitClients(() -> why));
+      case CLIENT_STALL -> random.oneOf(sim.clients()).stall(2 * lasting());
       case SLOW_RESTORE -> node.pauseSnapshotThread(lasting());
       case IO_ERROR -> {
         SimDisk disk = node.disk();
@@ -188,7 +196,7 @@ public final class FaultPlan {
       case FORCE_SCRIPT -> mistakes.forceAgain(node.id());
       case MOVE -> {
         if (random.happens(0.5)) {
-          sim.watchdog().move(node.id());
+          sim.watchdog().move(random.happens(0.5) ? node.id() : SimRun.NOBODY);
         } else {
           sim.watchdog().drain(node.id());
         }
@@ -229,6 +237,15 @@ public final class FaultPlan {
       sim.watchdog().jumpClock(signedNs);
     } else {
       sim.node(wrongClock).jumpClock(signedNs);
+    }
+  }
+
+  /** Gives a running process a reason to turn clients away, and later withdraws that reason. */
+  private void restrict(SimNode node, BiConsumer<SharedRole, String> reason) {
+    if (node.isUp()) {
+      SharedRole role = node.pipeline().sharedRole();
+      reason.accept(role, SHORTAGE);
+      later(() -> reason.accept(role, null));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
@@ -18,6 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class History {
   private static final long NONE = 0;
+
+  /** Stands for the sequence of an operation that must never be applied. */
+  private static final long DROPPED = -1;
 
   /**
    * The largest clock error that may go undetected, plus the difference between two correct clocks.
@@ -132,7 +136,9 @@ public final class History {
     }
     SessionHistory session = session(operation.sessionId());
     long clientSequence = operation.clientSequence();
-    if (clientSequence > 1 && session.sequences.at(clientSequence - 1) == NONE) {
+    // An in-process session continues after a dropped operation, or after an earlier session.
+    boolean mayHaveGaps = operation.sessionId() < 0 && !LinkSession.isLink(operation.sessionId());
+    if (!mayHaveGaps && clientSequence > 1 && session.sequences.at(clientSequence - 1) == NONE) {
       throw new Violation(
           "in-the-senders-order",
           node + " applied operation " + clientSequence + " and never the one before it");
@@ -174,6 +180,14 @@ public final class History {
     }
   }
 
+  /** Checks that an operation which is reported as dropped is never applied (C1). */
+  void onDropped(String node, long sessionId, long clientSequence) {
+    if (session(sessionId).sequences.keep(clientSequence, DROPPED) != DROPPED) {
+      throw new Violation(
+          "one-true-callback", node + " drops the applied operation " + clientSequence);
+    }
+  }
+
   /** Checks that the user's service has the same hash on every node after an operation. */
   void onUserService(String node, long sequence, long stateHash) {
     if (userStates.keep(sequence, stateHash) != stateHash) {
@@ -188,7 +202,7 @@ public final class History {
    * state hash after the operation that produced the output.
    */
   void onOutput(String name, long streamId, long number, long madeBy, long stateHash) {
-    if (states.at(madeBy) != stateHash) {
+    if (!hasState(madeBy, stateHash)) {
       throw new Violation(
           "outputs-are-history",
           name + " takes output " + number + ", which record " + madeBy + " never made");
@@ -199,6 +213,10 @@ public final class History {
           "outputs-are-history",
           name + " takes output " + number + " of record " + madeBy + ", it was of " + known);
     }
+  }
+
+  boolean hasState(long sequence, long stateHash) {
+    return states.at(sequence) == stateHash;
   }
 
   /** Records that the outputs up to a position may be lost, because they are expired or corrupt. */

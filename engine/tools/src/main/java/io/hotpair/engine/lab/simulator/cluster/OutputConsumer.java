@@ -27,6 +27,10 @@ final class OutputConsumer implements OutputMerge.Taker {
   private long epoch;
   private long madeBy;
 
+  private long stateHash;
+
+  private boolean isRestartDue;
+
   /**
    * Creates a subscriber.
    *
@@ -46,11 +50,37 @@ final class OutputConsumer implements OutputMerge.Taker {
     return new Subscription(request, new OutputMerge(number, epoch, this), port);
   }
 
+  void onHistoryLost() {
+
+    if (epoch == 0) {
+      rewind(); // a position after a gap has no epoch by which a node could check it
+    }
+  }
+
   /** Makes the next subscription begin with the first output. */
-  void rewind() {
+  private void rewind() {
     number = 0;
     epoch = 0;
     madeBy = 0;
+  }
+
+  /** Returns whether the subscription has stopped since the last call. */
+  boolean takeRestart() {
+    boolean wasDue = isRestartDue;
+    isRestartDue = false;
+    return wasDue;
+  }
+
+  /**
+   * Returns whether the last output is of a lost history. The nodes must then stop this subscriber
+   * (O6).
+   */
+  private boolean hasLostOutputs() {
+    return madeBy > 0 && !sim.history().hasState(madeBy, stateHash);
+  }
+
+  boolean isSettled() {
+    return !hasLostOutputs() && !isRestartDue;
   }
 
   /** Wraps a handler so that duplicate outputs bypass it, if that bug is injected. */
@@ -75,7 +105,7 @@ final class OutputConsumer implements OutputMerge.Taker {
 
   @Override
   public void onOutput(OutputRecord taken) {
-    if (taken.number() != number + 1 || taken.madeBy() <= madeBy) {
+    if (hasLostOutputs() || taken.number() != number + 1 || taken.madeBy() <= madeBy) {
       throw new Violation(
           "outputs-exactly-once",
           name + " takes output " + taken.number() + " behind output " + number);
@@ -85,12 +115,16 @@ final class OutputConsumer implements OutputMerge.Taker {
     number = taken.number();
     epoch = taken.epoch();
     madeBy = taken.madeBy();
+    stateHash = hash;
   }
 
   @Override
   public boolean onGone(long from, long to) {
     sim.history().onOutputsMissing(name, streamId, from, to);
     sim.count("reported gaps in outputs");
+    if (hasLostOutputs()) {
+      return false;
+    }
     number = to;
     epoch = 0;
     return true;
@@ -98,7 +132,13 @@ final class OutputConsumer implements OutputMerge.Taker {
 
   @Override
   public void onStopped(String reason) {
-    throw new Violation("outputs-exactly-once", name + " is sent nothing more: " + reason);
+    if (hasLostOutputs()) {
+      sim.count("subscribers told of a lost history");
+      rewind();
+    } else if (!reason.contains(FaultPlan.SHORTAGE)) {
+      throw new Violation("outputs-exactly-once", name + " is sent nothing more: " + reason);
+    }
+    isRestartDue = true;
   }
 
   long streamId() {

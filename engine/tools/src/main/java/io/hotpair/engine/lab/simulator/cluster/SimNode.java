@@ -79,6 +79,7 @@ public final class SimNode {
   private SimInterface nic;
   private Journal journal;
   private StorageTasks storage;
+  private EmbeddedClient embedded;
   private Node pipeline;
   private SimStreams streams;
   private MembershipKeeper keeper;
@@ -267,6 +268,7 @@ public final class SimNode {
     nic = sim.network().join(endpoint);
     sim.network().restart(endpoint, sim.nowNs());
     connect(output);
+    embedded = new EmbeddedClient(sim, this, random.split());
     isUp = true;
     sim.checks().onStart(this);
     sim.event(name, "starts, journal from # to #", disk.first(), disk.last());
@@ -347,11 +349,14 @@ public final class SimNode {
       throw new SimulatedCrash(random.happens(0.2));
     }
     poll(StreamType.CONTROL, CONTROL_LIMIT);
-    poll(StreamType.ACKS, CONTROL_LIMIT);
+    if (pipeline.isAwaitingPeers() || random.happens(0.8)) { // as in production, acks can wait
+      poll(StreamType.ACKS, CONTROL_LIMIT);
+    }
     poll(StreamType.CATCH_UP, RECORD_LIMIT);
     poll(StreamType.RECORDS, RECORD_LIMIT);
     pipeline.onDuty(monotonicNs());
     apply();
+    embedded.step();
     streams.receiveClients(adapters.isReceivingClients(monotonicNs()));
     pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
     pipeline.onDuty(monotonicNs());
@@ -374,6 +379,9 @@ public final class SimNode {
       storage.runSnapshotThread();
     }
     storage.stopIfRepairIsDue();
+    if (pipeline.joinProgress().isJoining() && random.happens(0.1)) {
+      sim.event(name, "is joining: " + pipeline.joinProgress().sample().phase());
+    }
   }
 
   /**
@@ -435,6 +443,9 @@ public final class SimNode {
     nic.die(random, sim.nowNs());
     sim.liveness().onCrash(this);
     pipeline.close();
+    if (!points.hasCrashed()) {
+      embedded.onStop();
+    }
     if (losesPower) {
       past.onPowerLoss(before, disk.losePower());
     }
@@ -618,6 +629,10 @@ public final class SimNode {
 
   long nextNs() {
     return nextNs;
+  }
+
+  EmbeddedClient embedded() {
+    return embedded;
   }
 
   IncarnationHistory past() {

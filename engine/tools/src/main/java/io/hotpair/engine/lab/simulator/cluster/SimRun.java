@@ -360,14 +360,14 @@ public final class SimRun {
     return new RunLimits(Math.min(nowNs, faultPhaseNs), offered, limits.leftOut());
   }
 
-  /** Takes back the history after a sequence. The clients and subscribers start again. */
+  /** Takes back the history after a sequence. The clients start again. */
   public void loseHistoryAfter(long sequence) {
     history.truncate(sequence);
 
     lastReceivedAnswer = 0;
     for (ClientProcess client : clients) {
       client.crash(0);
-      client.subscriber().rewind();
+      client.subscriber().onHistoryLost();
     }
   }
 

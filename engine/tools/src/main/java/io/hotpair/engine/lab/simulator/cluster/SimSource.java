@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.node.links.LinkStream;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
@@ -78,6 +79,11 @@ final class SimSource {
         number++;
       }
       taker = next;
+    }
+
+    @Override
+    public long clusterId() {
+      return RunParameters.CLUSTER_ID + 1;
     }
 
     @Override

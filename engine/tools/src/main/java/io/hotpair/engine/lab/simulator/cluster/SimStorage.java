@@ -156,6 +156,7 @@ final class SimStorage implements StoragePort {
       if (log != disk.outputs()) {
         return; // these are copies, which the output log has taken over
       }
+      StorageChecks.beforePruning(sim, node, upTo);
       sim.history().onOutputsReleased(log, upTo);
       sim.event(node.name(), "prunes its outputs up to #", upTo);
       sim.count("pruned output segments");

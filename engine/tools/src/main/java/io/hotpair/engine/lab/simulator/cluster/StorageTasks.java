@@ -24,6 +24,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeFiles;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.List;
 import org.agrona.LangUtil;
 
 /**
@@ -65,7 +66,12 @@ final class StorageTasks {
 
   /** Connects the files to the node, and restores its state. */
   void start(Node pipeline) {
-    outputs = new NodeOutputs(files, pipeline, LinkHolds.NONE, () -> {});
+    ClientProcess first = sim.clients()[0];
+    LinkHolds holds =
+        first.isLink() && !node.isObserver()
+            ? new LinkHolds(List.of(first.name()))
+            : LinkHolds.NONE;
+    outputs = new NodeOutputs(files, pipeline, holds, () -> {});
     files.restore(pipeline);
     files.snapshots().enableFor(pipeline);
     trigger =

@@ -51,7 +51,7 @@ public final class WatchdogTrace implements WatchdogEvents {
 
   @Override
   public void blocked(Blocker blocker, long atNs) {
-    sim.line(name, "is blocked: " + blocker);
+    sim.line(name, "is blocked: " + BlockerTexts.describe(blocker));
     // Crashes, restarts and partitions alone never need more than the return of a node (I7).
     Reason reason = blocker.reason();
     boolean isJustified =

@@ -28,7 +28,7 @@ final class Workload implements SessionListener {
   private record Request(DirectBuffer bytes, long after, long offeredNs) {}
 
   /** A query, and the lowest count that its answer may contain. */
-  private record Query(boolean isLinearizable, long leastCount) {}
+  private record Query(boolean isLinearizable, long leastCount, boolean isValid) {}
 
   private final SimRun sim;
   private final int index;
@@ -92,10 +92,15 @@ final class Workload implements SessionListener {
       nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
       if (query == null && !isStopped) {
         boolean isLinearizable = random.happens(0.5);
-        query = new Query(isLinearizable, isLinearizable ? sim.lastReceivedCount() : seenCount);
+        query =
+            new Query(
+                isLinearizable,
+                isLinearizable ? sim.lastReceivedCount() : seenCount,
+                !random.happens(0.05));
       }
       if (query != null) { // a query is refused, and repeated here, until all nodes support it
-        session.query(new UnsafeBuffer(new byte[0]), 0, 0, query.isLinearizable());
+        session.query(
+            new UnsafeBuffer(new byte[1]), 0, query.isValid() ? 0 : 1, query.isLinearizable());
       }
     }
   }
@@ -127,12 +132,7 @@ final class Workload implements SessionListener {
     if (sim.parameters().has(Fault.SKIPPED_OPERATION) && random.happens(0.003)) {
       key = SimService.POISON;
     }
-    UnsafeBuffer buffer = new UnsafeBuffer(new byte[SimService.OPERATION_LENGTH]);
-    buffer.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
-    buffer.putLong(8, ++created, ByteOrder.LITTLE_ENDIAN);
-    buffer.putLong(16, key, ByteOrder.LITTLE_ENDIAN);
-    buffer.putLong(24, random.anyLong(), ByteOrder.LITTLE_ENDIAN);
-    return buffer;
+    return new UnsafeBuffer(SimService.operation(index, ++created, key, random.anyLong()));
   }
 
   /** Returns a handler that inspects each message before the session filters it. */
@@ -191,6 +191,11 @@ final class Workload implements SessionListener {
     }
     query = null;
     onCount(count);
+  }
+
+  @Override
+  public void onQueryRefused(long number, String reason) {
+    query = query.isValid() ? query : null;
   }
 
   private void onCount(long count) {

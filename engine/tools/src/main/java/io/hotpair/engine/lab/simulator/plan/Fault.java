@@ -113,7 +113,15 @@ public enum Fault {
   /** An operation stops every node that applies it, and an operator skips it. */
   SKIPPED_OPERATION,
   /** Some reads and writes of a disk fail for a while. */
-  IO_ERROR;
+  IO_ERROR,
+  /** Each node process also has an in-process client. */
+  IN_PROCESS_CLIENT,
+  /** A node pauses its intake for a while, as it does when its disk is nearly full. */
+  LOW_DISK,
+  /** A node lacks the resources for further clients and subscribers for a while. */
+  CLIENT_LIMIT,
+  /** A client pauses for a while, sometimes for longer than its session lasts. */
+  CLIENT_STALL;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

@@ -100,7 +100,8 @@ public final class RunParameters {
       allowed.retainAll(SCRIPTED_RUN_FAULTS);
     }
     if (options.kind() == RunKind.PERMANENT) {
-      allowed.remove(Fault.SKIPPED_OPERATION); // it would stop the core too
+      // These would stop the core too, or make a healthy primary refuse its client.
+      allowed.removeAll(Set.of(Fault.SKIPPED_OPERATION, Fault.LOW_DISK, Fault.CLIENT_LIMIT));
     }
     clients = 1 + random.below(3);
     boolean isFocused = stress != null && !isScripted;

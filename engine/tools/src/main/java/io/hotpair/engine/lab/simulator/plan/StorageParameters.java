@@ -49,7 +49,7 @@ public record StorageParameters(
         snapshots,
         outputs,
         random.scaled(100, 4_000),
-        (int) sometimes(true, 8, 40_000, 0, random),
+        (int) sometimes(true, 8, random.happens(0.1) ? 600_000 : 40_000, 0, random),
         random.between(0.05, 0.4));
   }
 

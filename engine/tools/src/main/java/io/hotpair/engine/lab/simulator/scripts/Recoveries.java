@@ -1,7 +1,9 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
 import io.hotpair.engine.kernel.watchdog.status.PromotionPlan;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
@@ -17,6 +19,7 @@ import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -225,6 +228,7 @@ public final class Recoveries {
         () -> {
           PromotionPlan plan =
               watchdog.protocol().planPromotion(chosen.id(), watchdog.monotonicNs());
+          sim.line(NAME, OperatorTexts.describe(plan));
           // A late heartbeat makes the plan overstate the loss. The whole journal must survive.
           sim.loseHistoryAfter(sim.history().sharedWith(chosen.disk(), chosen.disk().last()));
           sim.checks().choose(chosen);
@@ -253,7 +257,9 @@ public final class Recoveries {
   }
 
   private void accept(SimWatchdog watchdog, int nodeId) {
-    long version = watchdog.protocol().view().version();
+    AcceptancePlan plan = watchdog.protocol().planAcceptance(Set.of(nodeId));
+    long version = plan.version();
+    sim.line(NAME, OperatorTexts.describe(plan));
     sim.event(NAME, "accepts the directory of node-#", nodeId);
     watchdog
         .protocol()

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.service;
 
+import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -9,6 +10,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -60,6 +62,9 @@ public final class SimService implements ReplicatedService {
    * also published to the stream of the client that sent the operation.
    */
   public static final String STREAM = "states";
+
+  /** The length of an occasional output that is too long for a pack. */
+  private static final int LARGE_LENGTH = 1100;
 
   private static final int HASH_AT = 2 * KEYS * Long.BYTES;
   private static final long TIMER_NS = 3_000_000;
@@ -153,7 +158,7 @@ public final class SimService implements ReplicatedService {
     onTimerRequest(index, key / KEYS, value >>> 8, operation.timestampNs());
     observer.onApplied(operation, hash);
     outputs.buffer().putLong(0, hash);
-    outputs.toStream(1, Long.BYTES);
+    outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
     outputs.toOwner(
         operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN), Long.BYTES);
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
@@ -163,7 +168,7 @@ public final class SimService implements ReplicatedService {
       answer.putByte(MAX_ANSWER_LENGTH, (byte) 1);
       return MAX_ANSWER_LENGTH + 1;
     }
-    return 3 * Long.BYTES;
+    return value % 59 == 1 ? 2 * ReplyCache.SHORT : 3 * Long.BYTES;
   }
 
   /** Rejects carelessly, without asking whether the operation or the node has failed (S2). */
@@ -183,8 +188,22 @@ public final class SimService implements ReplicatedService {
   /** Answers with the number of applied operations. */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    if (length > 0) {
+      throw new IllegalArgumentException("a query must be empty");
+    }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     return Long.BYTES;
+  }
+
+  /** Encodes an operation. */
+  public static byte[] operation(long client, long number, long key, long value) {
+    return ByteBuffer.allocate(OPERATION_LENGTH)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(client)
+        .putLong(number)
+        .putLong(key)
+        .putLong(value)
+        .array();
   }
 
   /** Returns whether an operation requests an answer longer than the maximum length. */

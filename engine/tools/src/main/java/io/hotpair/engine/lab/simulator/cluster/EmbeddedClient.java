@@ -1,0 +1,166 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.SessionName;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client inside one node process. Each of its operations must get exactly one callback, and that
+ * callback must be true (C1). Its named sessions use the same name on every node, so they fence
+ * each other.
+ */
+final class EmbeddedClient {
+  private static final String NAME = "embedded";
+  private static final int MAX_BURST = 40;
+
+  private final SimRun sim;
+  private final SimNode node;
+  private final SimRandom random;
+
+  /** Keeps every ingress reachable, because a node notices when one is garbage-collected. */
+  private final List<Connection> connections = new ArrayList<>();
+
+  private @Nullable Connection current;
+  private @Nullable NamedSession previous;
+  private long nextNs;
+
+  EmbeddedClient(SimRun sim, SimNode node, SimRandom random) {
+    this.sim = sim;
+    this.node = node;
+    this.random = random;
+  }
+
+  void step() {
+    if (sim.nowNs() < nextNs
+        || !sim.parameters().has(Fault.IN_PROCESS_CLIENT)
+        || !sim.faults().isInjecting()) {
+      return;
+    }
+    nextNs = sim.nowNs() + random.about(4 * sim.parameters().stepNs());
+    if (current == null) {
+      current = new Connection();
+      connections.add(current);
+    }
+    if (current.hasEnded || random.happens(0.02)) {
+      current.ingress.close();
+      current = null;
+    } else if (current.ingress instanceof NamedIngress named
+        && (current.isReleasing || random.happens(0.03))) {
+      current.isReleasing |= named.releaseName();
+    } else {
+      for (int left = random.happens(0.02) ? random.below(MAX_BURST) : 1; left > 0; left--) {
+        current.offer();
+      }
+    }
+  }
+
+  boolean isIdle() {
+    return connections.stream().allMatch(connection -> connection.pending.isEmpty());
+  }
+
+  /** Ends the sessions as a replica does that is closed. */
+  void onStop() {
+    node.pipeline().endInProcess();
+    if (!isIdle()) {
+      throw violation("has stopped without a callback for an operation");
+    }
+  }
+
+  private Violation violation(String what) {
+    return new Violation("one-true-callback", node.name() + " " + what);
+  }
+
+  private final class Connection implements InProcessAnswers {
+    private final long id = random.between(LinkSession.END_OF_IDS, -1);
+    private final LongHashSet pending = new LongHashSet();
+    private final InProcessIngress ingress;
+    private long redeliveredUpTo;
+    private boolean isReleasing;
+    private boolean hasEnded;
+
+    Connection() {
+      SessionName name =
+          previous != null && random.happens(0.5) ? previous.resume() : SessionName.of(NAME);
+      ingress =
+          random.happens(0.5)
+              ? node.pipeline().namedIngress(id, name.withAnswersAfter(0), this, () -> {})
+              : node.pipeline().inProcessIngress(id, this, () -> {});
+    }
+
+    void offer() {
+      if (ingress.tryClaim(SimService.OPERATION_LENGTH) != InProcessIngress.CLAIMED) {
+        return;
+      }
+      if (random.happens(0.05) || !sim.offerOne()) {
+        ingress.abort();
+        return;
+      }
+      long number = ingress.nextClientSequence();
+      ingress
+          .buffer()
+          .putBytes(
+              ingress.offset(),
+              SimService.operation(0, number, random.below(SimService.KEYS), random.anyLong()));
+      pending.add(number);
+      if (ingress.commit() != number) {
+        throw violation("has announced a wrong client sequence");
+      }
+    }
+
+    private void settle(long clientSequence) {
+      if (!pending.remove(clientSequence)) {
+        throw violation("reports operation " + clientSequence + ", which is not pending");
+      }
+    }
+
+    @Override
+    public void onAnswer(
+        long clientSequence, long sequence, DirectBuffer buffer, int offset, int length) {
+      if (clientSequence > redeliveredUpTo) {
+        settle(clientSequence);
+        byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        sim.history().onAnswer(node.name(), id, clientSequence, sequence, bytes);
+      }
+    }
+
+    @Override
+    public void onDropped(long clientSequence) {
+      settle(clientSequence);
+      sim.history().onDropped(node.name(), id, clientSequence);
+    }
+
+    @Override
+    public void onUnknown(long clientSequence) {
+      settle(clientSequence);
+    }
+
+    @Override
+    public void onNameOpened(NamedSession session) {
+      previous = session;
+      redeliveredUpTo = session.lastApplied();
+    }
+
+    @Override
+    public void onNameReleased() {
+      hasEnded = true;
+    }
+
+    @Override
+    public void onSessionLost(String reason) {
+      hasEnded = true;
+    }
+  }
+}
