@@ -301,8 +301,8 @@ public enum NoticeCode {
   STORAGE_REPAIRED(
       "This node has set corrupt files aside, and has re-initialized itself from the primary."
           + " Or it has recreated corrupt outputs from its journal.",
-      "No operation is lost. The cluster is not fully redundant until this node has caught up.",
-      "Check this node's disk and memory. Delete the old files from `given-up` in"
+      "No operation is lost. A re-initialized node must catch up before it can take over.",
+      "Check this node's disk and memory. Delete any old files from `given-up` in"
           + " `hotpair.dir` when you have examined them."),
   RECORD_UNREADABLE(
       "The primary could not read an old record for a joining replica.",

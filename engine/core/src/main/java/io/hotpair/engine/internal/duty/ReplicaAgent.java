@@ -173,7 +173,8 @@ public final class ReplicaAgent implements Agent {
   @Override
   public void onClose() {
     monitor.onClose();
-    if (failure.mayHaveLostWrites()) {
+    // An exception from the service can have the same causes, and says nothing about the disk.
+    if (failure.mayHaveLostWrites() && node.replicated().failedAt() == 0) {
       try {
         registration.reportFailedWrite(transport.control());
         driver.invokeInARow();

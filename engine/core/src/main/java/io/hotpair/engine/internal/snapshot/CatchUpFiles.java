@@ -2,7 +2,6 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.directory.SetAside;
@@ -44,16 +43,18 @@ public final class CatchUpFiles {
     disk = store.disk();
   }
 
-  /** The digest covers every output, so the name identifies the content. */
-  private Path copiesOf(SnapshotFile snapshot) {
-    SnapshotHeader header = snapshot.header();
-    return store
-        .directory()
-        .resolve(prefixOf(header.sequence(), header.epoch()) + Long.toHexString(header.digest()));
+  /**
+   * Returns where the outputs before a snapshot from the primary are until they enter the output
+   * log. The digest covers every output, so the name identifies the content.
+   */
+  public static Path copiesOf(SnapshotFile snapshot) {
+    return snapshot
+        .path()
+        .resolveSibling(prefixOf(snapshot.path()) + Long.toHexString(snapshot.header().digest()));
   }
 
-  private String prefixOf(long sequence, long epoch) {
-    return COPIES_PREFIX + store.path(sequence, epoch).getFileName() + "-";
+  private static String prefixOf(Path snapshot) {
+    return COPIES_PREFIX + snapshot.getFileName() + "-";
   }
 
   private List<Path> copies(String prefix) throws IOException {
@@ -139,7 +140,7 @@ public final class CatchUpFiles {
       Path target =
           all.resolve(Long.toString(earlier.length == 0 ? 1 : earlier[earlier.length - 1] + 1));
       disk.createDirectories(target);
-      for (Path log : copies(prefixOf(snapshot.sequence(), snapshot.epoch()))) {
+      for (Path log : copies(prefixOf(store.path(snapshot.sequence(), snapshot.epoch())))) {
         disk.rename(log, target.resolve(NodeFiles.OUTPUTS));
       }
       store.moveTo(target, snapshot);

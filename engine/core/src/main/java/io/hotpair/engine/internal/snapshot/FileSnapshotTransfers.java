@@ -114,6 +114,20 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   }
 
   @Override
+  public boolean hasSpaceForOutputs() {
+    return incoming.hasSpace();
+  }
+
+  /**
+   * Returns the size of the copied outputs while the disk is nearly full, and otherwise 0. They
+   * then count towards the output log's limit, because a disk may have room for only one log.
+   * Thread-safe.
+   */
+  public long outputBytesToFree() {
+    return incoming.bytesToFree();
+  }
+
+  @Override
   public void install() {
     incoming.install();
   }

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
+import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,11 +17,14 @@ import org.agrona.CloseHelper;
 
 /**
  * A snapshot on its way from the primary into this node, with the outputs before it (J1). The
- * {@link Step} determines which thread owns all other fields. {@link SnapshotTransfers} describes
- * the methods of the sequencing thread.
+ * {@link Step} determines which thread owns the files. {@link SnapshotTransfers} describes the
+ * methods of the sequencing thread.
  */
 final class IncomingSnapshot implements AutoCloseable {
   private static final int REPORTS = 10;
+
+  /** Room for the segments that are on the disk twice while the copies are installed. */
+  private static final long SPARE_BYTES = 512 << 20;
 
   private enum Step {
     /** The sequencing thread appends chunks, if any arrive. */
@@ -43,6 +47,8 @@ final class IncomingSnapshot implements AutoCloseable {
   private final Pacer pacer;
   private final SnapshotEvents events;
   private volatile Step step;
+  private volatile boolean hasSpace = true;
+  private volatile long bytesToFree;
   private PartialFile partial;
   private SnapshotFile verified;
   private SegmentedJournal copies;
@@ -185,6 +191,7 @@ final class IncomingSnapshot implements AutoCloseable {
       case COPYING -> {
         if (copies != null) {
           copies.maintain(); // fsyncs the full segments, so that installing is quick
+          checkSpace();
         }
         return 0;
       }
@@ -199,6 +206,22 @@ final class IncomingSnapshot implements AutoCloseable {
     return 1;
   }
 
+  private void checkSpace() {
+    hasSpace = store.hasSpace(0);
+    bytesToFree =
+        store.hasSpace(SPARE_BYTES)
+            ? 0
+            : copies.usage().stream().mapToLong(SegmentUsage::bytes).sum();
+  }
+
+  boolean hasSpace() {
+    return hasSpace;
+  }
+
+  long bytesToFree() {
+    return bytesToFree;
+  }
+
   private void verify() {
     try {
       partial.force();
@@ -209,6 +232,7 @@ final class IncomingSnapshot implements AutoCloseable {
         copies = files.openCopies(verified);
         outputs = files.copyInto(copies, verified);
         outputs.begin();
+        checkSpace();
       }
       events.onReceived(partial.sequence, partial.totalLength);
       step = Step.COPYING;
@@ -252,6 +276,7 @@ final class IncomingSnapshot implements AutoCloseable {
   private void closeCopies() {
     CloseHelper.quietClose(copies);
     copies = null;
+    bytesToFree = 0;
     outputs = null;
   }
 

@@ -62,6 +62,12 @@ public final class Retention {
     }
     SnapshotStore.Entry oldest = entries.get(keep - 1);
     if (oldest.sequence() > verifiedSequence && !verify(oldest)) {
+      // Without the last snapshot that the journal continues, nothing would reveal the corruption.
+      long needed = journal.firstSequence() - 1;
+      if (needed == 0
+          || entries.stream().anyMatch(it -> !it.equals(oldest) && it.sequence() >= needed)) {
+        store.delete(oldest);
+      }
       return false;
     }
     for (SnapshotStore.Entry old : entries.subList(keep, entries.size())) {
@@ -78,8 +84,7 @@ public final class Retention {
 
   /**
    * Verifies the oldest retained snapshot before the journal is pruned up to it. After pruning, the
-   * earlier records can no longer be replayed. Returns false, and deletes the snapshot, if
-   * verification fails.
+   * earlier records can no longer be replayed. Returns false if verification fails.
    */
   private boolean verify(SnapshotStore.Entry oldest) {
     try {
@@ -87,7 +92,6 @@ public final class Retention {
       return true;
     } catch (SnapshotException e) {
       events.onSkipped(oldest.path(), e.getMessage());
-      store.delete(oldest);
       return false;
     }
   }

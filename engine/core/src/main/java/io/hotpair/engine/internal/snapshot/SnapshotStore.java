@@ -261,9 +261,7 @@ public final class SnapshotStore {
    * @throws SnapshotException if there is too little space
    */
   void requireSpace(long bytes) {
-    long free = freeBytes.getAsLong();
-    // 0 also means that the space is unknown. If the disk is really full, the write fails.
-    if (free > 0 && free - bytes < MIN_FREE_BYTES) {
+    if (!hasSpace(bytes)) {
       throw new SnapshotException(
           "the snapshot would leave less than "
               + (MIN_FREE_BYTES >> 20)
@@ -271,6 +269,12 @@ public final class SnapshotStore {
               + directory
               + "; free some space");
     }
+  }
+
+  boolean hasSpace(long bytes) {
+    long free = freeBytes.getAsLong();
+    // 0 also means that the space is unknown. If the disk is really full, the write fails.
+    return free <= 0 || free - bytes >= MIN_FREE_BYTES;
   }
 
   /**

@@ -43,7 +43,8 @@ public final class NodeOutputs implements Agent {
     wallClock = files.port.wallClock();
     nextUpkeepNs = clock.nanoTime();
     health = files.health;
-    retention = new OutputRetention(plan.outputs());
+    retention =
+        new OutputRetention(plan.outputs(), files.snapshots().transfers()::outputBytesToFree);
     log = node.replicated().outputStreams() == null ? null : files.outputLog();
     toucher = log == null ? null : log.pageToucher();
     force = log == null ? null : new PeriodicForce(log, 0, FORCE_NS, clock);

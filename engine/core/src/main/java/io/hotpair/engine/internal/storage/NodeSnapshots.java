@@ -17,7 +17,6 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.journal.Journal;
@@ -87,7 +86,7 @@ public final class NodeSnapshots implements AutoCloseable {
     }
   }
 
-  public SnapshotTransfers transfers() {
+  public FileSnapshotTransfers transfers() {
     return transfers;
   }
 

@@ -6,6 +6,7 @@ import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps the output log within its size and age limits, by deleting whole segments. Use this class
@@ -16,6 +17,7 @@ final class OutputRetention {
   private static final long CHECK_INTERVAL_MS = 10_000;
 
   private final OutputLimits limits;
+  private final LongSupplier otherBytes;
   private long checkedBytes;
   private long checkedAtMs;
 
@@ -32,8 +34,10 @@ final class OutputRetention {
 
   private long datedMs;
 
-  OutputRetention(OutputLimits limits) {
+  /** {@code otherBytes} is the size of other files that count towards the size limit. */
+  OutputRetention(OutputLimits limits, LongSupplier otherBytes) {
     this.limits = limits;
+    this.otherBytes = otherBytes;
   }
 
   /**
@@ -41,7 +45,8 @@ final class OutputRetention {
    */
   boolean isDue(SegmentedJournal log, long nowMs) {
     long intervalMs = Math.min(CHECK_INTERVAL_MS, limits.segmentAgeMs());
-    return log.appendedBytes() - checkedBytes >= limits.segmentBytes() / 4
+    return otherBytes.getAsLong() > 0
+        || log.appendedBytes() - checkedBytes >= limits.segmentBytes() / 4
         || Math.abs(nowMs - checkedAtMs) >= intervalMs; // the clock may be set back
   }
 
@@ -59,7 +64,10 @@ final class OutputRetention {
     int active = segments.size() - 1;
     rollIfOld(log, segments.get(active), nowMs);
     // Leave room for the preallocated next segment, and for what is appended until the next run.
-    long bytes = limits.segmentBytes() + segments.stream().mapToLong(SegmentUsage::bytes).sum();
+    long bytes =
+        limits.segmentBytes()
+            + otherBytes.getAsLong()
+            + segments.stream().mapToLong(SegmentUsage::bytes).sum();
     for (int i = 0; i < active && segments.get(i).lastSequence() < heldFrom; i++) {
       SegmentUsage segment = segments.get(i);
       // Right after a roll the active segment is empty, and subscribers still read the one before.

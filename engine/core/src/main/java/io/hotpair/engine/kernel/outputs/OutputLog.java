@@ -113,8 +113,20 @@ public final class OutputLog {
       if (!e.isCorruption()) {
         throw e;
       }
+      requireReadable(output.position() - 1);
       onCorrupt.accept(e.getMessage());
       return false;
+    }
+  }
+
+  /**
+   * A snapshot can fall inside a corrupt pack. Replay cannot recreate that pack's first outputs.
+   */
+  private void requireReadable(long position) {
+    if (position >= journal.firstSequence()) {
+      try (JournalCursor cursor = journal.cursor(position)) {
+        cursor.next();
+      }
     }
   }
 

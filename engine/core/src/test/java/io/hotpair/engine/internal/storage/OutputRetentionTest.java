@@ -36,11 +36,12 @@ class OutputRetentionTest {
   private final Settings settings = Settings.defaults().with(Setting.OUTPUT_LOG_BYTES, LIMIT);
   private OutputRetention retention;
   private ChronicleJournal log;
+  private long copiedBytes;
   private long nowMs = 1_000 * HOUR_MS;
 
   @BeforeEach
   void open() {
-    retention = new OutputRetention(OutputLimits.of(settings));
+    retention = new OutputRetention(OutputLimits.of(settings), () -> copiedBytes);
     log =
         ChronicleJournal.open(
             OutputLimits.of(settings)
@@ -128,5 +129,18 @@ class OutputRetentionTest {
     }
     long keptHours = 2 * (log.lastSequence() + 1 - log.firstSequence());
     assertTrue(keptHours >= 24 && keptHours <= 34, keptHours + " hours: " + log.usage());
+  }
+
+  @Test
+  void shouldMakeRoomForCopiedOutputs() {
+    for (int i = 0; i < 56; i++) {
+      append(64 << 10, NO_HOLD);
+    }
+    long before = bytes();
+
+    copiedBytes = LIMIT / 2;
+    upkeep(NO_HOLD);
+
+    assertTrue(bytes() < before, log.usage().toString());
   }
 }

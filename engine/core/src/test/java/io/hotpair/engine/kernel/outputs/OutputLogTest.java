@@ -2,9 +2,11 @@ package io.hotpair.engine.kernel.outputs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.segment.SegmentStore;
@@ -113,16 +115,7 @@ class OutputLogTest {
   void shouldRecreateCorruptOutputs() throws IOException {
     make(1, 20, 3);
     restart();
-    Path file =
-        SegmentQueues.dataFile(
-            new SegmentStore(directory).path(new SegmentStore(directory).list().holding(7)));
-    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-    String seventh =
-        new String(OutputRecords.record(7, 3, 3).byteArray(), StandardCharsets.ISO_8859_1);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.write(
-          ByteBuffer.wrap(new byte[] {1}), content.indexOf(seventh) + seventh.length() - 1L);
-    }
+    corrupt(7);
 
     make(1, 20, 3);
 
@@ -131,6 +124,31 @@ class OutputLogTest {
     restart();
     for (long position = 1; position <= 20; position++) {
       assertEquals(3, epochAt(position));
+    }
+  }
+
+  @Test
+  void shouldLeaveCorruptionThatBeginsBeforeTheSnapshotToARepair() throws IOException {
+    make(1, 20, 3);
+    restart();
+    corrupt(7);
+    corrupt(8);
+    log.start(7);
+
+    assertTrue(assertThrows(JournalException.class, () -> make(8, 8, 3)).isCorruption());
+    assertEquals(20, journal.lastSequence());
+    assertEquals(List.of(), corruptions);
+  }
+
+  private void corrupt(long position) throws IOException {
+    SegmentStore store = new SegmentStore(directory);
+    Path file = SegmentQueues.dataFile(store.path(store.list().holding(position)));
+    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+    String record =
+        new String(OutputRecords.record(position, 3, 3).byteArray(), StandardCharsets.ISO_8859_1);
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.write(
+          ByteBuffer.wrap(new byte[] {1}), content.indexOf(record) + record.length() - 1L);
     }
   }
 }

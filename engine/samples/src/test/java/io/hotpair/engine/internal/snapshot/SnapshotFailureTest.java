@@ -11,6 +11,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -170,6 +171,18 @@ class SnapshotFailureTest implements SnapshotEvents {
     assertTrue(
         failures.stream().allMatch(why -> why.contains("less than 320 MiB free")),
         failures.toString());
+  }
+
+  @Test
+  void shouldKeepACorruptSnapshotThatIsTheOnlyCopyOfPrunedRecords() throws IOException {
+    node.append(1000);
+    workAfter(0);
+    Path only = store.list().get(0).path();
+    Files.write(only, new byte[] {-1}, StandardOpenOption.WRITE);
+
+    new Retention(store, node.journal(), 1, this::heldFrom, Pacer.none(), this).run();
+
+    assertTrue(Files.exists(only));
   }
 
   @Test

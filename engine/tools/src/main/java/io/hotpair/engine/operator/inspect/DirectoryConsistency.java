@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.journal.JournalException;
@@ -29,6 +30,9 @@ final class DirectoryConsistency {
   private final OutputRecord output = new OutputRecord();
   private final boolean isBackup;
 
+  /** The snapshots from a peer whose outputs had yet to enter the output log. */
+  private final List<SnapshotFile> installing;
+
   /**
    * Whether the files may change during the check because the node is running. The node may have
    * written more than the check has read, or may be installing a peer's snapshot.
@@ -43,6 +47,7 @@ final class DirectoryConsistency {
   DirectoryConsistency(Path directory, List<SnapshotFile> found) {
     this.directory = directory;
     found.forEach(snapshot -> snapshots.put(snapshot.sequence(), snapshot));
+    installing = found.stream().filter(each -> Files.exists(CatchUpFiles.copiesOf(each))).toList();
     isBackup = BackupManifests.isBackup(directory);
     isChanging = isBackup || !ProcessFile.running(directory).isEmpty();
   }
@@ -113,7 +118,10 @@ final class DirectoryConsistency {
     for (SnapshotFile snapshot : snapshots.values()) {
       // A backup may lack outputs that the node had pruned. The backup command warns about that.
       require(
-          snapshot.outputs() <= position || snapshot.sequence() > epochs.lastSequence() || isBackup,
+          snapshot.outputs() <= position
+              || snapshot.sequence() > epochs.lastSequence()
+              || isBackup
+              || installing.contains(snapshot),
           "the output log ends at position %d, but the snapshot %s includes outputs up to %d. The"
               + " %d outputs in between are LOST: replay does not recreate them",
           position,

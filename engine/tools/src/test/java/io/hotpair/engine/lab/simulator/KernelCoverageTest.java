@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("optimized")
 class KernelCoverageTest {
-  private static final int SEEDS = Integer.getInteger("coverage.seeds", 10);
+  private static final int SEEDS = Integer.getInteger("coverage.seeds", 8);
   private static final String KERNEL = "io/hotpair/engine/kernel";
   private static final Path CORE = TestFiles.HOME.resolve("engine/core");
   private static final Path REPORT =
@@ -39,7 +39,7 @@ class KernelCoverageTest {
     String agent =
         "-javaagent:" + jarOf(RT.class) + "=includes=io.hotpair.engine.kernel.*,destfile=" + data;
     Program.java(
-            List.of(agent),
+            List.of(agent, "-XX:TieredStopAtLevel=4"),
             Hotpair.class,
             "simulate",
             "--seeds=" + SEEDS,

@@ -2,7 +2,9 @@ package io.hotpair.engine.operator.inspect;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.internal.snapshot.CatchUpFiles;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
@@ -84,6 +86,16 @@ class DirectoryConsistencyTest {
 
     DurableFiles.deleteTree(copy.resolve("outputs"));
     assertInconsistent("the output log ends at position 0", copy);
+  }
+
+  @Test
+  void shouldAcceptOutputsThatAreStillBeingInstalled() throws IOException {
+    Path joiner = node("joiner", 6, false);
+    SnapshotFile snapshot =
+        SnapshotFile.verify(new SnapshotStore(joiner).list().get(0).path(), Pacer.none());
+    Files.move(joiner.resolve("outputs"), CatchUpFiles.copiesOf(snapshot));
+
+    assertTrue(ToolRun.fine("verify", joiner).contains("snapshots intact: 1"));
   }
 
   @Test

@@ -94,7 +94,9 @@ final class SnapshotReceiver {
     if (copy == null || copy.tryComplete()) {
       return snapshot;
     }
-    askForOutputs(copy.position(), snapshot.outputs(), nowNs);
+    if (transfers.hasSpaceForOutputs()) {
+      askForOutputs(copy.position(), snapshot.outputs(), nowNs);
+    }
     return null;
   }
 

@@ -18,8 +18,8 @@ import io.hotpair.journal.record.BatchWriter;
  *
  * <p>A new cluster starts with the newest version that its first primary supports. A later version
  * takes effect only when every node supports it, except nodes that an operator has declared lost.
- * Nodes can therefore be upgraded one at a time, and rollback is possible until the last node is
- * upgraded. A replica that does not support the current version is not admitted.
+ * Nodes can therefore be upgraded one at a time. A replica that does not support the current
+ * version is not admitted.
  */
 public final class RulesVersionTracker {
   private static final long ALL = -1;

@@ -110,6 +110,11 @@ public interface SnapshotTransfers {
     return null;
   }
 
+  /** Returns false while further copies would fill the disk, which would stop the node. */
+  default boolean hasSpaceForOutputs() {
+    return true;
+  }
+
   /**
    * Makes the received snapshot and its outputs durable as this node's own. This waits for the
    * disk. The journal must be reset next, and that step decides whether they count after a crash.

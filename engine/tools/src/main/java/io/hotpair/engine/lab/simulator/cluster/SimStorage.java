@@ -37,7 +37,7 @@ final class SimStorage implements StoragePort {
     this.node = node;
     this.search = search;
     disk = node.disk();
-    files = new SimFileAccess(disk.files(), node.points(), this::fails);
+    files = new SimFileAccess(disk.files(), node.points(), this::fails, this::freeBytes);
   }
 
   private boolean fails() {
@@ -46,7 +46,13 @@ final class SimStorage implements StoragePort {
     return fails;
   }
 
-  /** Returns whether a read or write has failed since the launch. */
+  private long freeBytes() {
+    boolean isLow = node.isUp() && node.pipeline().sharedRole().isIntakeStopped();
+    hasFailed |= isLow;
+    return isLow ? 1 : Long.MAX_VALUE;
+  }
+
+  /** Returns whether the disk has failed or has been low on space since the launch. */
   boolean hasFailed() {
     return hasFailed;
   }

@@ -41,6 +41,7 @@ final class StorageTasks {
   private NodeStorage files;
   private NodeOutputs outputs;
   private RepairTrigger trigger;
+  private boolean hasUnusableSnapshot;
 
   StorageTasks(SimRun sim, SimNode node, SimPeerSearch search) {
     this.sim = sim;
@@ -100,7 +101,7 @@ final class StorageTasks {
   }
 
   void stopIfRepairIsDue() {
-    if (files.corruption() != null) {
+    if (files.corruption() != null || (hasUnusableSnapshot && node.disk().isCorrupt())) {
       Corruption.restoreIfOnlyCopy(sim, node);
     }
     RepairNeededException.throwIfDue(trigger, node.monotonicNs());
@@ -154,6 +155,7 @@ final class StorageTasks {
     switch (name) {
       case "repairing" -> sim.count("repairs from the peer");
       case "historyGivenUp" -> sim.count("journals set aside");
+      case "snapshotSkipped" -> hasUnusableSnapshot = true;
       case "divergence" -> fail("digests-agree", keyValues);
       case "snapshotFailed", "storageTaskFailed" -> {
         if (!hasFault()) {

@@ -242,7 +242,7 @@ public final class SimDisk {
 
   /** Returns access to the files that never fails, for the simulator's own use. */
   public Disk inspect() {
-    return new SimFileAccess(files, new CrashPoints(), () -> false);
+    return new SimFileAccess(files, new CrashPoints(), () -> false, () -> 0);
   }
 
   /** Lists the snapshots, newest first. */

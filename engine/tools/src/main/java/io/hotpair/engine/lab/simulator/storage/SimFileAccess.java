@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * One process's access to {@link SimFiles}. It can crash at every change, and every call can fail.
@@ -17,8 +18,11 @@ public final class SimFileAccess implements Disk {
   private final SimFiles files;
   private final CrashPoints points;
   private final BooleanSupplier isFailing;
+  private final LongSupplier freeBytes;
 
-  public SimFileAccess(SimFiles files, CrashPoints points, BooleanSupplier isFailing) {
+  public SimFileAccess(
+      SimFiles files, CrashPoints points, BooleanSupplier isFailing, LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
     this.files = files;
     this.points = points;
     this.isFailing = isFailing;
@@ -93,7 +97,7 @@ public final class SimFileAccess implements Disk {
 
   @Override
   public long freeBytes(Path directory) {
-    return 0;
+    return freeBytes.getAsLong();
   }
 
   private final class Opened implements OpenFile {
