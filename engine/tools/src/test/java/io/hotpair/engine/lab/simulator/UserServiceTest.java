@@ -13,6 +13,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.engine.simulation.Simulation;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -106,14 +107,19 @@ class UserServiceTest {
     String[] lines = failure.getMessage().split("\n", 3);
     assertTrue(lines[0].matches("seed \\d+ with 2 nodes: one-state-of-the-service.+"), lines[0]);
     assertTrue(
-        lines[1].matches("minimized to:  .*SNAPSHOT x \\d.*; \\d+ operations; .+"), lines[1]);
+        lines[1].matches(
+            "minimized to:  .*(SNAPSHOT x \\d|SHORT_RETENTION).*; \\d+ operations; .+"),
+        lines[1]);
   }
 
   /** Minimization must keep the snapshot fault, because the bug shows only with snapshots. */
   @Test
   void shouldLeaveOutWhatAFailureDoesNotNeed() {
     UserService userService = new UserService(() -> new Adder(true), OPERATIONS);
-    SimulationOptions options = SimulationOptions.of(2, userService);
+    // Without scheduled snapshots, each snapshot is a single fault that can be left out.
+    SimulationOptions options =
+        SimulationOptions.of(2, userService)
+            .with(EnumSet.complementOf(EnumSet.of(Fault.SHORT_RETENTION)));
     SimRunResult whole =
         Simulator.run(new SeedRange(1, SEEDS, 1, false), options, result -> {}).failures().get(0);
     MinimizedRun least = MinimizedRun.of(whole, options, 0);

@@ -30,7 +30,9 @@ public final class Injectors {
       case GIVE_UP_A_NEWCOMER_AFTER_ASKING_FOR_IT -> new NodeBugs.GiveUpNewcomer();
       case ADMIT_BY_AN_EARLIER_VIEWS_REQUEST -> atWatchdogs(WatchdogBugs::ofThisView);
       case COLD_START_WITHOUT_ALL_MEMBERS -> new WatchdogBugs.ColdStartWithoutAll();
-      case IGNORE_A_LONGER_JOURNAL, FORGET_THAT_A_HOST_LOST_ITS_POWER ->
+      case IGNORE_A_LONGER_JOURNAL,
+          FORGET_WHAT_A_DIRECTORY_HAD,
+          FORGET_THAT_A_HOST_LOST_ITS_POWER ->
           new OnlyBootIds(new LeftOut(bug));
       case IGNORE_A_FAILED_WRITE -> new OnlyBootIds(atWatchdogs(WatchdogBugs::withoutFailedWrite));
       case COLD_START_WITHOUT_A_ROLL_CALL -> new WatchdogBugs.NoRollCall();

@@ -153,6 +153,13 @@ final class StorageTasks {
     sim.line(
         node.name(), "  " + (name.equals("snapshot") ? keyValues[1] : Arrays.toString(keyValues)));
     switch (name) {
+      case "snapshot" -> {
+        if ((long) keyValues[1] > node.disk().forced()) { // a power failure could lose its records
+          sim.fail(
+              new Violation(
+                  "snapshots-are-history", node.name() + " has a snapshot of unsynced records"));
+        }
+      }
       case "repairing" -> sim.count("repairs from the peer");
       case "historyGivenUp" -> sim.count("journals set aside");
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
