@@ -12,6 +12,7 @@ import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.LongSummaryStatistics;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -207,11 +208,11 @@ final class IncomingSnapshot implements AutoCloseable {
   }
 
   private void checkSpace() {
-    hasSpace = store.hasSpace(0);
-    bytesToFree =
-        store.hasSpace(SPARE_BYTES)
-            ? 0
-            : copies.usage().stream().mapToLong(SegmentUsage::bytes).sum();
+    LongSummaryStatistics segments =
+        copies.usage().stream().mapToLong(SegmentUsage::bytes).summaryStatistics();
+    // An installation cannot be undone, so its room must be there before it begins.
+    hasSpace = store.hasSpace(segments.getSum() / CopiedOutputs.INSTALL_STEPS + segments.getMax());
+    bytesToFree = store.hasSpace(SPARE_BYTES) ? 0 : segments.getSum();
   }
 
   boolean hasSpace() {
@@ -277,6 +278,7 @@ final class IncomingSnapshot implements AutoCloseable {
     CloseHelper.quietClose(copies);
     copies = null;
     bytesToFree = 0;
+    hasSpace = true;
     outputs = null;
   }
 

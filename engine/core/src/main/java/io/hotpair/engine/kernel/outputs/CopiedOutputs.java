@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class CopiedOutputs {
   /** Installing frees the copies in this many steps, so that they are not on the disk twice. */
-  private static final int INSTALL_STEPS = 32;
+  public static final int INSTALL_STEPS = 32;
 
   private final Journal own;
   private final Journal copies;

@@ -31,6 +31,7 @@ class ReceivedSnapshotTest {
   @TempDir private Path directory;
   private StateSnapshot received = new ReceivedSnapshot(LAST);
   private int restored;
+  private boolean hasSpace = true;
   private boolean isRestoringLater;
   private Runnable later;
   private final SnapshotTransfers transfers =
@@ -45,6 +46,9 @@ class ReceivedSnapshotTest {
     }
     if (methodName.equals("installedOutputs")) {
       return 0L;
+    }
+    if (methodName.equals("hasSpaceForOutputs")) {
+      return hasSpace;
     }
     if (methodName.equals("isAcceptingChunks")) {
       return received == null;
@@ -159,6 +163,22 @@ class ReceivedSnapshotTest {
 
       assertNull(received);
       assertEquals(0, restored);
+    }
+  }
+
+  @Test
+  void shouldWaitForDiskSpaceBeforeItInstalls() {
+    received = null;
+    hasSpace = false;
+    try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), transfers)) {
+      node.adopt(new View(2, 2, 1, List.of(new Member(1, 3))));
+      receive(node, new ReceivedSnapshot(LAST));
+      node.pass(4 * LonePrimary.TURN_NS);
+      assertEquals(0, restored);
+
+      hasSpace = true;
+      node.pass(4 * LonePrimary.TURN_NS);
+      assertEquals(1, restored);
     }
   }
 

@@ -90,13 +90,14 @@ final class SnapshotReceiver {
       transfers.reopen(); // after a forced promotion, the new primary has another history
       return null;
     }
+    if (!transfers.hasSpaceForOutputs()) {
+      return null;
+    }
     CopiedOutputs copy = transfers.copiedOutputs();
     if (copy == null || copy.tryComplete()) {
       return snapshot;
     }
-    if (transfers.hasSpaceForOutputs()) {
-      askForOutputs(copy.position(), snapshot.outputs(), nowNs);
-    }
+    askForOutputs(copy.position(), snapshot.outputs(), nowNs);
     return null;
   }
 

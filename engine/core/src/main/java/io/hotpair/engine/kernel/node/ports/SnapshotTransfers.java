@@ -110,7 +110,10 @@ public interface SnapshotTransfers {
     return null;
   }
 
-  /** Returns false while further copies would fill the disk, which would stop the node. */
+  /**
+   * Returns false while copying or installing outputs would fill the disk, which would stop the
+   * node.
+   */
   default boolean hasSpaceForOutputs() {
     return true;
   }
