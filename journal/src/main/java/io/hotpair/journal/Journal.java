@@ -92,7 +92,7 @@ public interface Journal extends AutoCloseable {
 
   /**
    * Removes old records, in whole segments only. A crash during the call may leave some of those
-   * segments in place. Any thread may call this, but only one at a time.
+   * segments in place. Thread-safe.
    *
    * @param upToSequence the last record that is no longer needed. A snapshot must cover this
    *     record.

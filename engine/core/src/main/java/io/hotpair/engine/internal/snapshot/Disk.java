@@ -46,7 +46,7 @@ public interface Disk {
   /** Deletes a file or an empty directory, if it exists. A power failure may undo the deletion. */
   void delete(Path path) throws IOException;
 
-  /** Returns the free space of a directory's disk, or 0 if it is unknown. */
+  /** Returns the free space of a directory's disk, or {@link Long#MAX_VALUE} if it is unknown. */
   long freeBytes(Path directory);
 
   /** Opens an empty file, in place of any existing file. */

@@ -212,7 +212,11 @@ final class IncomingSnapshot implements AutoCloseable {
         copies.usage().stream().mapToLong(SegmentUsage::bytes).summaryStatistics();
     // An installation cannot be undone, so its room must be there before it begins.
     hasSpace = store.hasSpace(segments.getSum() / CopiedOutputs.INSTALL_STEPS + segments.getMax());
-    bytesToFree = store.hasSpace(SPARE_BYTES) ? 0 : segments.getSum();
+    boolean isNearlyFull = !hasSpace || !store.hasSpace(SPARE_BYTES);
+    bytesToFree = isNearlyFull ? segments.getSum() : 0;
+    if (isNearlyFull) {
+      outputs.pruneOwnLog();
+    }
   }
 
   boolean hasSpace() {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.journal.disk.DurableFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -56,7 +57,9 @@ public enum LocalDisk implements Disk {
 
   @Override
   public long freeBytes(Path directory) {
-    return directory.toFile().getUsableSpace();
+    File file = directory.toFile();
+    long free = file.getUsableSpace(); // 0 is also the result of a failed query
+    return free == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : free;
   }
 
   private record LocalFile(FileChannel channel) implements OpenFile {

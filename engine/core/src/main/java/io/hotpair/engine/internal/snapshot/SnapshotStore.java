@@ -272,9 +272,7 @@ public final class SnapshotStore {
   }
 
   boolean hasSpace(long bytes) {
-    long free = freeBytes.getAsLong();
-    // 0 also means that the space is unknown. If the disk is really full, the write fails.
-    return free <= 0 || free - bytes >= MIN_FREE_BYTES;
+    return freeBytes.getAsLong() - bytes >= MIN_FREE_BYTES;
   }
 
   /**

@@ -30,9 +30,17 @@ public final class CopiedOutputs {
   private final boolean isPacking;
   private final OutputWriter writer;
   private final OutputRecord output = new OutputRecord();
+  private volatile Start start = Start.UNKNOWN;
 
-  /** Whether the outputs before the first copy must come from the node's own log. */
-  private boolean reliesOnOwn;
+  /** Where the copies begin. */
+  private enum Start {
+    /** At an output that the node has. The earlier outputs come from its own log. */
+    OWN_LOG,
+    /** The own log is of no use, and the primary has yet to reveal where its log begins. */
+    UNKNOWN,
+    /** At the primary's first output, or before it. */
+    PRIMARY_LOG
+  }
 
   /** Creates the copy of the outputs that were published before a snapshot. */
   public CopiedOutputs(Journal own, Journal copies, StateSnapshot snapshot) {
@@ -52,33 +60,46 @@ public final class CopiedOutputs {
   /** Chooses the first output to copy, or resumes an earlier copy. */
   public void begin() {
     long overlap = Math.min(own.lastSequence(), target);
-    reliesOnOwn = overlap >= own.firstSequence();
-    if (reliesOnOwn && !continuesOwn()) {
+    if (has(own, overlap) && !has(copies, copies.firstSequence())) {
       writer.restartAfter(overlap - 1);
+      start = Start.OWN_LOG;
+    } else {
+      start = continuesOwn() ? Start.OWN_LOG : Start.UNKNOWN;
     }
   }
 
   /** Returns the position after which outputs are still needed. */
   public long position() {
-    return writer.last();
+    return start == Start.UNKNOWN ? 0 : writer.last();
   }
 
   /** Takes the next output. Any other is a duplicate, or will be requested again. */
   public void onOutput(DirectBuffer buffer, int offset, int length) {
-    if (position() < target
-        && output.tryWrap(buffer, offset, length)
-        && output.position() == position() + 1) {
+    if (!output.tryWrap(buffer, offset, length)) {
+      return;
+    }
+    if (start == Start.UNKNOWN && output.position() == 1) {
+      startAt(1); // a primary that has pruned nothing sends no first position
+    }
+    if (position() < target && output.position() == position() + 1) {
       writer.append(output);
     }
   }
 
   /** Stops waiting for the outputs before {@code first}, which the primary does not have. */
   public void onFirstAvailable(long first) {
-    long lastMissing = Math.min(first - 1, target);
-    if (lastMissing > position()) {
-      writer.restartAfter(lastMissing);
-      reliesOnOwn = false;
+    long firstNeeded = Math.min(first, target + 1);
+    if (firstNeeded > position() + 1) {
+      startAt(firstNeeded);
     }
+  }
+
+  /** Keeps the copies so far if they include the first output that the primary has. */
+  private void startAt(long first) {
+    if (first < copies.firstSequence() || first > writer.last() + 1) {
+      writer.restartAfter(first - 1);
+    }
+    start = Start.PRIMARY_LOG;
   }
 
   /** Returns whether the copy is complete. Starts again if the node's own outputs do not match. */
@@ -87,11 +108,21 @@ public final class CopiedOutputs {
       return false;
     }
     writer.flush();
-    if (reliesOnOwn && !continuesOwn()) {
-      writer.restartAfter(0);
+    if (start == Start.OWN_LOG && !continuesOwn()) {
+      start = Start.UNKNOWN;
     }
-    reliesOnOwn = false;
     return position() == target;
+  }
+
+  /**
+   * Deletes the node's own outputs from before the primary's first, to make room for the copies.
+   * Retention may be keeping them for a link or a replay, but the primary no longer has them
+   * either. Call this on the thread that calls {@link #install}, also while the copy runs.
+   */
+  public void pruneOwnLog() {
+    if (start == Start.PRIMARY_LOG) {
+      own.prune(Math.min(own.lastSequence(), copies.firstSequence() - 1));
+    }
   }
 
   /** Fsyncs everything that {@link #install} needs after a power failure. */

@@ -103,20 +103,28 @@ public final class OutputLog {
 
   /** Returns whether the log has this output, or had it until retention deleted it. */
   private boolean isKnown(OutputRecord output) {
-    if (output.position() < journal.firstSequence()) {
+    if (isPruned(output)) {
+      closeFormer();
       // If the log begins after the output of a new record, the log is left from a lost history.
       return output.madeBy() <= lastReplayed;
     }
     try {
       return isStored(output);
-    } catch (JournalException e) {
-      if (!e.isCorruption()) {
+    } catch (JournalException | IllegalArgumentException e) {
+      if (isPruned(output)) {
+        return isKnown(output); // a catch-up has just made room for its copies
+      }
+      if (!(e instanceof JournalException failure && failure.isCorruption())) {
         throw e;
       }
       requireReadable(output.position() - 1);
       onCorrupt.accept(e.getMessage());
       return false;
     }
+  }
+
+  private boolean isPruned(OutputRecord output) {
+    return output.position() < journal.firstSequence();
   }
 
   /**

@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
@@ -20,10 +21,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CopiedOutputsTest {
   private static final long TARGET = 100;
+
+  /** With this rules version, each copy is stored at once. */
+  private static final int UNPACKED = ReplicatedState.OUTPUTS_ARE_PACKED - 1;
 
   @TempDir private Path directory;
   private Journal own;
@@ -34,13 +39,15 @@ class CopiedOutputsTest {
   void open() {
     own = open("own");
     copies = open("copies");
+    createCopy(ReplicatedState.RULES);
+  }
+
+  private void createCopy(int rules) {
     StateSnapshot snapshot =
         Silent.except(
             StateSnapshot.class,
             (method, arguments) ->
-                method.equals("outputs")
-                    ? (Object) TARGET
-                    : new RuleVersions(ReplicatedState.RULES, 1));
+                method.equals("outputs") ? (Object) TARGET : new RuleVersions(rules, 1));
     copy = new CopiedOutputs(own, copies, snapshot);
   }
 
@@ -77,6 +84,10 @@ class CopiedOutputsTest {
 
   private void assertInstalledFrom(long first) {
     assertTrue(copy.tryComplete());
+    installAndAssertFrom(first);
+  }
+
+  private void installAndAssertFrom(long first) {
     copy.install(() -> {});
     close();
     open();
@@ -129,14 +140,62 @@ class CopiedOutputsTest {
     assertInstalledFrom(firstOfPrimary);
   }
 
+  @ParameterizedTest
+  @CsvSource({"60, 80, 60", "81, 80, 60", "90, 89, 90", "50, 49, 50"})
+  void shouldKeepItsCopiesAfterARestartUnlessThePrimaryHasOtherOutputs(
+      long firstOfPrimary, long position, long firstInstalled) {
+    createCopy(UNPACKED);
+    beginWithOwn(20, 3);
+    copy.onFirstAvailable(60);
+    receive(60, 80);
+    restart();
+
+    copy.onFirstAvailable(firstOfPrimary);
+
+    assertEquals(position, copy.position());
+    receive(position + 1, TARGET);
+    assertInstalledFrom(firstInstalled);
+  }
+
+  @Test
+  void shouldCopyTheEarlierOutputsTooIfTheOwnLogIsGoneAfterARestart() {
+    createCopy(UNPACKED);
+    beginWithOwn(20, 3);
+    receive(20, 80);
+    own.restartAfter(new EpochTable());
+    restart();
+
+    receive(1, TARGET);
+
+    assertInstalledFrom(1);
+  }
+
+  @Test
+  void shouldPruneOnlyOwnOutputsThatThePrimaryNoLongerHas() {
+    beginWithOwn(90, 3);
+    copy.pruneOwnLog();
+    assertEquals(1, own.firstSequence(), "the copies may continue the own log");
+
+    copy.onFirstAvailable(95);
+    copy.pruneOwnLog();
+
+    assertEquals(81, own.firstSequence());
+    receive(95, TARGET);
+    assertInstalledFrom(95);
+  }
+
+  private void restart() {
+    close();
+    open();
+    copy.begin();
+  }
+
   @Test
   void shouldResumeACopyAndAnInstallationAfterARestart() {
     beginWithOwn(20, 3);
     receive(20, TARGET);
     assertTrue(copy.tryComplete());
-    close();
-    open();
-    copy.begin();
+    restart();
     assertEquals(TARGET, copy.position());
 
     assertThrows(
@@ -150,6 +209,6 @@ class CopiedOutputsTest {
                 }));
     close();
     open();
-    assertInstalledFrom(1);
+    installAndAssertFrom(1);
   }
 }

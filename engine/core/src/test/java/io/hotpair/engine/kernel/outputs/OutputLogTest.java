@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
@@ -109,6 +111,31 @@ class OutputLogTest {
     assertEquals(6, log.first());
     assertEquals(8, journal.lastSequence());
     assertEquals(4, epochAt(6));
+  }
+
+  @Test
+  void shouldContinueAReplayWhoseOutputsArePrunedWhileOneIsCompared() {
+    make(1, 20, 3);
+    restart();
+    Journal pruning =
+        Silent.except(
+            Journal.class,
+            (method, arguments) ->
+                switch (method) {
+                  case "firstSequence" -> journal.firstSequence();
+                  case "lastSequence" -> journal.lastSequence();
+                  case "cursor" -> {
+                    journal.prune(20);
+                    yield journal.cursor((long) arguments[0]);
+                  }
+                  default -> throw new AssertionError("the replay calls " + method);
+                });
+    log = new OutputLog(pruning, lastRecord, corruptions::add);
+
+    make(1, 20, 3);
+
+    assertEquals(20, log.end());
+    assertEquals(21, log.first());
   }
 
   @Test
