@@ -83,6 +83,12 @@ public final class OutputMerge {
   private long goneSinceNs;
   private boolean isStopped;
 
+  /**
+   * Whether a node has stopped at a gap that the subscriber has passed, because the outputs were
+   * already in flight. That node sends nothing more until it gets a new request.
+   */
+  private boolean isFeedStopped;
+
   /** Creates a merge that starts after the given output, or at {@link #NOW}. */
   public OutputMerge(long number, long epoch, Taker taker) {
     this.number = number;
@@ -171,7 +177,11 @@ public final class OutputMerge {
 
   /** Handles a node's report that it has deleted the outputs before {@code first}. */
   public void onGone(int nodeId, long first, long nowNs) {
-    if (isStopped || first <= number + 1) {
+    if (isStopped) {
+      return;
+    }
+    if (first <= number + 1) {
+      isFeedStopped = true;
       return;
     }
     onHeard(nodeId, nowNs);
@@ -244,9 +254,11 @@ public final class OutputMerge {
    * be sent to the nodes.
    */
   public boolean onTime(long nowNs) {
-    if (isStopped || ask == 0 || known <= number || nowNs - progressNs < timeoutNs) {
+    boolean isWaiting = known > number || isFeedStopped;
+    if (isStopped || ask == 0 || !isWaiting || nowNs - progressNs < timeoutNs) {
       return false;
     }
+    isFeedStopped = false;
     progressNs = nowNs;
     timeoutNs = Math.min(2 * timeoutNs, MAX_TIMEOUT_NS);
     ask++;

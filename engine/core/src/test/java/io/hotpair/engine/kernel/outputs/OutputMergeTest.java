@@ -68,6 +68,21 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
+  void shouldAskAgainIfANodeHasStoppedAtAGapThatOutputsInFlightHaveFilled() {
+    OutputMerge merge = merge(0, 0);
+    send(merge, 0, 1, 1, 0);
+    send(merge, 0, 2, 1, 1);
+    int asked = merge.ask();
+
+    merge.onGone(0, 2, nowNs);
+
+    assertTrue(merge.onTime(nowNs + 50 * MS));
+    assertEquals(asked + 1, merge.ask());
+    assertFalse(merge.onTime(nowNs + 60_000 * MS), "one request restarts the node's feed");
+    assertEquals(List.of(), told);
+  }
+
+  @Test
   void shouldRequestMissingOutputsWithBackoff() {
     OutputMerge merge = merge(0, 0);
     merge.onUpTo(0, 5, nowNs);
