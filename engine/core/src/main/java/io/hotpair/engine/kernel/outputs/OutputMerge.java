@@ -68,7 +68,7 @@ public final class OutputMerge {
 
   /**
    * The first output number that each node still has, indexed by node id. An entry is 0 unless that
-   * node has deleted the next output that the subscriber needs.
+   * node has stopped at a gap.
    */
   private final long[] earliest = new long[MAX_NODES];
 
@@ -180,11 +180,11 @@ public final class OutputMerge {
     if (isStopped) {
       return;
     }
-    if (first <= number + 1) {
+    onHeard(nodeId, nowNs);
+    if (!isGap(first)) {
       isFeedStopped = true;
       return;
     }
-    onHeard(nodeId, nowNs);
     if (!isAnyGone()) {
       goneSinceNs = nowNs;
     }
@@ -196,7 +196,7 @@ public final class OutputMerge {
     long least = Long.MAX_VALUE;
     for (int node = 0; node < MAX_NODES; node++) {
       if (isHeard[node] && nowNs - heardNs[node] < SILENT_NS) {
-        if (earliest[node] == 0) {
+        if (!isGap(earliest[node])) {
           return;
         }
         least = Math.min(least, earliest[node]);
@@ -207,11 +207,16 @@ public final class OutputMerge {
 
   private boolean isAnyGone() {
     for (long first : earliest) {
-      if (first != 0) {
+      if (isGap(first)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** A node's report ceases to show a gap once another node has delivered the missing outputs. */
+  private boolean isGap(long firstOfNode) {
+    return firstOfNode > number() + 1;
   }
 
   private void skipTo(long first, long nowNs) {

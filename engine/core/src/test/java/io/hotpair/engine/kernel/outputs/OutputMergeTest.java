@@ -8,6 +8,8 @@ import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputMergeTest implements OutputMerge.Taker {
   private static final long MS = 1_000_000;
@@ -80,6 +82,26 @@ class OutputMergeTest implements OutputMerge.Taker {
     assertEquals(asked + 1, merge.ask());
     assertFalse(merge.onTime(nowNs + 60_000 * MS), "one request restarts the node's feed");
     assertEquals(List.of(), told);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {120, 300})
+  void shouldNotGiveUpOutputsThatANodeHasSinceItsGapWasPassed(long last) {
+    isGoingOn = true;
+    OutputMerge merge = merge(50, 1);
+    for (long number = 51; number <= last; number++) {
+      nowNs += 10 * MS;
+      send(merge, 1, number, 1, 1);
+      if (number % 50 == 1) {
+        merge.onGone(0, 100, nowNs);
+      }
+    }
+
+    merge.onGone(1, 400, nowNs);
+    merge.onGone(1, 400, nowNs + 250 * MS);
+
+    assertEquals(List.of(), told);
+    assertEquals(last, merge.number());
   }
 
   @Test
