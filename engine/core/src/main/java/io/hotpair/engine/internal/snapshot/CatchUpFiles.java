@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.directory.NodeFiles;
 import io.hotpair.journal.directory.SetAside;
+import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ public final class CatchUpFiles {
   private static final String COPIES_PREFIX = ".outputs-";
   private static final String DELETED_NAME = ".deleted";
   private static final int KEPT = 3;
+  private static final int INSTALL_STEPS = 32;
 
   private final SnapshotStore store;
   private final Disk disk;
@@ -98,10 +100,11 @@ public final class CatchUpFiles {
     if (!disk.exists(path)) {
       return;
     }
-    try (Journal copies = logs.open(path)) {
+    try (SegmentedJournal copies = logs.open(path)) {
       // A copy that ends early was never installed: the node has taken this snapshot itself.
       if (copies.lastSequence() == installed.outputs()) {
-        copyInto(copies, installed).install(this::onOutputInstalled);
+        long bytes = copies.usage().stream().mapToLong(SegmentUsage::bytes).sum();
+        copyInto(copies, installed).install(installStep(bytes), this::onOutputInstalled);
       }
     }
     try {
@@ -109,6 +112,11 @@ public final class CatchUpFiles {
     } catch (IOException e) {
       throw new SnapshotException("cannot delete " + path + ": " + e, e);
     }
+  }
+
+  /** Returns how many bytes of the copies an installation moves before it frees them. */
+  static long installStep(long copiedBytes) {
+    return 1 + copiedBytes / INSTALL_STEPS;
   }
 
   /** Thread-safe. */

@@ -113,6 +113,11 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     return incoming.outputs();
   }
 
+  /** Returns whether outputs are being copied. Call this on the thread that calls {@link #work}. */
+  public boolean isCopyingOutputs() {
+    return incoming.outputs() != null;
+  }
+
   @Override
   public boolean hasSpaceForOutputs() {
     return incoming.hasSpace();

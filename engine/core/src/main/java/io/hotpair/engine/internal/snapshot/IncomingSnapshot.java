@@ -211,7 +211,7 @@ final class IncomingSnapshot implements AutoCloseable {
     LongSummaryStatistics segments =
         copies.usage().stream().mapToLong(SegmentUsage::bytes).summaryStatistics();
     // An installation cannot be undone, so its room must be there before it begins.
-    hasSpace = store.hasSpace(segments.getSum() / CopiedOutputs.INSTALL_STEPS + segments.getMax());
+    hasSpace = store.hasSpace(CatchUpFiles.installStep(segments.getSum()) + segments.getMax());
     boolean isNearlyFull = !hasSpace || !store.hasSpace(SPARE_BYTES);
     bytesToFree = isNearlyFull ? segments.getSum() : 0;
     if (isNearlyFull) {

@@ -187,7 +187,8 @@ public final class NodeSnapshots implements AutoCloseable {
   /** Runs one duty cycle of the snapshot thread. */
   public int doWork() {
     int work = transfers.work();
-    if (keeper == null || clock.nanoTime() - nextNs < 0) {
+    // A copy of outputs relies on this thread to watch the free space, so no long step may begin.
+    if (keeper == null || transfers.isCopyingOutputs() || clock.nanoTime() - nextNs < 0) {
       return work;
     }
     long sequence = installed;

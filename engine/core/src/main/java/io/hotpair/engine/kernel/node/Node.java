@@ -407,7 +407,6 @@ public final class Node implements AutoCloseable {
    */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
     if (RecordFlyweight.isOutput(buffer, offset, length)) {
-
       catchUp.onOutput(epoch, buffer, offset, length);
       return true;
     }

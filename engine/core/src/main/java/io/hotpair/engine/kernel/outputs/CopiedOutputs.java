@@ -21,9 +21,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * that the primary has. Use this class on one thread at a time.
  */
 public final class CopiedOutputs {
-  /** Installing frees the copies in this many steps, so that they are not on the disk twice. */
-  public static final int INSTALL_STEPS = 32;
-
   private final Journal own;
   private final Journal copies;
   private final long target;
@@ -136,24 +133,27 @@ public final class CopiedOutputs {
    * Makes the node's output log end with the copies, and fsyncs it. No other thread may write to
    * that log meanwhile. After a crash, call this again.
    *
-   * @param onStep runs after each output, and may throw to abort the work.
+   * @param stepBytes the amount after which the installed copies are freed, so that the outputs are
+   *     not on the disk twice.
+   * @param onOutput runs after each output, and may throw to abort the work.
    */
-  public void install(Runnable onStep) {
+  public void install(long stepBytes, Runnable onOutput) {
     OutputWriter log = writerOf(own);
     if (continuesOwn()) {
       own.cut(copies.firstSequence());
     } else {
       log.restartAfter(copies.firstSequence() - 1);
     }
-    long step = 1 + (target - log.last()) / INSTALL_STEPS;
+    long freedAt = own.appendedBytes();
     try (JournalCursor cursor = copies.cursor(log.last() + 1)) {
       while (cursor.next()) {
         log.append(cursor.output(output));
-        onStep.run();
-        if (log.last() % step == 0) {
+        onOutput.run();
+        if (own.appendedBytes() - freedAt >= stepBytes) {
           log.flush();
           own.force();
           copies.prune(log.last() - 1); // keeps an output to compare after a crash
+          freedAt = own.appendedBytes();
         }
       }
     }

@@ -101,7 +101,10 @@ public final class OutputLog {
     }
   }
 
-  /** Returns whether the log has this output, or had it until retention deleted it. */
+  /**
+   * Returns whether the log has this output, or had it until it was pruned. A catch-up that needs
+   * room may prune the output during this call.
+   */
   private boolean isKnown(OutputRecord output) {
     if (isPruned(output)) {
       closeFormer();
@@ -109,10 +112,10 @@ public final class OutputLog {
       return output.madeBy() <= lastReplayed;
     }
     try {
-      return isStored(output);
+      return isStored(output) || (isPruned(output) && isKnown(output));
     } catch (JournalException | IllegalArgumentException e) {
       if (isPruned(output)) {
-        return isKnown(output); // a catch-up has just made room for its copies
+        return isKnown(output);
       }
       if (!(e instanceof JournalException failure && failure.isCorruption())) {
         throw e;

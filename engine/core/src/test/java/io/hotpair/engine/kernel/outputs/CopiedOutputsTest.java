@@ -88,7 +88,7 @@ class CopiedOutputsTest {
   }
 
   private void installAndAssertFrom(long first) {
-    copy.install(() -> {});
+    copy.install(Long.MAX_VALUE, () -> {});
     close();
     open();
     assertEquals(first, own.firstSequence());
@@ -184,6 +184,21 @@ class CopiedOutputsTest {
     assertInstalledFrom(95);
   }
 
+  @Test
+  void shouldFreeTheCopiesByTheirSizeWhileItInstallsThem() {
+    createCopy(UNPACKED);
+    copy.begin();
+    receive(1, TARGET);
+    long[] freedAtOutput = {0};
+
+    copy.install(
+        45L * OutputRecords.record(1, 3, 3).capacity(),
+        () ->
+            freedAtOutput[0] = copies.firstSequence() == 1 ? own.lastSequence() : freedAtOutput[0]);
+
+    assertEquals(45, freedAtOutput[0]);
+  }
+
   private void restart() {
     close();
     open();
@@ -202,6 +217,7 @@ class CopiedOutputsTest {
         IllegalStateException.class,
         () ->
             copy.install(
+                0, // frees the copies after each output
                 () -> {
                   if (copies.firstSequence() > 20) {
                     throw new IllegalStateException("crash");

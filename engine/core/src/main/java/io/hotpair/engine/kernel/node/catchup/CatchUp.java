@@ -7,7 +7,6 @@ import io.hotpair.engine.kernel.node.pipeline.CycleBudget;
 import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
-import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
@@ -128,10 +127,7 @@ public final class CatchUp {
     } else if (message instanceof PeerMessage.SnapshotRequest request) {
       snapshots.onRequest(request);
     } else if (message instanceof PeerMessage.OutputsReply reply) {
-      CopiedOutputs copy = receiver.outputsFrom(reply.epoch());
-      if (copy != null) {
-        copy.onFirstAvailable(reply.firstPosition());
-      }
+      receiver.onReply(reply);
     } else if (outputs != null && message instanceof PeerMessage.OutputsRequest request) {
       onRequest(request);
     }
@@ -186,10 +182,7 @@ public final class CatchUp {
 
   /** Handles a record from the primary's output log. */
   public void onOutput(long epoch, DirectBuffer buffer, int offset, int length) {
-    CopiedOutputs copy = receiver.outputsFrom(epoch);
-    if (copy != null) {
-      copy.onOutput(buffer, offset, length);
-    }
+    receiver.onOutput(epoch, buffer, offset, length);
   }
 
   /**

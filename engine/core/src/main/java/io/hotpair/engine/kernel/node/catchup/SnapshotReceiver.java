@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.outputs.CopiedOutputs;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.protocol.View;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotReceiver {
   private static final long LEAST_WINDOW = 256 << 10;
   private static final long LEAST_OUTPUTS = 1024;
+  private static final long FIRST_OUTPUT_INTERVAL_NS = 100_000_000;
 
   /** The length of a typical output on the catch-up stream, with a margin. */
   private static final long OUTPUT_BYTES = 384;
@@ -34,6 +36,8 @@ final class SnapshotReceiver {
 
   /** The epoch of the primary that has sent the latest chunk. */
   private long sourceEpoch;
+
+  private long askedForFirstNs;
 
   SnapshotReceiver(SnapshotTransfers transfers, AdoptedView protocol, CatchUpOutput output) {
     this.transfers = transfers;
@@ -75,8 +79,22 @@ final class SnapshotReceiver {
     }
   }
 
+  void onOutput(long epoch, DirectBuffer buffer, int offset, int length) {
+    CopiedOutputs copy = outputsFrom(epoch);
+    if (copy != null && transfers.hasSpaceForOutputs()) {
+      copy.onOutput(buffer, offset, length);
+    }
+  }
+
+  void onReply(PeerMessage.OutputsReply reply) {
+    CopiedOutputs copy = outputsFrom(reply.epoch());
+    if (copy != null) {
+      copy.onFirstAvailable(reply.firstPosition());
+    }
+  }
+
   /** Returns the copy to which a message of the given epoch belongs, or null. */
-  @Nullable CopiedOutputs outputsFrom(long epoch) {
+  private @Nullable CopiedOutputs outputsFrom(long epoch) {
     return epoch == sourceEpoch ? transfers.copiedOutputs() : null;
   }
 
@@ -90,10 +108,11 @@ final class SnapshotReceiver {
       transfers.reopen(); // after a forced promotion, the new primary has another history
       return null;
     }
+    CopiedOutputs copy = transfers.copiedOutputs();
     if (!transfers.hasSpaceForOutputs()) {
+      askForFirstOutput(copy, nowNs);
       return null;
     }
-    CopiedOutputs copy = transfers.copiedOutputs();
     if (copy == null || copy.tryComplete()) {
       return snapshot;
     }
@@ -106,11 +125,21 @@ final class SnapshotReceiver {
       outputsWindow = new TransferWindow(LEAST_OUTPUTS, output.transferWindow() / OUTPUT_BYTES);
     }
     if (outputsWindow.isDue(position, nowNs) && outputsWindow.from() < last) {
-      View view = protocol.view();
-      long to = Math.min(last, outputsWindow.to());
-      output.send(
-          new PeerMessage.OutputsRequest(
-              protocol.self(), view.primaryId(), view.epoch(), outputsWindow.from() + 1, to));
+      requestOutputs(outputsWindow.from() + 1, Math.min(last, outputsWindow.to()));
     }
+  }
+
+  /** The reply shows whether the node's own outputs are useless, and can make room. */
+  private void askForFirstOutput(@Nullable CopiedOutputs copy, long nowNs) {
+    if (copy != null && Math.abs(nowNs - askedForFirstNs) >= FIRST_OUTPUT_INTERVAL_NS) {
+      askedForFirstNs = nowNs;
+      requestOutputs(copy.position() + 1, copy.position() + 1);
+    }
+  }
+
+  private void requestOutputs(long from, long to) {
+    View view = protocol.view();
+    output.send(
+        new PeerMessage.OutputsRequest(protocol.self(), view.primaryId(), view.epoch(), from, to));
   }
 }

@@ -1,0 +1,86 @@
+package io.hotpair.engine.kernel.node.catchup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.hotpair.engine.kernel.model.AdoptedView;
+import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.kernel.node.ports.CatchUpOutput;
+import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
+import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.outputs.CopiedOutputs;
+import io.hotpair.engine.kernel.outputs.OutputRecords;
+import io.hotpair.engine.kernel.state.StateSnapshot;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SnapshotReceiverTest {
+  private static final long SECOND_NS = 1_000_000_000;
+  private static final long EPOCH = 2;
+  private static final Member SELF = new Member(0, 1);
+  private static final View VIEW = new View(2, EPOCH, 1, List.of(new Member(1, 3)));
+
+  @TempDir private Path directory;
+  private final List<Object> sent = new ArrayList<>();
+  private final StateSnapshot snapshot =
+      Silent.except(
+          StateSnapshot.class,
+          (method, arguments) -> method.equals("outputs") ? (Object) 100L : RuleVersions.FIRST);
+
+  @Test
+  void shouldLearnThePrimarysFirstOutputButStoreNothingWhileTheDiskIsFull() {
+    try (Journal own = open("own");
+        Journal copies = open("copies")) {
+      CopiedOutputs copy = new CopiedOutputs(own, copies, snapshot);
+      copy.begin();
+      SnapshotReceiver receiver = receiverWithoutSpace(copy);
+      receiver.onChunk(EPOCH, new SnapshotChunk(1, 1, 1, 0, new UnsafeBuffer(new byte[1])));
+
+      assertNull(receiver.poll(SECOND_NS));
+      assertNull(receiver.poll(SECOND_NS + 1));
+      assertEquals(List.of(new PeerMessage.OutputsRequest(SELF, 1, EPOCH, 1, 1)), sent);
+
+      receiver.onReply(new PeerMessage.OutputsReply(1, SELF, EPOCH, 60));
+      OutputRecord first = OutputRecords.output(60, 1, 1);
+      receiver.onOutput(EPOCH, first.encode(), 0, first.recordLength());
+      assertEquals(59, copy.position());
+    }
+  }
+
+  private SnapshotReceiver receiverWithoutSpace(CopiedOutputs copy) {
+    return new SnapshotReceiver(
+        Silent.except(
+            SnapshotTransfers.class,
+            (method, arguments) ->
+                switch (method) {
+                  case "received" -> snapshot;
+                  case "copiedOutputs" -> copy;
+                  case "isAcceptingChunks" -> true;
+                  default -> null;
+                }),
+        Silent.except(
+            AdoptedView.class, (method, arguments) -> method.equals("view") ? VIEW : SELF),
+        Silent.except(CatchUpOutput.class, (method, arguments) -> sent.add(arguments[0])));
+  }
+
+  private Journal open(String name) {
+    return ChronicleJournal.open(
+        new ChronicleJournal.Context()
+            .directory(directory.resolve(name))
+            .clusterName("test")
+            .nodeId(0)
+            .blockBytes(1 << 20)
+            .minFreeBytes(0));
+  }
+}
