@@ -48,7 +48,8 @@ public final class ReplicaTargets {
   private static byte[] seed() throws IOException {
     try (StoredViewFile file = StoredViewFile.open(HERE)) {
       file.write(MessageTargets.KEPT, null);
-      file.write(MessageTargets.KEPT, new Member(2, 9)); // the second write goes to the first slot
+      file.force(); // sends the second write to the first slot
+      file.write(MessageTargets.KEPT, new Member(2, 9));
     }
     byte[] content = Files.readAllBytes(Path.of(StoredViewFile.FILE_NAME));
     int length = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).getInt(Integer.BYTES);
