@@ -14,7 +14,12 @@ import java.util.concurrent.TimeUnit;
  */
 final class JoinNotices {
   private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+
+  /** A join needs a second snapshot now and then, for example after a failover. */
+  private static final int MAX_SNAPSHOTS = 2;
+
   private static final String JOIN = "join";
+  private static final String SNAPSHOTS = "join.snapshots";
   private static final String THREAD = "join.thread";
   private static final String STATE =
       "This node is not catching up with the primary, so it cannot serve. ";
@@ -27,6 +32,7 @@ final class JoinNotices {
   private final Map<Phase, Long> furthest = new EnumMap<>(Phase.class);
 
   private long snapshot;
+  private long snapshots;
   private long sinceNs;
   private long lagBefore;
 
@@ -67,6 +73,7 @@ final class JoinNotices {
     if (sample.snapshot() != snapshot) {
       snapshot = sample.snapshot();
       furthest.clear();
+      countSnapshot();
     }
     if (sample.position() <= furthest.getOrDefault(sample.phase(), Long.MIN_VALUE)) {
       return false;
@@ -75,11 +82,26 @@ final class JoinNotices {
     return true;
   }
 
+  /** Each phase can advance, although the join as a whole starts again and again. */
+  private void countSnapshot() {
+    if (++snapshots > MAX_SNAPSHOTS) {
+      notices.raise(
+          NoticeCode.JOIN_STALLED,
+          SNAPSHOTS,
+          STATE
+              + "It fetches one snapshot after another, because the primary prunes the later"
+              + " records too soon. Raise hotpair.retention.hold.records on the primary, or reduce"
+              + " the clients' load until this node has joined.");
+    }
+  }
+
   /** Clears the notices, and forgets the join. Does not allocate if there was none. */
   void reset() {
     if (!furthest.isEmpty()) {
       furthest.clear();
+      snapshots = 0;
       notices.clear(JOIN);
+      notices.clear(SNAPSHOTS);
       notices.clear(THREAD);
     }
   }

@@ -117,6 +117,11 @@ final class IncomingSnapshot implements AutoCloseable {
         if (chunk.offset() > 0 && chunk.sequence() != sequence()) {
           return;
         }
+        if (partial != null && partial.hasAllBytes() && !covers(chunk)) {
+          isOutsideHistory = true;
+          step = Step.DISCARDING; // the chunk is requested again
+          return;
+        }
         begin(chunk);
       }
       if (chunk.offset() == partial.length()) {
@@ -128,6 +133,11 @@ final class IncomingSnapshot implements AutoCloseable {
     } catch (IOException e) {
       throw cannotWrite(e);
     }
+  }
+
+  /** Returns whether the chunk's snapshot provably includes the history of the present one (R3). */
+  private boolean covers(SnapshotChunk chunk) {
+    return chunk.epoch() == partial.epoch && chunk.sequence() >= partial.sequence;
   }
 
   private SnapshotException cannotWrite(IOException e) {

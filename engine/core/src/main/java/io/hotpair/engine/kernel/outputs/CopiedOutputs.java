@@ -140,7 +140,9 @@ public final class CopiedOutputs {
   public void install(long stepBytes, Runnable onOutput) {
     OutputWriter log = writerOf(own);
     if (continuesOwn()) {
-      own.cut(copies.firstSequence());
+      // Writing an interrupted installation's outputs again would need more room than was checked.
+      long overlap = Math.min(own.lastSequence(), target);
+      own.cut(isSameInBoth(overlap) ? overlap : copies.firstSequence());
     } else {
       log.restartAfter(copies.firstSequence() - 1);
     }
@@ -163,7 +165,10 @@ public final class CopiedOutputs {
   }
 
   private boolean continuesOwn() {
-    long position = copies.firstSequence();
+    return isSameInBoth(copies.firstSequence());
+  }
+
+  private boolean isSameInBoth(long position) {
     if (!has(copies, position) || !has(own, position)) {
       return false;
     }

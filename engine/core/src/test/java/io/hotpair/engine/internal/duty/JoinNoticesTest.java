@@ -55,6 +55,17 @@ class JoinNoticesTest {
   }
 
   @Test
+  void shouldReportAJoinThatNeedsOneSnapshotAfterAnother() {
+    assertEquals(0, pass(120, i -> new Sample(Phase.RESTORING, 1 + i / 60, i, i, 0)));
+    assertEquals(60, pass(60, i -> new Sample(Phase.RESTORING, 3, i, 120 + i, 0)));
+    assertTrue(notices.current().get(0).text().contains("hotpair.retention.hold.records"));
+
+    join.reset();
+
+    assertEquals(0, pass(60, i -> new Sample(Phase.RESTORING, 4, i, i, 0)));
+  }
+
+  @Test
   void shouldReportAGrowingLagUntilItShrinks() {
     assertEquals(20, pass(30, i -> new Sample(Phase.FETCHING_RECORDS, 0, 0, 1000 * i, 0)));
     assertEquals(10, pass(600, i -> new Sample(Phase.FETCHING_RECORDS, 0, 0, 30_000 - i, 0)));

@@ -14,6 +14,7 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -189,14 +190,42 @@ class CopiedOutputsTest {
     createCopy(UNPACKED);
     copy.begin();
     receive(1, TARGET);
-    long[] freedAtOutput = {0};
+    AtomicLong lastBeforeFreeing = new AtomicLong();
 
     copy.install(
         45L * OutputRecords.record(1, 3, 3).capacity(),
-        () ->
-            freedAtOutput[0] = copies.firstSequence() == 1 ? own.lastSequence() : freedAtOutput[0]);
+        () -> {
+          if (copies.firstSequence() == 1) {
+            lastBeforeFreeing.set(own.lastSequence());
+          }
+        });
 
-    assertEquals(45, freedAtOutput[0]);
+    assertEquals(45, lastBeforeFreeing.get());
+  }
+
+  @Test
+  void shouldNotWriteAnOutputTwiceAfterAnInterruptedInstallation() {
+    createCopy(UNPACKED);
+    copy.begin();
+    receive(1, TARGET);
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            copy.install(
+                Long.MAX_VALUE,
+                () -> {
+                  if (own.lastSequence() == 30) {
+                    throw new IllegalStateException("crash");
+                  }
+                }));
+    close();
+    open();
+    AtomicLong written = new AtomicLong();
+
+    copy.install(Long.MAX_VALUE, written::incrementAndGet);
+
+    assertEquals(TARGET - 30, written.get());
+    installAndAssertFrom(1);
   }
 
   private void restart() {

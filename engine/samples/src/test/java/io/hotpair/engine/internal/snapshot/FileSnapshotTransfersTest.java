@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FileSnapshotTransfersTest {
   private static final int PIECE = 100;
@@ -104,6 +106,30 @@ class FileSnapshotTransfersTest {
     from.work();
     assertEquals(-1, snapshot.read(0, chunk, PIECE));
     assertNull(from.served(150, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"150, 1, true", "250, 1, true", "250, 0, false"})
+  void shouldSetASnapshotAsideUnlessTheNextOneIncludesIt(
+      long nextSequence, long epochsLater, boolean isSetAside) {
+    SnapshotTransfers.Served snapshot = served(150, 0);
+    SnapshotChunk next =
+        new SnapshotChunk(nextSequence, snapshot.epoch() + epochsLater, 5000, 0, chunk);
+    try (FileSnapshotTransfers to = transfers(store, service())) {
+      send(snapshot, to, snapshot.length());
+      to.work();
+      to.reopen();
+      to.work();
+
+      to.onChunk(next);
+      to.work();
+      to.onChunk(next);
+
+      assertEquals(nextSequence, to.partialSequence());
+    }
+    Path kept = store.directory().resolve("given-up/1");
+    Path name = store.path(snapshot.sequence(), snapshot.epoch()).getFileName();
+    assertEquals(isSetAside, Files.exists(kept.resolve(name)));
   }
 
   @Test
