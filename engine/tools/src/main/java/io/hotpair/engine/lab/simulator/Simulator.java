@@ -10,6 +10,7 @@ import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.scripts.LateIncidents;
 import io.hotpair.engine.lab.simulator.scripts.LongLife;
 import io.hotpair.engine.lab.simulator.scripts.PermanentFaults;
 import io.hotpair.engine.lab.simulator.scripts.QuietHours;
@@ -168,5 +169,6 @@ public final class Simulator {
     }
     sim.heal();
     QuietHours.run(sim, sim.newRandom());
+    new LateIncidents(sim, sim.newRandom()).run();
   }
 }

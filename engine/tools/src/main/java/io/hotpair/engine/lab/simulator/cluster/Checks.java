@@ -5,11 +5,14 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.kernel.watchdog.registration.Observers;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -54,6 +57,7 @@ public final class Checks {
   private final Map<SimDisk, Long> committedOn = new HashMap<>();
 
   private long installedVersion;
+  private long flippedId = NOBODY;
   private long highestBallot;
   private long highestBallotNs;
   private long firstLookNs = Long.MAX_VALUE;
@@ -158,6 +162,15 @@ public final class Checks {
     return abandoned.contains(node);
   }
 
+  void onFlippedBit(int nodeId) {
+    flippedId = nodeId;
+  }
+
+  /** Stays true after a restart, because heartbeats of the corrupt process may arrive late. */
+  boolean hasHadFlippedBit(int nodeId) {
+    return nodeId == flippedId;
+  }
+
   /** Records that a standby watchdog has asked the nodes for their promises. */
   void onBallot(long ballot) {
     if (ballot > highestBallot) {
@@ -247,6 +260,10 @@ public final class Checks {
     }
     checkedApplied[id] = applied;
     readiness.afterStep(node);
+    SharedRole.Membership published = node.pipeline().sharedRole().membership();
+    if (node.isObserver() != (published.role() == NodeRole.OBSERVER)) {
+      throw new Violation("observers-do-not-count", node.name() + " publishes " + published);
+    }
     if (protocol.isSequencing()) {
       long who = node.incarnation() * sim.maxEndpoints() + id;
       long former = sequencerOf.put(protocol.view().epoch(), who);
@@ -366,7 +383,9 @@ public final class Checks {
     for (Member member : view.members()) {
       SimNode node = sim.processOf(member);
       boolean isAtRest =
-          node.disk().last() == end && node.pipeline().replicated().timers().size() == 0;
+          node.disk().last() == end
+              && node.pipeline().replicated().timers().size() == 0
+              && node.pipeline().isIdle();
       boolean isGoingOn = node.pipeline().applied() >= endOfWaiting;
       if (!(isAtRest || isGoingOn)
           || !isCaughtUp(node, end)
@@ -376,7 +395,8 @@ public final class Checks {
       }
     }
     for (SimNode process : sim.processes()) {
-      if (process.isObserver() && !(process.isUp() && isCaughtUp(process, end))) {
+      if (process.isObserver()
+          && !(process.isUp() && isCaughtUp(process, end) && isShown(process))) {
         return false;
       }
     }
@@ -384,7 +404,8 @@ public final class Checks {
         sim.processOf(view.members().get(0)).pipeline().replicated().outputStreams();
     for (ClientProcess client : sim.clients()) {
       OutputConsumer subscriber = client.subscriber();
-      if (!client.isIdle() || subscriber.number() != outputs.lastNumber(subscriber.streamId())) {
+      long last = outputs == null ? 0 : outputs.lastNumber(subscriber.streamId());
+      if (!client.isIdle() || subscriber.number() != last) {
         return false;
       }
     }
@@ -397,6 +418,15 @@ public final class Checks {
    */
   private boolean isCaughtUp(SimNode node, long end) {
     return node.pipeline().applied() >= Math.min(end, endOfWaiting);
+  }
+
+  /** Returns whether {@code hotpair status} would show the observer's process as running. */
+  private boolean isShown(SimNode observer) {
+    SimWatchdog watchdog = sim.watchdog();
+    Observers observers = watchdog.protocol().observers();
+    return observers.silentNs(observer.id(), watchdog.monotonicNs())
+            < RunParameters.TAKEOVER_TIMEOUT_NS
+        && observers.report(observer.id()).incarnation() == observer.incarnation();
   }
 
   private boolean hasAllOfItsSource(SimNode node) {

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.network.SimClientStreams;
 import io.hotpair.engine.lab.simulator.network.SimInterface;
@@ -18,6 +19,7 @@ import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerAdapter;
+import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferBatchDecoder;
@@ -35,6 +37,9 @@ import java.util.function.Consumer;
  * that outlive their session.
  */
 public final class ClientProcess implements SimClientStreams.Network {
+  /** The count of sessions that the cluster has refused because it had too many. */
+  public static final String AT_LIMIT = "sessions beyond the limit";
+
   /** The chance that a step sends the waiting operations. The other steps let batches grow. */
   private static final double FLUSH = 0.5;
 
@@ -47,6 +52,10 @@ public final class ClientProcess implements SimClientStreams.Network {
   private static final double DEATH_WHILE_NAMING = 0.2;
   private static final double BACK_PRESSURE = 0.05;
   private static final double SEPARATE_SUBSCRIBER = 0.25;
+  private static final double FOREIGN_CLUSTER = 0.3;
+
+  /** Sorts first, so a client that took the first of two clusters would take this one. */
+  private static final long FOREIGN_CLUSTER_ID = RunParameters.CLUSTER_ID - 1;
 
   private final SimRun sim;
   private final int index;
@@ -67,6 +76,9 @@ public final class ClientProcess implements SimClientStreams.Network {
   private boolean isUp;
   private boolean isStopped;
   private String channel;
+  private String stall;
+  private FaultyClient faulty;
+  private boolean hasForeignCluster;
   private long lastId;
   private long nextNs;
 
@@ -94,22 +106,43 @@ public final class ClientProcess implements SimClientStreams.Network {
       begin(true);
     } else if (session.isOver()) {
       sim.line(name(), "has ended its session: " + session.lostBecause());
+      if (String.valueOf(session.lostBecause()).contains("its session limit")) {
+        sim.count(AT_LIMIT);
+      }
       delayLastOffers();
       begin(false);
     }
     arrived.clear();
     sim.network().poll(endpoint, StreamType.ANSWERS, POLL_LIMIT, nowNs, arrived::add);
+    if (hasForeignCluster && !isStopped && random.happens(0.3)) {
+      arrived.addAll(0, arrived.stream().map(frame -> frame.from(FOREIGN_CLUSTER_ID)).toList());
+    }
     if (separateSubscriber != null) {
       separateSubscriber.run();
     }
     wire.poll(POLL_LIMIT);
     session.onTime();
+    traceStall();
+    if (sim.parameters().has(Fault.API_MISUSE) && random.happens(0.05)) {
+      ApiMisuse.of(session, random);
+      if (!isStopped) {
+        faulty.sendOne(consumer);
+      }
+    }
     if (session.isOpen()) {
       workload.submit(session, isStopped);
       if (random.happens(FLUSH)) {
         wire.flush();
       }
     }
+  }
+
+  private void traceStall() {
+    String now = session.stall();
+    if (now != null && !now.equals(stall)) {
+      sim.line(name(), "is told of a stall: " + now);
+    }
+    stall = now;
   }
 
   private void begin(boolean isNewProcess) {
@@ -122,11 +155,19 @@ public final class ClientProcess implements SimClientStreams.Network {
         sim.followers() > nodes && random.happens(0.5) ? nodes : SessionOptions.NO_OBSERVER;
     separateSubscriber =
         isLink() || random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
+    hasForeignCluster = sim.parameters().has(Fault.OTHER_PAIR) && random.happens(FOREIGN_CLUSTER);
+    if (sim.parameters().has(Fault.API_MISUSE)) {
+      faulty = new FaultyClient(connect("faulty", reply -> {}), ++lastId, random);
+    }
     wire = connect("session", reply -> session.onReply(reply));
     session =
         new ClientSession(
             new SessionOptions(
-                name, observerId, true, sim.parameters().sessionTimeoutNs(), TIMINGS),
+                name,
+                observerId,
+                random.happens(0.9),
+                sim.parameters().sessionTimeoutNs(),
+                TIMINGS),
             wire,
             sim::nowNs,
             () -> newSessionId(name != null),
@@ -138,7 +179,7 @@ public final class ClientProcess implements SimClientStreams.Network {
     lastId++;
     sim.event(name(), "begins session #", lastId);
     if (isNamed) {
-      sim.history().continues(lastId, index);
+      sim.history().continues(lastId, workload.numbering());
     }
     return lastId;
   }
@@ -149,9 +190,19 @@ public final class ClientProcess implements SimClientStreams.Network {
         receiver,
         (handler, cluster) -> {
           AnswerAdapter adapter =
-              new AnswerAdapter(consumer.tap(workload.tap(handler)), sim.rejections(), cluster);
+              new AnswerAdapter(
+                  tap(consumer.tap(workload.tap(handler))), sim.rejections(), cluster);
           return new SimClientStreams(this, channel + purpose, cluster, adapter);
         });
+  }
+
+  private AnswerHandler tap(AnswerHandler handler) {
+    return (nodeId, status, id, number, sequence, buffer, offset, length) -> {
+      if (faulty != null) {
+        faulty.onMessage(status, id);
+      }
+      handler.onAnswer(nodeId, status, id, number, sequence, buffer, offset, length);
+    };
   }
 
   /** Runs the production {@link Subscriber} on a connection of its own. */
@@ -166,7 +217,9 @@ public final class ClientProcess implements SimClientStreams.Network {
 
     private void onReply(Reply reply) {
       subscriber.onReply(reply, sim.nowNs());
-      subscription.deliver(Integer.MAX_VALUE, sim.nowNs());
+      while (subscription.hasUndelivered()) { // as for a caller that polls with a small limit
+        subscription.deliver(2, sim.nowNs());
+      }
     }
 
     @Override
@@ -183,6 +236,9 @@ public final class ClientProcess implements SimClientStreams.Network {
 
   @Override
   public SendResult toNodes(Frame frame) {
+    if (frame.clusterId() == FOREIGN_CLUSTER_ID) {
+      throw new Violation("clients-never-guess", name() + " has chosen one of two clusters");
+    }
     if (frame.is(SessionNameDecoder.TEMPLATE_ID) && isFaulty(DEATH_WHILE_NAMING)) {
       sendLate(List.of(frame), 1);
       crash(random.about(TIMINGS.openNs()));
@@ -261,6 +317,11 @@ public final class ClientProcess implements SimClientStreams.Network {
     nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
   }
 
+  /** Makes a client that has stopped offer some more operations. */
+  public void offerMore(int operations) {
+    workload.offerMore(operations);
+  }
+
   /** Stops offering new operations, and restarts the client if it is down. */
   void heal() {
     isStopped = true;
@@ -274,7 +335,7 @@ public final class ClientProcess implements SimClientStreams.Network {
 
   /** Returns whether the subscriber stands for a link, whose outputs the nodes must retain (O9). */
   boolean isLink() {
-    return index == 1 && sim.source() != null;
+    return index == 1 && sim.source() != null && sim.parameters().deployment().hasOutputs();
   }
 
   boolean isIdle() {

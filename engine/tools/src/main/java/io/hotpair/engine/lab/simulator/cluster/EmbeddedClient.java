@@ -43,6 +43,9 @@ final class EmbeddedClient {
   }
 
   void step() {
+    if (current != null && current.hasClaim) {
+      current.commit();
+    }
     if (sim.nowNs() < nextNs
         || !sim.parameters().has(Fault.IN_PROCESS_CLIENT)
         || !sim.faults().isInjecting()) {
@@ -54,13 +57,15 @@ final class EmbeddedClient {
       connections.add(current);
     }
     if (current.hasEnded || random.happens(0.02)) {
-      current.ingress.close();
+      current.close();
       current = null;
     } else if (current.ingress instanceof NamedIngress named
         && (current.isReleasing || random.happens(0.03))) {
       current.isReleasing |= named.releaseName();
     } else {
-      for (int left = random.happens(0.02) ? random.below(MAX_BURST) : 1; left > 0; left--) {
+      for (int left = random.happens(0.02) ? random.below(MAX_BURST) : 1;
+          left > 0 && !current.hasClaim;
+          left--) {
         current.offer();
       }
     }
@@ -73,6 +78,9 @@ final class EmbeddedClient {
   /** Ends the sessions as a replica does that is closed. */
   void onStop() {
     node.pipeline().endInProcess();
+    if (current != null && current.hasClaim) {
+      current.commit();
+    }
     if (!isIdle()) {
       throw violation("has stopped without a callback for an operation");
     }
@@ -88,6 +96,7 @@ final class EmbeddedClient {
     private final InProcessIngress ingress;
     private long redeliveredUpTo;
     private boolean isReleasing;
+    private boolean hasClaim;
     private boolean hasEnded;
 
     Connection() {
@@ -99,14 +108,44 @@ final class EmbeddedClient {
               : node.pipeline().inProcessIngress(id, this, () -> {});
     }
 
+    private boolean isMisusing() {
+      return sim.parameters().has(Fault.API_MISUSE) && random.happens(0.1);
+    }
+
+    void close() {
+      boolean isMisusing = isMisusing();
+      if (isMisusing) {
+        ingress.tryClaim(0); // closing must abort the claim, or the ring would stall
+      }
+      ingress.close();
+      if (isMisusing) {
+        ingress.close();
+        ApiMisuse.claim(ingress);
+      }
+    }
+
     void offer() {
+      if (isMisusing()) {
+        ApiMisuse.withoutClaim(ingress);
+      }
       if (ingress.tryClaim(SimService.OPERATION_LENGTH) != InProcessIngress.CLAIMED) {
         return;
+      }
+      if (isMisusing()) {
+        ApiMisuse.claim(ingress);
       }
       if (random.happens(0.05) || !sim.offerOne()) {
         ingress.abort();
         return;
       }
+      hasClaim = true;
+      if (random.happens(0.9)) { // otherwise, the client's thread pauses for a duty cycle
+        commit();
+      }
+    }
+
+    void commit() {
+      hasClaim = false;
       long number = ingress.nextClientSequence();
       ingress
           .buffer()

@@ -155,7 +155,8 @@ public final class FaultPlan {
           SHORT_RETENTION,
           REJECTED_OPERATION,
           SKIPPED_OPERATION,
-          IN_PROCESS_CLIENT -> {
+          IN_PROCESS_CLIENT,
+          API_MISUSE -> {
         // Other code injects these faults throughout the run.
       }
       case DELAY -> delay();
@@ -194,9 +195,11 @@ public final class FaultPlan {
       }
       case LOST_DIRECTORY -> mistakes.destroy(node);
       case FORCE_SCRIPT -> mistakes.forceAgain(node.id());
+      case STRAY_COMMAND -> new StrayCommands(sim, random).send();
       case MOVE -> {
         if (random.happens(0.5)) {
-          sim.watchdog().move(random.happens(0.5) ? node.id() : SimRun.NOBODY);
+          int fromId = random.happens(0.3) ? otherNode(node.id()) : SimRun.NOBODY;
+          sim.watchdog().move(fromId, random.happens(0.5) ? node.id() : SimRun.NOBODY);
         } else {
           sim.watchdog().drain(node.id());
         }

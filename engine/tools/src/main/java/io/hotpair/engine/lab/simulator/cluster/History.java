@@ -245,8 +245,8 @@ public final class History {
   }
 
   /** Makes a named client's new session share one history with its earlier sessions. */
-  void continues(long sessionId, int client) {
-    sessions.put(sessionId, names.computeIfAbsent(client, key -> new SessionHistory()));
+  void continues(long sessionId, long numbering) {
+    sessions.put(sessionId, names.computeIfAbsent(numbering, key -> new SessionHistory()));
   }
 
   private SessionHistory session(long sessionId) {

@@ -2,8 +2,10 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.storage.NodeSnapshots;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.node.membership.BlockedUpgrade;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
+import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.View;
@@ -83,7 +85,41 @@ final class NodeTrace implements NodeEvents {
   @Override
   public void onDivergence(
       long agreedSequence, long sequence, long ownDigest, int peerId, long peerDigest) {
-    throw new Violation(
-        "digests-agree", node.name() + " and node-" + peerId + " differ at sequence " + sequence);
+    if (!sim.checks().hasHadFlippedBit(node.id()) && !sim.checks().hasHadFlippedBit(peerId)) {
+      throw new Violation(
+          "digests-agree", node.name() + " and node-" + peerId + " differ at sequence " + sequence);
+    }
+  }
+
+  @Override
+  public void onRulesAwaited(BlockedUpgrade awaited) {
+    if (!awaited.equals(BlockedUpgrade.NOTHING)) {
+      sim.line(node.name(), "  " + awaited.text());
+    }
+  }
+
+  @Override
+  public StageObserver stages() {
+    return (stage, sessionId, clientSequence, sequence) -> {
+      if (stage == StageObserver.Stage.COMMITTED && sequence > node.disk().last()) {
+        throw new Violation("committed-is-held", node.name() + " reports a commit of " + sequence);
+      }
+    };
+  }
+
+  @Override
+  public void onLinkStopped(String source, String reason) {
+    sim.line(node.name(), "  stops its link: " + reason);
+    sim.source().onLinkStopped(reason);
+  }
+
+  @Override
+  public void onClientPathBroken(String channel, int primaryId, int standbyId, int clients) {
+    node.onBrokenPaths(clients);
+  }
+
+  @Override
+  public void onClientPathsRestored() {
+    node.onBrokenPaths(0);
   }
 }

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.journal.record.OutputPackReader;
@@ -30,6 +31,7 @@ final class OutputConsumer implements OutputMerge.Taker {
   private long stateHash;
 
   private boolean isRestartDue;
+  private boolean knowsOfNoOutputs;
 
   /**
    * Creates a subscriber.
@@ -80,7 +82,9 @@ final class OutputConsumer implements OutputMerge.Taker {
   }
 
   boolean isSettled() {
-    return !hasLostOutputs() && !isRestartDue;
+    return !hasLostOutputs()
+        && !isRestartDue
+        && knowsOfNoOutputs != sim.parameters().deployment().hasOutputs();
   }
 
   /** Wraps a handler so that duplicate outputs bypass it, if that bug is injected. */
@@ -132,10 +136,18 @@ final class OutputConsumer implements OutputMerge.Taker {
 
   @Override
   public void onStopped(String reason) {
+    if (!sim.parameters().deployment().hasOutputs() && reason.contains("has no outputs")) {
+      knowsOfNoOutputs = true;
+      return;
+    }
+    boolean isExplained =
+        reason.contains(FaultPlan.SHORTAGE)
+            || (sim.parameters().has(Fault.OTHER_PAIR) && reason.contains("2 clusters respond"))
+            || reason.contains("its limit of 1 subscribers");
     if (hasLostOutputs()) {
       sim.count("subscribers told of a lost history");
       rewind();
-    } else if (!reason.contains(FaultPlan.SHORTAGE)) {
+    } else if (!isExplained) {
       throw new Violation("outputs-exactly-once", name + " is sent nothing more: " + reason);
     }
     isRestartDue = true;

@@ -44,7 +44,7 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
         disk.open(),
         disk.ownVersion(),
         new Position(epochs.lastEpoch(), epochs.lastSequence()),
-        sim.parameters().configuration(),
+        node.configuration(),
         sim.builds().start(node.endpoint()),
         storage(),
         node.isObserver(),
@@ -59,7 +59,7 @@ final class SimDirectory implements MembershipKeeper.Store, StoredRegister.Store
     if (injector.injects(InjectedBug.TAKE_ANY_DIRECTORY_FOR_THE_ONE_THAT_SERVED)) {
       return new StorageIdentity("anywhere", boot, "anywhere", 0, 0, 0, true, label);
     }
-    return disk.storage(boot, label);
+    return disk.storage(boot, sim.parameters().deployment().isVolumeSingle(), label);
   }
 
   @Override

@@ -12,6 +12,8 @@ import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.storage.NodeStorage;
 import io.hotpair.engine.internal.storage.RepairNeededException;
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -21,6 +23,7 @@ import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
+import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.lab.simulator.base.CrashPoints;
 import io.hotpair.engine.lab.simulator.base.SimClock;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
@@ -38,6 +41,7 @@ import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.lab.simulator.storage.SimStoredRegister;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.JournalException;
 import io.hotpair.transport.frame.ClusterId;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +53,9 @@ import java.util.stream.IntStream;
  * SimRun#startAnother} creates a second process with the same node id.
  */
 public final class SimNode {
+  /** The count of processes that have stopped because their digest differed from the primary's. */
+  public static final String DIVERGENCES = "stops for divergence";
+
   private static final int CONTROL_LIMIT = 32;
   private static final int RECORD_LIMIT = 64;
   private static final int INGRESS_LIMIT = 32;
@@ -72,6 +79,11 @@ public final class SimNode {
   private final SimPeerSearch search;
   private SimDisk disk;
   private int build = SimService.FIRST_BUILD;
+  private ClusterConfiguration configuration;
+  private int maxClients = RunParameters.MAX_CLIENTS;
+  private SimService service;
+  private boolean hasFlippedBit;
+  private int brokenPaths;
   private boolean isUp;
   private long nextNs;
   private SimClock clock;
@@ -101,6 +113,15 @@ public final class SimNode {
     SERVICE
   }
 
+  /** Stops a standby whose digest differs from the primary's. */
+  private static final class Diverged extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Diverged(long sequence) {
+      super("the digests differ at " + sequence);
+    }
+  }
+
   SimNode(SimRun sim, int id, int endpoint, SimDisk disk, SimRandom random) {
     this.sim = sim;
     this.id = id;
@@ -109,6 +130,7 @@ public final class SimNode {
     search = new SimPeerSearch(sim, this);
     this.random = random;
     usedDisks.add(disk);
+    configuration = sim.parameters().deployment().configuration();
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
   }
 
@@ -125,6 +147,22 @@ public final class SimNode {
     if (!hasUsed(other)) {
       usedDisks.add(other);
     }
+  }
+
+  /** Restarts the process with other settings. */
+  public void restartWith(ClusterConfiguration other) {
+    configuration = other;
+    restartOn(disk);
+  }
+
+  /** Restarts the process with another limit for its sessions and subscribers. */
+  public void restartWithMaxClients(int limit) {
+    maxClients = limit;
+    restartOn(disk);
+  }
+
+  public ClusterConfiguration configuration() {
+    return configuration;
   }
 
   /** Returns the directories in which this process has run. */
@@ -152,7 +190,17 @@ public final class SimNode {
       return;
     }
     sim.checks().afterStep(this);
-    nextNs = localNs() + random.about(sim.parameters().stepNs());
+    requireDoubt(false);
+    long stepNs = sim.parameters().stepNs();
+    // As in production, the media driver of an idle node takes longer to notice a message.
+    nextNs = localNs() + random.about(pipeline.isIdle() ? stepNs + stepNs / 8 : stepNs);
+  }
+
+  /** Production stops for any exception, and takes no last snapshot, if the state is in doubt. */
+  private void requireDoubt(boolean isExpected) {
+    if (pipeline.replicated().isInDoubt() != isExpected) {
+      throw new Violation("failures-are-noticed", name + " is in doubt: " + !isExpected);
+    }
   }
 
   /**
@@ -172,6 +220,7 @@ public final class SimNode {
     }
     sim.event(name, "stops with " + error.getClass().getSimpleName());
     if (error instanceof SimService.Poisoned) {
+      requireDoubt(true);
       crash(false, laterNs);
       storage.skip(pipeline.replicated().failedAt());
     } else if (error instanceof ReplacedProcessException
@@ -179,7 +228,13 @@ public final class SimNode {
         || error instanceof RepairNeededException) {
       crash(false, soonNs);
       storage.onFailure(error);
+    } else if (error instanceof Diverged) {
+      crash(false, laterNs); // NodeTrace has checked the cause
     } else if (storage.explains(error)) {
+      if (error instanceof JournalException && pipeline.replicated().failedAt() == 0) {
+        points.disarm();
+        adapters.registration().reportFailedWrite(streams.control());
+      }
       crash(false, laterNs);
       storage.onFailure(error);
     } else if (isTooOld(error)) {
@@ -238,11 +293,14 @@ public final class SimNode {
     BugInjector injector = sim.injector();
     TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
     clocks = new HostClocks(id, this::wallNs, this::monotonicNs);
+    service = newOwnService();
     pipeline =
         new Node(
             new NodeSettings(
-                id, sim.parameters().protocolSettings(), sim.parameters().pipelineSettings()),
-            newService(),
+                id,
+                sim.parameters().protocolSettings(),
+                sim.parameters().pipelineSettings(configuration, maxClients)),
+            withUserService(service),
             new NodePorts(
                 journal,
                 files.snapshots().transfers(),
@@ -291,29 +349,65 @@ public final class SimNode {
             new HeartbeatSender(own, pipeline, journal, keeper, clocks),
             output,
             clocks,
-            (primaryId, sequence) -> {}); // NodeTrace has failed the run by then
+            this::onDivergence);
     streams = new SimStreams(sim, this, cluster, adapters.handlers());
     output.open(streams, pipeline.protocol());
   }
 
+  private void onDivergence(int primaryId, long sequence) {
+    if (protocol().role() == NodeRole.PRIMARY || primaryId != protocol().view().primaryId()) {
+      throw new Violation("digests-agree", name + " gives way to node " + primaryId);
+    }
+    sim.count(DIVERGENCES);
+    throw new Diverged(sequence);
+  }
+
+  /** Corrupts the memory of the running service. */
+  public void flipBit() {
+    sim.event(name, "has a bit flipped");
+    sim.checks().onFlippedBit(id);
+    service.flipBit();
+    hasFlippedBit = true;
+  }
+
+  public boolean hasFlippedBit() {
+    return hasFlippedBit;
+  }
+
+  void onBrokenPaths(int clients) {
+    sim.event(name, "reports # clients that reach it only through a standby", clients);
+    brokenPaths = clients;
+  }
+
+  /** Returns whether the process reports clients that reach it only through a standby. */
+  public boolean reportsBrokenPaths() {
+    return brokenPaths > 0;
+  }
+
   ReplicatedService newService() {
-    SimService own =
-        new SimService(
-            build,
-            (operation, hash) -> {
-              if (isServiceFailing) {
-                points.arm(1, false);
-                points.pass();
-              }
-              if (SimService.isLongAnswer(operation.buffer(), operation.offset())
-                  && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
-                throw new IllegalStateException("the answer is too long");
-              }
-              check(
-                  () -> sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs())));
-            },
-            sim.parameters().storage().padding(),
-            sim.parameters().has(Fault.REJECTED_OPERATION));
+    return withUserService(newOwnService());
+  }
+
+  private SimService newOwnService() {
+    return new SimService(
+        build,
+        (operation, hash) -> {
+          if (isServiceFailing) {
+            points.arm(1, false);
+            points.pass();
+          }
+          if (SimService.isLongAnswer(operation.buffer(), operation.offset())
+              && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
+            throw new IllegalStateException("the answer is too long");
+          }
+          check(() -> sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs())));
+        },
+        sim.parameters().storage().padding(),
+        sim.parameters().has(Fault.REJECTED_OPERATION),
+        sim.parameters().deployment().hasOutputs());
+  }
+
+  private ReplicatedService withUserService(SimService own) {
     return sim.userService().isPresent()
         ? new CombinedService(
             own,
@@ -400,15 +494,20 @@ public final class SimNode {
   private void apply() {
     boolean isDue = !isApplyingLate || random.happens(0.05);
     if (isDue && hang != Hang.SERVICE && sim.injector().isApplying(this)) {
-      long position = pipeline.replicated().outputStreams().position();
+      long position = outputPosition();
       boolean isNew = pipeline.applied() >= lastAtStart;
       pipeline.apply();
-      long published = pipeline.replicated().outputStreams().position();
+      long published = outputPosition();
       if (isNew && published > position) {
         StorageChecks.onPublished(this, published);
       }
       points.pass();
     }
+  }
+
+  private long outputPosition() {
+    OutputStreams outputs = pipeline.replicated().outputStreams();
+    return outputs == null ? 0 : outputs.position();
   }
 
   private int poll(StreamType type, int limit) {
@@ -452,6 +551,8 @@ public final class SimNode {
     points.disarm();
     isApplyingLate = false;
     isServiceFailing = false;
+    hasFlippedBit = false;
+    brokenPaths = 0;
     String what =
         losesPower ? "loses power: kept # of # records, # forced" : "crashes: kept # of # records";
     sim.event(name, what, disk.last(), before, disk.forced());

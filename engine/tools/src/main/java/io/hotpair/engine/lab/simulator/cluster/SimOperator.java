@@ -1,14 +1,17 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
 import io.hotpair.engine.kernel.watchdog.status.AwaitedNode;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
+import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -82,7 +85,9 @@ final class SimOperator {
     } else if (remedy instanceof Remedy.CreateRegister) {
       createRegister(watchdog);
     } else if (remedy instanceof Remedy.AcceptRegister) {
-      long version = watchdog.protocol().view().version();
+      AcceptancePlan plan = watchdog.protocol().planAcceptance(Set.of());
+      sim.line(NAME, OperatorTexts.describe(plan));
+      long version = plan.version();
       confirm(
           watchdog,
           () ->
@@ -161,7 +166,9 @@ final class SimOperator {
   private void confirm(SimWatchdog watchdog, Supplier<OperatorDecision> plan) {
     try {
       OperatorDecision decision = plan.get();
-      if (!watchdog.protocol().confirm(decision, watchdog.monotonicNs())) {
+      if (watchdog.protocol().confirm(decision, watchdog.monotonicNs())) {
+        sim.line(NAME, OperatorTexts.done(decision, watchdog.protocol().view()));
+      } else {
         sim.faults().later(RETRY_INTERVAL_NS, () -> confirm(watchdog, () -> decision));
       }
     } catch (SpentDecisionException | IllegalStateException e) {

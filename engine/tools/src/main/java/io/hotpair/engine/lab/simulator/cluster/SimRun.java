@@ -144,7 +144,7 @@ public final class SimRun {
   }
 
   /** Creates an empty directory for a new process, or for a process whose volume is not mounted. */
-  SimDisk newDisk(SimHost host) {
+  public SimDisk newDisk(SimHost host) {
     return new SimDisk(host, others.split());
   }
 
@@ -155,7 +155,7 @@ public final class SimRun {
    * @param nodeId the id of an existing node, or of the observer.
    * @param disk a directory from {@link #newDisk} or {@link SimDisk#copy}.
    */
-  SimNode startAnother(int nodeId, SimDisk disk) {
+  public SimNode startAnother(int nodeId, SimDisk disk) {
     int endpoint = endpoints() + processes.size() - parameters.nodes();
     if (endpoint >= maxEndpoints()) {
       throw new IllegalStateException("more than " + MAX_EXTRA_PROCESSES + " other processes");
@@ -165,7 +165,7 @@ public final class SimRun {
     return process;
   }
 
-  boolean hasRoomForAnother() {
+  public boolean hasRoomForAnother() {
     return endpoints() + processes.size() - parameters.nodes() < maxEndpoints();
   }
 
@@ -492,7 +492,7 @@ public final class SimRun {
   }
 
   /** Returns the upstream component, or null if this run has none. */
-  SimSource source() {
+  public SimSource source() {
     return source;
   }
 

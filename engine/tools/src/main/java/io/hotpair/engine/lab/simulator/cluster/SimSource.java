@@ -1,10 +1,10 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
+import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.node.links.LinkStream;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
-import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
@@ -20,17 +20,34 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and at a different pace on each node. The transport of outputs is not simulated here, because
  * {@link OutputConsumer} covers it.
  */
-final class SimSource {
+public final class SimSource {
   /** The name of the link, as the service sees it. */
   static final String NAME = "other.stream";
 
   private static final int OUTPUTS = 150;
+  private static final int LONG_LENGTH = 512;
   private static final int OUTPUTS_OF_AN_EPOCH = 40;
   private static final long MEAN_INTERVAL_NS = 400_000;
 
   private final SimRun sim;
   private final SplittableRandom random;
   private long said;
+  private Break broken;
+  private boolean hasStoppedLink;
+
+  /** What must stop a link, with a part of the reason that the node must give. */
+  public enum Break {
+    NEW_CLUSTER("is a new cluster"),
+    LONG_OUTPUT("maximum operation length"),
+    EXPIRED_OUTPUT("has deleted");
+
+    private final String reason;
+
+    Break(String reason) {
+      this.reason = reason;
+    }
+  }
+
   private long nextNs;
 
   SimSource(SimRun sim, long seed) {
@@ -51,6 +68,22 @@ final class SimSource {
     return said;
   }
 
+  /** Offers one more output, which the link must not apply. */
+  public void breakLink(Break how) {
+    broken = how;
+  }
+
+  void onLinkStopped(String reason) {
+    if (broken == null || !reason.contains(broken.reason)) {
+      throw new Violation("links-know-history", "the link stops: " + reason);
+    }
+    hasStoppedLink = true;
+  }
+
+  public boolean hasStoppedLink() {
+    return hasStoppedLink;
+  }
+
   private static long epochOf(long number) {
     return number == 0 ? 0 : 1 + number / OUTPUTS_OF_AN_EPOCH;
   }
@@ -61,7 +94,7 @@ final class SimSource {
   }
 
   private final class Stream implements LinkStream {
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256 + LONG_LENGTH]);
     private final RecordWriter writer = new RecordWriter();
     private final OutputEncoder encoder = new OutputEncoder();
     private final OutputRecord output = new OutputRecord();
@@ -83,16 +116,22 @@ final class SimSource {
 
     @Override
     public long clusterId() {
-      return RunParameters.CLUSTER_ID + 1;
+      return Lineage.clusterId(broken == Break.NEW_CLUSTER ? 1 : 0, 1);
     }
 
     @Override
     public boolean poll(long nowNs) {
-      if (number >= said() || random.nextInt(4) == 0) {
+      if (number >= said() + (broken == null ? 0 : 1) || random.nextInt(4) == 0) {
+        return false;
+      }
+      boolean isBroken = number == said;
+      if (isBroken && broken == Break.EXPIRED_OUTPUT && !taker.onGone(number + 1, number + 1)) {
+        taker.onStopped("the source has deleted these outputs");
         return false;
       }
       number++;
       int length = OutputEncoder.BLOCK_LENGTH + SimService.OPERATION_LENGTH;
+      length += isBroken && broken == Break.LONG_OUTPUT ? LONG_LENGTH : 0;
       writer.encode(buffer, 0, RecordKind.OUTPUT, -1, number, length);
       encoder.wrap(buffer, RecordLayout.PAYLOAD_OFFSET).madeBy(number).previous(0).mark(0);
       encoder.previousEpoch(epochOf(number - 1));

@@ -110,7 +110,16 @@ public final class SimWatchdog {
       crash(random.about(sim.parameters().meanDownNs()));
       return;
     }
-    nextNs = sim.nowNs() + random.about(sim.parameters().stepNs());
+    nextNs = sim.nowNs() + random.about(pauseNs());
+  }
+
+  /** As in production, the thread idles only while no node is close to its timeout. */
+  private long pauseNs() {
+    long stepNs = sim.parameters().stepNs();
+    if (protocol.isPressing(monotonicNs())) {
+      return stepNs / 4;
+    }
+    return protocol.isCalm(monotonicNs()) ? stepNs + stepNs / 8 : stepNs;
   }
 
   /**
@@ -334,11 +343,16 @@ public final class SimWatchdog {
 
   /** Requests a switchover to the given node. The watchdog may reject the request. */
   public void move(int nodeId) {
+    move(SimRun.NOBODY, nodeId);
+  }
+
+  /** Requests a switchover that applies only if {@code fromId} is the primary. */
+  void move(int fromId, int nodeId) {
     if (!isUp) {
       return;
     }
     try {
-      protocol.move(-1, nodeId, monotonicNs());
+      protocol.move(fromId, nodeId, monotonicNs());
       sim.event(name, "moved the primary to node #", nodeId);
     } catch (IllegalArgumentException | IllegalStateException e) {
       sim.event(name, "moves nothing: " + e.getMessage());

@@ -73,6 +73,9 @@ final class StorageChecks {
 
   /** Checks every output that a node would serve, because subscribers read only some of them. */
   static void atEnd(SimRun sim, SimNode node) {
+    if (!sim.parameters().deployment().hasOutputs()) {
+      return;
+    }
     SimDisk log = node.disk().outputs();
     long end = node.pipeline().outputs().said();
     if (end > log.last()) {

@@ -52,7 +52,7 @@ final class StorageTasks {
         new StoragePlan(
             SimFiles.ROOT,
             RunParameters.CLUSTER_NAME,
-            RunParameters.SESSION_WINDOW,
+            node.configuration().sessionWindow(),
             drawn.snapshots(),
             drawn.outputs(),
             () -> SimService.NAME,
@@ -163,7 +163,11 @@ final class StorageTasks {
       case "repairing" -> sim.count("repairs from the peer");
       case "historyGivenUp" -> sim.count("journals set aside");
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
-      case "divergence" -> fail("digests-agree", keyValues);
+      case "divergence" -> {
+        if (!node.hasFlippedBit()) {
+          fail("digests-agree", keyValues);
+        }
+      }
       case "snapshotFailed", "storageTaskFailed" -> {
         if (!hasFault()) {
           fail("storage-tasks-succeed", keyValues);

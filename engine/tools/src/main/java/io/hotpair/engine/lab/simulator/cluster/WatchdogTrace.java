@@ -19,6 +19,7 @@ public final class WatchdogTrace implements WatchdogEvents {
   private final SimWatchdog watchdog;
   private final String name;
   private final Map<Integer, Long> suspectedAtNs = new HashMap<>();
+  private String lastRefusal = "";
 
   WatchdogTrace(SimRun sim, SimWatchdog watchdog) {
     this.sim = sim;
@@ -41,6 +42,12 @@ public final class WatchdogTrace implements WatchdogEvents {
   @Override
   public void registrationRefused(int nodeId, String why, long atNs) {
     sim.line(name, "rejects a process: " + why);
+    lastRefusal = why;
+  }
+
+  /** Returns why the watchdog has last refused to register a process, or an empty string. */
+  public String lastRefusal() {
+    return lastRefusal;
   }
 
   @Override

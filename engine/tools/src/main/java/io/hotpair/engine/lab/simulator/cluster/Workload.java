@@ -24,6 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@link History} checks all sessions of the name as one session.
  */
 final class Workload implements SessionListener {
+  private static final double RELEASE = 0.004;
+  private static final double BURST = 0.02;
+
   /** An operation, and the highest sequence that any client had received before it was offered. */
   private record Request(DirectBuffer bytes, long after, long offeredNs) {}
 
@@ -49,12 +52,24 @@ final class Workload implements SessionListener {
   /** The highest client sequence whose answer has arrived, even out of order. */
   private long arrived;
 
+  /** Answers to sessions before this one belong to a name that was released. */
+  private long firstSessionId;
+
   private long nextOfferNs;
   private long lastAnsweredOfferNs = -1;
   private Query query;
   private long seenCount;
   private long nextQueryNs;
   private boolean isUnlimited;
+
+  /** The operations to offer although the client has stopped. */
+  private int extra;
+
+  /** How often the client has begun to release its name, and how often it has had to abandon it. */
+  private int releases;
+
+  private int abandonedNames;
+  private boolean isReleasing;
 
   /** The running process's latest named session, or null. */
   private NamedSession previous;
@@ -78,15 +93,53 @@ final class Workload implements SessionListener {
       answered = 0;
       return null;
     }
+    abandonedNames += isReleasing ? 1 : 0; // the outcome of the release is unknown
+    isReleasing = false;
     previous = isNewProcess ? null : previous;
-    return (previous == null ? SessionName.of(name) : previous.resume()).withAnswersAfter(answered);
+    return (previous == null ? SessionName.of(name + "." + abandonedNames) : previous.resume())
+        .withAnswersAfter(answered);
+  }
+
+  /**
+   * Identifies the sessions that share their client sequences. A release starts a new numbering.
+   */
+  long numbering() {
+    return (long) releases << Integer.SIZE | index;
+  }
+
+  private void release(ClientSession session) {
+    session.releaseName();
+    isReleasing = true;
+    releases++;
+    previous = null;
+    answered = 0;
+    created = 0;
+    arrived = 0;
+    firstSessionId = session.id() + 1;
+  }
+
+  @Override
+  public void onNameReleased() {
+    if (!isReleasing) {
+      onNameRefused("it was released without a request");
+    }
+    isReleasing = false;
+    sim.count("released names");
   }
 
   /** Submits what is due. With {@code isStopped}, only repeats earlier requests. */
   void submit(ClientSession session, boolean isStopped) {
     long nowNs = sim.nowNs();
+    if (isNamed && !isStopped && isIdle() && random.happens(RELEASE)) {
+      release(session);
+      return;
+    }
     if (nowNs >= nextOfferNs) {
-      offer(session, isStopped);
+      boolean isBurst = sim.parameters().deployment().hasBursts() && random.happens(BURST);
+      int left = isBurst ? random.below(2 * session.config().window()) : 0;
+      while (offer(session, isStopped) && left > 0) {
+        left--;
+      }
     }
     if (isAsking && nowNs >= nextQueryNs && session.requests().queriesInFlight() == 0) {
       nextQueryNs = nowNs + random.about(sim.parameters().thinkNs());
@@ -99,23 +152,27 @@ final class Workload implements SessionListener {
                 !random.happens(0.05));
       }
       if (query != null) { // a query is refused, and repeated here, until all nodes support it
-        session.query(
-            new UnsafeBuffer(new byte[1]), 0, query.isValid() ? 0 : 1, query.isLinearizable());
+        int length = query.isValid() ? 0 : 1 + random.below(SimService.INVALID_QUERIES);
+        session.query(new UnsafeBuffer(new byte[length]), 0, length, query.isLinearizable());
       }
     }
   }
 
-  private void offer(ClientSession session, boolean isStopped) {
+  private boolean offer(ClientSession session, boolean isStopped) {
     if (offered == requests.size()) {
-      if (isStopped || sim.faults().isIdle() || !(isUnlimited || sim.offerOne())) {
-        return;
+      if (extra > 0) {
+        extra--;
+      } else if (isStopped || sim.faults().isIdle() || !(isUnlimited || sim.offerOne())) {
+        return false;
       }
       requests.add(new Request(newOperation(), sim.lastReceivedAnswer(), sim.nowNs()));
     }
     if (session.offer(requests.get(offered).bytes(), 0, SimService.OPERATION_LENGTH) > 0) {
       offered++;
       nextOfferNs = sim.nowNs() + random.about(sim.parameters().thinkNs());
+      return true;
     }
+    return false;
   }
 
   private DirectBuffer newOperation() {
@@ -139,7 +196,11 @@ final class Workload implements SessionListener {
   AnswerHandler tap(AnswerHandler session) {
     return (nodeId, status, id, number, sequence, buffer, offset, length) -> {
       switch (status) {
-        case OK, REPEAT, NO_ANSWER -> arrived = Math.max(arrived, number);
+        case OK, REPEAT, NO_ANSWER -> {
+          if (id >= firstSessionId) {
+            arrived = Math.max(arrived, number);
+          }
+        }
         case SESSION_UNKNOWN, NULL_VAL -> throw violation("answers", "receives " + status);
         default -> {}
       }
@@ -183,6 +244,9 @@ final class Workload implements SessionListener {
   @Override
   public void onQueryAnswer(
       long number, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    if (!query.isValid()) {
+      throw violation("misuse-is-refused", "receives an answer to an invalid query");
+    }
     long count = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
     if (count < query.leastCount()) {
       throw violation(
@@ -236,12 +300,16 @@ final class Workload implements SessionListener {
     isUnlimited = true;
   }
 
+  void offerMore(int operations) {
+    extra = operations;
+  }
+
   long lastAnsweredOfferNs() {
     return lastAnsweredOfferNs;
   }
 
   boolean isIdle() {
-    return requests.isEmpty() && query == null;
+    return requests.isEmpty() && query == null && extra == 0;
   }
 
   @Override

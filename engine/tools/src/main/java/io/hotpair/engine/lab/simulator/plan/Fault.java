@@ -85,8 +85,8 @@ public enum Fault {
   /** The register is copied, and a second watchdog runs with the copy. */
   REGISTER_COPY,
   /**
-   * The watchdog of another cluster sends views to this cluster's nodes. Both clusters have the
-   * same settings and share a network.
+   * The watchdog of another cluster sends views to this cluster's nodes, and its nodes answer this
+   * cluster's clients. Both clusters have the same settings and share a network.
    */
   OTHER_PAIR,
   /** An operator requests a switchover, or drains a host. */
@@ -121,7 +121,13 @@ public enum Fault {
   /** A node lacks the resources for further clients and subscribers for a while. */
   CLIENT_LIMIT,
   /** A client pauses for a while, sometimes for longer than its session lasts. */
-  CLIENT_STALL;
+  CLIENT_STALL,
+
+  /** An operator asks any watchdog for plans, and sends it commands that it must reject. */
+  STRAY_COMMAND,
+
+  /** Clients break the rules of their API, for example with an operation that is too long. */
+  API_MISUSE;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

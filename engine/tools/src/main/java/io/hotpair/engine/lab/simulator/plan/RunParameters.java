@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  */
 public final class RunParameters {
   public static final int SESSION_WINDOW = 16;
+  public static final int MAX_CLIENTS = 1024;
   public static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
   public static final String CLUSTER_NAME = "simulated";
   public static final long CLUSTER_ID = 0x51;
@@ -51,6 +52,7 @@ public final class RunParameters {
           Fault.SHORT_RETENTION,
           Fault.IDLE,
           Fault.SLOW_RESTORE,
+          Fault.STRAY_COMMAND,
           Fault.REJECTED_OPERATION);
 
   private final int nodes;
@@ -69,6 +71,7 @@ public final class RunParameters {
   private final long ackHoldNs;
   private final long secondAnswerNs;
   private final StorageParameters storage;
+  private final Deployment deployment;
 
   /**
    * The latency of messages, and how often a message is lost, duplicated or delayed by
@@ -146,9 +149,13 @@ public final class RunParameters {
     long stuckNs = random.scaled(60 * MS, 300 * MS);
     progressTimeoutNs = isProgressWatched ? stuckNs : 0;
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
+    Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), random.split());
+    deployment = isScripted || isFocused ? Deployment.USUAL : owners;
     storage =
         StorageParameters.draw(
-            has(Fault.SHORT_RETENTION), configuration().digestInterval(), random.split());
+            has(Fault.SHORT_RETENTION),
+            deployment.configuration().digestInterval(),
+            random.split());
     secondAnswerNs = random.happens(0.8) ? random.scaled(MS, 15 * MS) : 0;
 
     if (isWireMixed) {
@@ -182,20 +189,19 @@ public final class RunParameters {
     return meanIntervalNs.get(fault);
   }
 
-  public PipelineSettings pipelineSettings() {
+  public PipelineSettings pipelineSettings(ClusterConfiguration configuration, int maxClients) {
     return new PipelineSettings(
         64,
         1 << 16,
-        configuration(),
-        1024,
+        configuration,
+        maxClients,
         sessionTimeoutNs,
         durability,
         new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
   }
 
-  /** Returns the cluster configuration, which must be the same on all nodes. */
-  public ClusterConfiguration configuration() {
-    return new ClusterConfiguration(512, SESSION_WINDOW, 8);
+  public Deployment deployment() {
+    return deployment;
   }
 
   public ProtocolSettings protocolSettings() {
@@ -289,11 +295,12 @@ public final class RunParameters {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d nodes, %d clients, %s, faults %s, safety phase %d ms, steps of %d us, latency %d + %d"
+        "%d nodes, %d clients, %s, %s, faults %s, safety phase %d ms, steps of %d us, latency %d + %d"
             + " us, loss %.3f, faults last %d ms, down for %d ms, an operation every %.1f ms%s",
         nodes,
         clients,
         durability,
+        deployment,
         meanIntervalNs.keySet(),
         safetyNs / MS,
         stepNs / 1000,

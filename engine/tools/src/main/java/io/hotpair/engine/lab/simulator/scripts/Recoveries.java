@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.scripts;
 
+import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.status.AcceptancePlan;
 import io.hotpair.engine.kernel.watchdog.status.Blocker;
 import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
@@ -261,11 +262,9 @@ public final class Recoveries {
     long version = plan.version();
     sim.line(NAME, OperatorTexts.describe(plan));
     sim.event(NAME, "accepts the directory of node-#", nodeId);
-    watchdog
-        .protocol()
-        .confirm(
-            new OperatorDecision(OperatorDecision.Kind.ACCEPT, nodeId, version),
-            watchdog.monotonicNs());
+    OperatorDecision decision = new OperatorDecision(OperatorDecision.Kind.ACCEPT, nodeId, version);
+    watchdog.protocol().confirm(decision, watchdog.monotonicNs());
+    sim.line(NAME, OperatorTexts.done(decision, watchdog.protocol().view()));
   }
 
   /** Runs a command like an operator who repeats it until the watchdog is ready. */
@@ -276,9 +275,20 @@ public final class Recoveries {
   private boolean tryConfirm(SimWatchdog watchdog, Supplier<OperatorDecision> plan) {
     pause();
     try {
-      OperatorDecision decision = plan.get();
+      OperatorDecision planned = plan.get();
+      // A start script's --force names no view, and applies only if no primary is alive.
+      OperatorDecision decision =
+          random.happens(0.3)
+              ? new OperatorDecision(planned.kind(), planned.nodeId(), OperatorDecision.UNNAMED)
+              : planned;
       sim.event(NAME, "promotes node-#", decision.nodeId());
-      sim.require(() -> watchdog.protocol().confirm(decision, watchdog.monotonicNs()));
+      WatchdogProtocol protocol = watchdog.protocol();
+      sim.require(
+          () ->
+              decision.equals(planned)
+                  ? protocol.confirm(decision, watchdog.monotonicNs())
+                  : protocol.carryOut(decision, watchdog.monotonicNs()));
+      sim.line(NAME, OperatorTexts.done(decision, watchdog.protocol().view()));
       return true;
     } catch (SpentDecisionException | IllegalStateException e) {
       sim.line(NAME, "the watchdog rejects the command: " + e.getMessage());

@@ -48,6 +48,9 @@ public final class SimService implements ReplicatedService {
   /** The key of an operation that throws {@link Poisoned}. */
   public static final int POISON = -2;
 
+  /** A query of 1 to this many bytes fails, in another way for each length. */
+  public static final int INVALID_QUERIES = 4;
+
   public static final String NAME = "simulated";
 
   /**
@@ -73,6 +76,7 @@ public final class SimService implements ReplicatedService {
   private final Observer observer;
   private final int padding;
   private final boolean isRejecting;
+  private final boolean hasOutputs;
   private final long[] registers = new long[KEYS];
   private final long[] deadlines = new long[KEYS];
   private ServiceContext context;
@@ -81,6 +85,7 @@ public final class SimService implements ReplicatedService {
   private long count;
   private long timestampNs;
   private int rulesInForce = 1;
+  private long flippedBits;
 
   /** Is notified of every applied operation. */
   @FunctionalInterface
@@ -101,7 +106,9 @@ public final class SimService implements ReplicatedService {
    * Creates a service whose version is {@code build}, with {@code padding} extra bytes in its
    * snapshots. If {@code isRejecting}, it answers exceptions with a rejection.
    */
-  public SimService(int build, Observer observer, int padding, boolean isRejecting) {
+  public SimService(
+      int build, Observer observer, int padding, boolean isRejecting, boolean hasOutputs) {
+    this.hasOutputs = hasOutputs;
     this.isRejecting = isRejecting;
     this.build = build;
     this.observer = observer;
@@ -126,7 +133,7 @@ public final class SimService implements ReplicatedService {
   @Override
   public void onStart(ServiceContext serviceContext) {
     context = serviceContext;
-    outputs = context.outputs(STREAM);
+    outputs = hasOutputs ? context.outputs(STREAM) : null;
   }
 
   @Override
@@ -140,7 +147,7 @@ public final class SimService implements ReplicatedService {
     }
     if (key == REJECTED) {
       observer.onApplied(operation, hash);
-      outputs.toStream(1, Outputs.MAX_LENGTH + 1); // throws on every node
+      failOnEveryNode(value);
     }
     int index = (int) Long.remainderUnsigned(key, KEYS);
     long former = registers[index];
@@ -150,6 +157,7 @@ public final class SimService implements ReplicatedService {
     hash = Mix.of(hash, operation.timestampNs());
     hash = Mix.of(hash, operation.sessionId() + operation.clientSequence());
     hash = Mix.of(hash, operation.buffer(), operation.offset(), operation.length());
+    hash = Mix.of(hash, context.link(operation.sessionId()).hashCode());
     if (value % 5 == 0) {
       context.scheduleTimer(operation.sequence(), operation.timestampNs() + TIMER_NS);
     } else if (value % 17 == 0) {
@@ -157,10 +165,12 @@ public final class SimService implements ReplicatedService {
     }
     onTimerRequest(index, key / KEYS, value >>> 8, operation.timestampNs());
     observer.onApplied(operation, hash);
-    outputs.buffer().putLong(0, hash);
-    outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
-    outputs.toOwner(
-        operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN), Long.BYTES);
+    if (hasOutputs) {
+      outputs.buffer().putLong(0, hash);
+      outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
+      outputs.toOwner(
+          operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN), Long.BYTES);
+    }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     answer.putLong(8, hash, ByteOrder.LITTLE_ENDIAN);
     answer.putLong(16, former, ByteOrder.LITTLE_ENDIAN);
@@ -169,6 +179,21 @@ public final class SimService implements ReplicatedService {
       return MAX_ANSWER_LENGTH + 1;
     }
     return value % 59 == 1 ? 2 * ReplyCache.SHORT : 3 * Long.BYTES;
+  }
+
+  /** Throws, mostly by asking for an output that the service's context must refuse. */
+  private void failOnEveryNode(long value) {
+    if (!hasOutputs) {
+      throw new IllegalArgumentException("an invalid operation");
+    }
+    switch (Math.floorMod(value, 5)) {
+      case 0 -> outputs.toOwner(-1, 0);
+      case 1 -> outputs.toStream(0, 0);
+      case 2 -> outputs.toStream(2, 0);
+      case 3 -> outputs.toStream(1, -1);
+      default -> outputs.toStream(1, Outputs.MAX_LENGTH + 1);
+    }
+    throw new Violation("misuse-is-refused", "an invalid output was accepted");
   }
 
   /** Rejects carelessly, without asking whether the operation or the node has failed (S2). */
@@ -188,11 +213,14 @@ public final class SimService implements ReplicatedService {
   /** Answers with the number of applied operations. */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-    if (length > 0) {
-      throw new IllegalArgumentException("a query must be empty");
-    }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
-    return Long.BYTES;
+    return switch (length) {
+      case 0 -> Long.BYTES;
+      case 1 -> -1;
+      case 2 -> MAX_ANSWER_LENGTH + 1;
+      case 3 -> answer.capacity() + 1;
+      default -> throw new IllegalArgumentException("a query must be empty");
+    };
   }
 
   /** Encodes an operation. */
@@ -263,7 +291,12 @@ public final class SimService implements ReplicatedService {
 
   @Override
   public long digest() {
-    return hash;
+    return hash ^ flippedBits;
+  }
+
+  /** Corrupts state that the digest covers, but that no answer, output or snapshot contains. */
+  public void flipBit() {
+    flippedBits = 1;
   }
 
   @Override

@@ -149,10 +149,17 @@ public final class SimDisk {
   }
 
   /** Returns the storage identity of a process that has locked this directory. */
-  public StorageIdentity storage(String bootId, String label) {
+  public StorageIdentity storage(String bootId, boolean isVolumeSingle, String label) {
     int number = host.number();
     return new StorageIdentity(
-        "machine-" + number, bootId, "address-" + number, number, lockFile, volumeId, false, label);
+        "machine-" + number,
+        bootId,
+        "address-" + number,
+        number,
+        lockFile,
+        volumeId,
+        isVolumeSingle,
+        label);
   }
 
   /**

@@ -1,0 +1,30 @@
+package io.hotpair.engine.lab.simulator.plan;
+
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+
+/**
+ * The choices of a cluster's owner that a seed draws.
+ *
+ * @param hasOutputs whether the service declares output streams.
+ * @param hasBursts whether the session window is large, and clients sometimes fill it.
+ * @param isVolumeSingle whether the platform attaches each volume to one host at a time.
+ */
+public record Deployment(boolean hasOutputs, boolean hasBursts, boolean isVolumeSingle) {
+  static final Deployment USUAL = new Deployment(true, false, false);
+
+  /** Exceeds the ring and the first capacity of a reply cache. */
+  private static final int LARGE_WINDOW = 128;
+
+  /** A platform with single volumes rules out clones, so a run cannot have both. */
+  static Deployment draw(boolean hasClones, SimRandom random) {
+    return new Deployment(
+        random.happens(0.88), random.happens(0.15), random.happens(0.3) && !hasClones);
+  }
+
+  /** Returns the cluster configuration with which the nodes start. */
+  public ClusterConfiguration configuration() {
+    return new ClusterConfiguration(
+        512, hasBursts ? LARGE_WINDOW : RunParameters.SESSION_WINDOW, 8);
+  }
+}

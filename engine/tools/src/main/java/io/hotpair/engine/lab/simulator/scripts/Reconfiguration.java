@@ -1,0 +1,78 @@
+package io.hotpair.engine.lab.simulator.scripts;
+
+import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.cluster.SimNode;
+import io.hotpair.engine.lab.simulator.cluster.SimRun;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import java.util.List;
+
+/**
+ * Changes the cluster configuration (I4). One node alone must be refused, with the names of the
+ * settings that differ. All nodes together must be accepted, unless they lower the operation
+ * length.
+ */
+final class Reconfiguration {
+  private static final int OPERATIONS = 20;
+
+  private final SimRun sim;
+  private final SimRandom random;
+  private final List<SimNode> members;
+
+  Reconfiguration(SimRun sim, SimRandom random) {
+    this.sim = sim;
+    this.random = random;
+    members = sim.watchdog().view().members().stream().map(sim::processOf).toList();
+  }
+
+  void run() {
+    SimNode first = random.oneOf(members);
+    ClusterConfiguration old = first.configuration();
+    int setting = random.below(3);
+    ClusterConfiguration next =
+        new ClusterConfiguration(
+            old.operationMaxLength() * (setting == 0 ? 2 : 1),
+            old.sessionWindow() * (setting == 1 ? 2 : 1),
+            old.digestInterval() / (setting == 2 ? 2 : 1));
+    String name = List.of("operation.max.length", "session.window", "digest.interval").get(setting);
+
+    first.restartWith(next);
+    requireRefusal(List.of(first), name);
+    restartAll(next);
+    serve();
+
+    restartAll(old);
+    if (setting == 0) {
+      requireRefusal(members, "journals may contain operations of that length");
+      restartAll(next);
+    }
+    serve();
+  }
+
+  private void restartAll(ClusterConfiguration configuration) {
+    sim.event("operator", "restarts all nodes with " + configuration);
+    sim.processes().forEach(process -> process.restartWith(configuration));
+  }
+
+  private void serve() {
+    random.oneOf(sim.clients()).offerMore(OPERATIONS);
+    sim.requireRecovery();
+  }
+
+  private void requireRefusal(List<SimNode> nodes, String reason) {
+    sim.require(
+        () ->
+            nodes.stream().allMatch(Reconfiguration::isRefused)
+                && sim.watchdog().trace().lastRefusal().contains(reason));
+    sim.runFor(RunParameters.TAKEOVER_TIMEOUT_NS);
+    sim.require(() -> nodes.stream().allMatch(Reconfiguration::isRefused));
+  }
+
+  private static boolean isRefused(SimNode node) {
+    if (node.isUp() && node.adapters().registration().isRegistered()) {
+      throw new Violation("one-configuration", node.name() + " runs with " + node.configuration());
+    }
+    return node.isUp() && node.adapters().registration().isRefused();
+  }
+}
