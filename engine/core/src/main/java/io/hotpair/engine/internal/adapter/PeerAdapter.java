@@ -177,7 +177,8 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
         node.onDigest(
             fromId, heartbeat.lastEpoch(), heartbeat.digestSequence(), heartbeat.digest());
     if (differsAt != 0) {
-      onDivergence.onDivergence(fromId, differsAt);
+      // The sender may be another standby, if a saved digest of the primary was compared.
+      onDivergence.onDivergence(node.protocol().view().primaryId(), differsAt);
     }
   }
 
