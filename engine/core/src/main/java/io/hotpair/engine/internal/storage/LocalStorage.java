@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.Heap;
 import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.LocalDisk;
+import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
@@ -41,6 +42,11 @@ public final class LocalStorage implements StoragePort {
   @Override
   public NanoClock clock() {
     return SystemNanoClock.INSTANCE;
+  }
+
+  @Override
+  public Pacer pacer(int percent) {
+    return new Pacer(percent, clock());
   }
 
   @Override

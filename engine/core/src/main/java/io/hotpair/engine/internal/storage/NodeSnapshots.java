@@ -67,7 +67,7 @@ public final class NodeSnapshots implements AutoCloseable {
     store = new SnapshotStore(port.disk(), plan.directory());
     store.prepare();
     events = new LoggedSnapshotEvents(plan.log(), health);
-    pacer = new Pacer(settings.cpuPercent(), clock);
+    pacer = port.pacer(settings.cpuPercent());
     catchUpFiles = new CatchUpFiles(store, logs, events);
     transfers =
         new FileSnapshotTransfers(

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.Heap;
+import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,9 @@ public interface StoragePort {
   NanoClock clock();
 
   EpochClock wallClock();
+
+  /** Creates the pacer that limits the snapshot thread to a share of one core. */
+  Pacer pacer(int percent);
 
   /** Opens or creates the journal. A scheduled {@link #setAside} takes effect first. */
   SegmentedJournal openJournal();

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.Heap;
+import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.storage.StoragePort;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
@@ -75,6 +76,12 @@ final class SimStorage implements StoragePort {
   @Override
   public EpochClock wallClock() {
     return () -> TimeUnit.NANOSECONDS.toMillis(node.wallNs());
+  }
+
+  /** A pacer would sleep in real time. */
+  @Override
+  public Pacer pacer(int percent) {
+    return Pacer.none();
   }
 
   @Override
