@@ -81,7 +81,8 @@ public final class LateIncidents {
     if (sim.await(() -> isAloneBeyond(last, old), 2 * PAUSE_NS)) {
       last.end();
       SimDisk backup = disk.copy(disk.host());
-      sim.faults().mistakes().restore(last, random.happens(0.3) ? null : old);
+      // The lock file stays, or the restored directory would be another one and need an operator.
+      sim.faults().mistakes().restore(last, random.happens(0.3) ? sim.newDisk(disk.host()) : old);
       last.revive();
       sim.require(() -> sim.watchdog().protocol().blocker().isPresent());
       sim.runFor(PAUSE_NS);
