@@ -80,7 +80,8 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   public Served served(long leastSequence, long preferredSequence) {
     wantedSequence = preferredSequence;
     ServedFile now = served;
-    return now != null && now.sequence() >= leastSequence && now.tryAcquire() ? now : null;
+    boolean isSuitable = now != null && !now.wasSent() && now.sequence() >= leastSequence;
+    return isSuitable && now.tryAcquire() ? now : null;
   }
 
   @Override
@@ -192,7 +193,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
   private void closeUnused() {
     for (int i = open.size() - 1; i >= 0; i--) {
       ServedFile file = open.get(i);
-      if ((file != served || file.isDeleted()) && file.tryRetire()) {
+      if ((file != served || file.wasSent() || file.isDeleted()) && file.tryRetire()) {
         if (file == served) {
           served = null;
         }
@@ -231,7 +232,7 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
     }
     entries.sort(Comparator.comparing(entry -> entry.sequence() != preferredSequence));
     for (SnapshotStore.Entry entry : entries) {
-      if (now != null && now.sequence() == entry.sequence()) {
+      if (now != null && !now.wasSent() && now.sequence() == entry.sequence()) {
         return false;
       }
       try {

@@ -18,6 +18,7 @@ final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
   private final Disk disk;
   private final Disk.OpenFile file;
   private ByteBuffer bytes = ByteBuffer.allocate(0);
+  private volatile boolean wasSent;
 
   ServedFile(Disk disk, SnapshotFile snapshot) throws IOException {
     this.disk = disk;
@@ -44,6 +45,14 @@ final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
    */
   boolean tryRetire() {
     return users.compareAndSet(0, RETIRED);
+  }
+
+  /**
+   * Returns whether a transfer has reached the end. The next transfer needs a new verification,
+   * because its replica may have found the file corrupt. Thread-safe.
+   */
+  boolean wasSent() {
+    return wasSent;
   }
 
   boolean isDeleted() {
@@ -75,6 +84,9 @@ final class ServedFile implements SnapshotTransfers.Served, AutoCloseable {
       int read = file.read(bytes, position);
       if (read > 0) {
         target.putBytes(0, bytes, 0, read);
+      }
+      if (position + read == length()) {
+        wasSent = true;
       }
       return read;
     } catch (IOException e) {

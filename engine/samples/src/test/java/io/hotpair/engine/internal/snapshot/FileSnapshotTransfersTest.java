@@ -133,6 +133,23 @@ class FileSnapshotTransfersTest {
   }
 
   @Test
+  void shouldNotSendASnapshotAgainThatHasBecomeCorruptSinceItsVerification() throws IOException {
+    SnapshotTransfers.Served newest = served(50, 0);
+    Path file = primary.store.path(newest.sequence(), newest.epoch());
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file, bytes);
+    try (FileSnapshotTransfers to = transfers(store, service())) {
+      send(newest, to, newest.length());
+      to.work();
+      assertNull(to.received());
+    }
+    newest.release();
+
+    assertEquals(100, served(50, 0).sequence());
+  }
+
+  @Test
   void shouldStoreAndServeACompletelyReceivedSnapshot() throws IOException {
     SnapshotTransfers.Served snapshot = served(150, 0);
     assertEquals(200, snapshot.sequence());
