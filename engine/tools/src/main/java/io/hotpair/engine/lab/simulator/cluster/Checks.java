@@ -220,6 +220,14 @@ public final class Checks {
     return sequencerOf.containsKey(node.journal().epochs().lastEpoch());
   }
 
+  /** Checks what a node has published. A process that dies in its first cycle has no role yet. */
+  void afterDutyCycle(SimNode node) {
+    SharedRole.Membership published = node.pipeline().sharedRole().membership();
+    if (node.isObserver() != (published.role() == NodeRole.OBSERVER)) {
+      throw new Violation("observers-do-not-count", node.name() + " publishes " + published);
+    }
+  }
+
   void afterStep(SimNode node) {
     if (isAbandoned(node)) {
       if (!isInChosenHistory(node)) {
@@ -260,10 +268,6 @@ public final class Checks {
     }
     checkedApplied[id] = applied;
     readiness.afterStep(node);
-    SharedRole.Membership published = node.pipeline().sharedRole().membership();
-    if (node.isObserver() != (published.role() == NodeRole.OBSERVER)) {
-      throw new Violation("observers-do-not-count", node.name() + " publishes " + published);
-    }
     if (protocol.isSequencing()) {
       long who = node.incarnation() * sim.maxEndpoints() + id;
       long former = sequencerOf.put(protocol.view().epoch(), who);

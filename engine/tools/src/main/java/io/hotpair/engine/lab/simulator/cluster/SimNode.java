@@ -190,6 +190,7 @@ public final class SimNode {
       return;
     }
     sim.checks().afterStep(this);
+    sim.checks().afterDutyCycle(this);
     requireDoubt(false);
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
