@@ -119,7 +119,10 @@ final class JoinNotices {
           "It cannot finish storing the primary's snapshot. Check this node's disk and event log.";
       case COPYING_OUTPUTS ->
           "The copy of the primary's output log does not advance. Follow the primary's notices,"
-              + " and check the network, and the health and free space of this node's disk.";
+              + " and check the network, and the health of this node's disk.";
+      case AWAITING_SPACE ->
+          "Its disk has no room for a copy of the primary's output log. Free up as much space as"
+              + " the directory 'outputs' takes on the primary. The join then continues.";
       case RESTORING ->
           "Its service has stopped reading the snapshot. "
               + THREAD_DUMP

@@ -18,6 +18,7 @@ public final class JoinProgress {
     FETCHING_SNAPSHOT,
     VERIFYING_SNAPSHOT,
     COPYING_OUTPUTS,
+    AWAITING_SPACE,
     RESTORING,
     FETCHING_RECORDS,
     APPLYING,
@@ -78,7 +79,7 @@ public final class JoinProgress {
           case COPYING_OUTPUTS -> copied == null ? 0 : copied.position();
           case RESTORING -> snapshots.installedOutputs() + applyStage.state().restoredFrames();
           case TRIAL -> -lag;
-          case ALIGNING, VERIFYING_SNAPSHOT, FETCHING_RECORDS, APPLYING -> 0;
+          case ALIGNING, VERIFYING_SNAPSHOT, AWAITING_SPACE, FETCHING_RECORDS, APPLYING -> 0;
         };
     long graceNs =
         switch (phase) {
@@ -97,7 +98,7 @@ public final class JoinProgress {
       return Phase.ALIGNING;
     }
     if (snapshots.received() != null) {
-      return Phase.COPYING_OUTPUTS;
+      return snapshots.hasSpaceForOutputs() ? Phase.COPYING_OUTPUTS : Phase.AWAITING_SPACE;
     }
     if (protocol.alignment().needsSnapshot()) {
       return snapshots.isAcceptingChunks() ? Phase.FETCHING_SNAPSHOT : Phase.VERIFYING_SNAPSHOT;

@@ -175,6 +175,11 @@ class ReceivedSnapshotTest {
       receive(node, new ReceivedSnapshot(LAST));
       node.pass(4 * LonePrimary.TURN_NS);
       assertEquals(0, restored);
+      Member self = node.node.protocol().self();
+      long own = node.kinds().size();
+      node.node.on(new PeerMessage.AlignReply(1, self, 2, 1, own, 1, LAST, LAST, SkipRow.ABSENT));
+      node.node.onAck(1, 3, 2, LAST, LAST, 0);
+      assertEquals(JoinProgress.Phase.AWAITING_SPACE, node.node.joinProgress().sample().phase());
 
       hasSpace = true;
       node.pass(4 * LonePrimary.TURN_NS);
