@@ -173,7 +173,8 @@ class DoctorNetworkIT {
   @Test
   void shouldNameABlackHoleLossFragmentsAndAWrongClock() throws IOException {
     lab.filter(B, "meta length > 1200 drop");
-    lab.filter(WATCHDOG, "udp dport 20400 numgen inc mod 4 0 drop");
+    // A counter for all senders could drop mostly the other node's datagrams.
+    lab.filter(WATCHDOG, "ip saddr " + A + " udp dport 20400 numgen inc mod 4 0 drop");
     lab.set(CLIENT, "mtu=2048");
     lab.clocks.put(B, Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1)));
     Map<String, CommandRun> runs = lab.doctors();
