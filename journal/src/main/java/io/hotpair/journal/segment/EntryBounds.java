@@ -62,7 +62,8 @@ final class EntryBounds {
 
   /** Advances to the last slot of the index, up to the given one, that points into the file. */
   private void jumpTowards(long lastSlot) {
-    long slot = lastSlot;
+    // A corrupt FORCED file can name an entry far beyond what any index holds.
+    long slot = Math.min(lastSlot, (long) INDEX_SLOTS * INDEX_SLOTS - 1);
     while (slot * INDEX_SPACING > count) {
       long firstSlot = slot - slot % INDEX_SLOTS;
       long values = leafValues(slot / INDEX_SLOTS);

@@ -123,6 +123,16 @@ class JournalDamageTest {
   }
 
   @Test
+  void shouldReportAMarkFarBeyondTheIndexAsCorrupt() throws IOException {
+    Path image = crashed();
+    try (ForcedMark mark = ForcedMark.open(segment(image))) {
+      mark.raise(Long.MAX_VALUE / 2);
+    }
+    assertTrue(
+        assertThrows(JournalException.class, () -> JournalFixture.open(image)).isCorruption());
+  }
+
+  @Test
   void shouldNameSegmentAndSequenceWhenACursorMeetsDamage() throws IOException {
     Path image = crashed();
     JournalFixture.open(image).close();
