@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class JoinNotices {
   private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A join needs a second snapshot now and then, for example after a failover. */
+  /** A healthy join can need a second snapshot, for example after a failover. */
   private static final int MAX_SNAPSHOTS = 2;
 
   private static final String JOIN = "join";

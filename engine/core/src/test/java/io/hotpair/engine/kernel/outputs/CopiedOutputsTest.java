@@ -12,7 +12,6 @@ import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
-import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
@@ -38,8 +37,8 @@ class CopiedOutputsTest {
 
   @BeforeEach
   void open() {
-    own = open("own");
-    copies = open("copies");
+    own = OutputRecords.openLog(directory.resolve("own"));
+    copies = OutputRecords.openLog(directory.resolve("copies"));
     createCopy(ReplicatedState.RULES);
   }
 
@@ -50,17 +49,6 @@ class CopiedOutputsTest {
             (method, arguments) ->
                 method.equals("outputs") ? (Object) TARGET : new RuleVersions(rules, 1));
     copy = new CopiedOutputs(own, copies, snapshot);
-  }
-
-  private Journal open(String name) {
-    return ChronicleJournal.open(
-        new ChronicleJournal.Context()
-            .directory(directory.resolve(name))
-            .clusterName("test")
-            .nodeId(0)
-            .blockBytes(1 << 20)
-            .segmentMaxRecords(40)
-            .minFreeBytes(0));
   }
 
   @AfterEach

@@ -1,10 +1,13 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.OutputEncoder;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.writer.ChronicleJournal;
+import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Creates the output records of one stream, with the epochs that a test specifies. */
@@ -30,6 +33,18 @@ public final class OutputRecords {
     buffer.putLong(LENGTH - Long.BYTES, number);
     writer.stamp(epoch, number, number).seal();
     return buffer;
+  }
+
+  /** Opens or creates an output log whose segments have 40 entries. */
+  public static Journal openLog(Path directory) {
+    return ChronicleJournal.open(
+        new ChronicleJournal.Context()
+            .directory(directory)
+            .clusterName("test")
+            .nodeId(0)
+            .blockBytes(1 << 20)
+            .segmentMaxRecords(40)
+            .minFreeBytes(0));
   }
 
   /** Like {@link #record}, but wrapped as a subscriber reads it. */

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
@@ -104,6 +105,12 @@ class SnapshotFailureTest implements SnapshotEvents {
 
   private List<String> files() {
     return Stream.of(store.directory().toFile().list()).sorted().toList();
+  }
+
+  @Test
+  void shouldFindNoSpaceOnACompletelyFullDisk() {
+    freeBytes = 0;
+    assertFalse(store.hasSpace(0));
   }
 
   @Test

@@ -17,7 +17,6 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.OutputRecord;
-import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +39,8 @@ class SnapshotReceiverTest {
 
   @Test
   void shouldLearnThePrimarysFirstOutputButStoreNothingWhileTheDiskIsFull() {
-    try (Journal own = open("own");
-        Journal copies = open("copies")) {
+    try (Journal own = OutputRecords.openLog(directory.resolve("own"));
+        Journal copies = OutputRecords.openLog(directory.resolve("copies"))) {
       CopiedOutputs copy = new CopiedOutputs(own, copies, snapshot);
       copy.begin();
       SnapshotReceiver receiver = receiverWithoutSpace(copy);
@@ -72,15 +71,5 @@ class SnapshotReceiverTest {
         Silent.except(
             AdoptedView.class, (method, arguments) -> method.equals("view") ? VIEW : SELF),
         Silent.except(CatchUpOutput.class, (method, arguments) -> sent.add(arguments[0])));
-  }
-
-  private Journal open(String name) {
-    return ChronicleJournal.open(
-        new ChronicleJournal.Context()
-            .directory(directory.resolve(name))
-            .clusterName("test")
-            .nodeId(0)
-            .blockBytes(1 << 20)
-            .minFreeBytes(0));
   }
 }

@@ -140,7 +140,7 @@ public final class ClientProcess implements SimClientStreams.Network {
   private void traceStall() {
     String now = session.stall();
     if (now != null && !now.equals(stall)) {
-      sim.line(name(), "is told of a stall: " + now);
+      sim.line(name(), "receives a stall report: " + now);
     }
     stall = now;
   }
