@@ -14,6 +14,9 @@ final class TallyService implements ReplicatedService {
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
+    if (operation.length() < Long.BYTES) {
+      return 0; // A client can send anything. An empty answer rejects the operation.
+    }
     tally += operation.buffer().getLong(operation.offset());
     answer.putLong(0, tally);
     return Long.BYTES;

@@ -28,6 +28,9 @@ public final class AuctionService implements ReplicatedService {
 
   @Override
   public int onOperation(Operation bid, MutableDirectBuffer answer) {
+    if (bid.length() < 2 * Long.BYTES) {
+      return 0;
+    }
     long bidder = bid.buffer().getLong(bid.offset());
     long price = bid.buffer().getLong(bid.offset() + Long.BYTES);
     if (price > bestPrice) {

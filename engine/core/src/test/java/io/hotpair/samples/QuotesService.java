@@ -30,6 +30,9 @@ public final class QuotesService implements ReplicatedService {
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
+    if (operation.length() < Long.BYTES) {
+      return 0;
+    }
     quotes.put(operation.sessionId(), quoteIn(operation));
     context.scheduleTimer(operation.sessionId(), operation.timestampNs() + GOOD_FOR_NS);
     answer.putLong(0, quotes.size());
@@ -59,7 +62,7 @@ public final class QuotesService implements ReplicatedService {
 
   private Quote quoteIn(Operation operation) {
     long price = operation.buffer().getLong(operation.offset());
-    boolean hasSize = rules >= 2 && operation.length() > Long.BYTES;
+    boolean hasSize = rules >= 2 && operation.length() >= 2 * Long.BYTES;
     return new Quote(
         price, hasSize ? operation.buffer().getLong(operation.offset() + Long.BYTES) : 0);
   }

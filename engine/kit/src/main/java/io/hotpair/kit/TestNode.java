@@ -8,6 +8,7 @@ import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.TestReplica;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 final class TestNode implements AutoCloseable {
   private final Settings settings;
   private final Supplier<ReplicatedService> services;
+  private final AtomicReference<AssertionError> outsideRead = new AtomicReference<>();
   private TestReplica running;
   private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
   private volatile Throwable failure;
@@ -37,6 +39,11 @@ final class TestNode implements AutoCloseable {
                 .service(service)
                 .serviceFactory(services)
                 .failureHandler(error -> failure = error));
+    running.watchReads(
+        read ->
+            outsideRead.compareAndSet(
+                null,
+                new AssertionError("the service " + read + ". Check the length before reading")));
   }
 
   boolean isRunning() {
@@ -63,6 +70,14 @@ final class TestNode implements AutoCloseable {
   /** Returns the error that stopped the node, or null. */
   Throwable failure() {
     return failure;
+  }
+
+  /** Fails the test if the service has ever read outside its input. */
+  void requireNoOutsideRead() {
+    AssertionError first = outsideRead.get();
+    if (first != null) {
+      throw new AssertionError(first.getMessage(), first);
+    }
   }
 
   /** Simulates a crash. The node sends nothing from its next duty cycle on. */

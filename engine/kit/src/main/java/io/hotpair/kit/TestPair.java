@@ -458,8 +458,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return Arrays.stream(nodes).map(TestNode::toString).collect(Collectors.joining("; "));
   }
 
-  /** Fails the test if a node or the watchdog has stopped with an error. */
+  /** Fails the test if a process has stopped with an error, or the service has read too far. */
   private void requireNoFailure() {
+    Arrays.stream(nodes).forEach(TestNode::requireNoOutsideRead);
     List<Throwable> failures =
         Stream.concat(Stream.of(watchdog.failure()), Arrays.stream(nodes).map(TestNode::failure))
             .filter(Objects::nonNull)

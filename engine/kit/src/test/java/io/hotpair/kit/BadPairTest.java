@@ -1,5 +1,6 @@
 package io.hotpair.kit;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.testing.Await;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,21 @@ class BadPairTest {
   private static void awaitNotHot(TestPair pair) {
     Await.BUSY.within(Await.THREADS.timeout()).until("a node fails", () -> !pair.isHot());
     pair.awaitHot();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldReportAReadBeyondTheOperation() {
+    try (TestPair pair = SteadyPair.of(TallyService::new).start()) {
+      AssertionError failed =
+          assertThrows(
+              AssertionError.class,
+              () -> {
+                pair.ask(new UnsafeBuffer(new byte[Integer.BYTES]));
+                pair.afterEach(null);
+              });
+      assertContains(failed.getMessage(), "reads 8 bytes", "only 4 bytes", "TallyService.java");
+    }
   }
 
   @Test

@@ -236,6 +236,10 @@ public enum NoticeCode {
       "The process keeps running. The notice names the callback, and describes the "
           + "effect of its failure.",
       "Fix the callback. The event `callbackFailed` has the stack trace."),
+  ANSWER_INVALID(
+      "The service returned an impossible length for an answer, such as -1.",
+      "The operation was applied, but its client got no answer. The node keeps serving.",
+      "Fix `onOperation`, and increment `rulesVersion()`. Return 0 for an empty answer."),
   TASK_FAILED(
       "One of Hotpair's background tasks threw an exception.",
       "The process keeps serving.",

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
@@ -13,11 +14,9 @@ import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -184,13 +183,10 @@ public final class JournalReplay implements AutoCloseable {
    * @throws RuntimeException whatever {@code onQuery} throws. The replay can continue afterwards.
    */
   public byte[] query(byte[] query) {
-    ExpandableArrayBuffer response = new ExpandableArrayBuffer();
-    int length = state.onQuery(new UnsafeBuffer(query), 0, query.length, response);
-    if (length < 0 || length > response.capacity()) {
-      throw new IllegalStateException(
-          "onQuery returned " + length + ", which is not the length of what it wrote");
-    }
-    return Arrays.copyOf(response.byteArray(), length);
+    ServiceBuffer response = ServiceBuffer.forAnswers(error -> {});
+    byte[] bytes = new byte[state.onQuery(new UnsafeBuffer(query), 0, query.length, response)];
+    response.getBytes(0, bytes);
+    return bytes;
   }
 
   /**

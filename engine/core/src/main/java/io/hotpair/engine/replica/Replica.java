@@ -27,6 +27,7 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.JournalException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -260,6 +261,10 @@ public final class Replica implements AutoCloseable {
   void simulateCrash() {
     failure.silence();
     stopServing();
+  }
+
+  void watchReads(Consumer<String> listener) {
+    node.replicated().watchReads(listener);
   }
 
   private void onFailure(Throwable error) {

@@ -6,6 +6,7 @@ import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.internal.host.HostProcess;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -46,6 +47,15 @@ public final class TestReplica implements AutoCloseable {
   /** Returns the underlying replica, which is closed together with this object. */
   public Replica replica() {
     return replica;
+  }
+
+  /**
+   * Reports each later read of the service outside an operation, a query or a snapshot frame.
+   *
+   * @param listener receives a phrase that starts with "reads", on the service's thread.
+   */
+  public void watchReads(Consumer<String> listener) {
+    replica.watchReads(listener);
   }
 
   /** Returns the replica's active notices. */

@@ -39,7 +39,10 @@ public interface Operation {
    */
   boolean possibleRepeat();
 
-  /** Returns the buffer that contains the bytes that the client sent. */
+  /**
+   * Returns the buffer that contains the bytes that the client sent. Check {@link #length()} before
+   * you read: the buffer is larger than the operation, and holds zeros outside it.
+   */
   DirectBuffer buffer();
 
   /** Returns the index in {@link #buffer()} at which the operation starts. */

@@ -28,6 +28,7 @@ public interface Outputs {
    * the output from this buffer.
    *
    * @return a buffer of {@link #MAX_LENGTH} bytes. Its content is valid only until the next output.
+   *     It never holds bytes of an earlier operation.
    */
   MutableDirectBuffer buffer();
 

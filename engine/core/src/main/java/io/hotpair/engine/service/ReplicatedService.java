@@ -27,8 +27,9 @@ public interface ReplicatedService {
   int MAX_ANSWER_LENGTH = 1 << 20;
 
   /**
-   * Returns the name of the service. A replica rejects a snapshot that was taken under a different
-   * name. The default is the class name.
+   * Returns the name of the service. A node stops if the cluster's journal or a snapshot was
+   * written under a different name. The default is the class name, so override this method if you
+   * rename the class.
    */
   default String name() {
     return getClass().getName();
@@ -74,8 +75,9 @@ public interface ReplicatedService {
    * handle exceptions instead, override {@link #onFailedOperation}.
    *
    * @param operation the operation, which is valid only during the call.
-   * @param answer an expandable buffer. Write the answer at index 0.
-   * @return the length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}.
+   * @param answer an expandable buffer, filled with zeros. Write the answer at index 0.
+   * @return the length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}. With any other
+   *     value the operation counts as applied, but a remote client receives no answer.
    */
   int onOperation(Operation operation, MutableDirectBuffer answer);
 

@@ -11,6 +11,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -69,6 +70,15 @@ public final class ServiceRun {
     this.caller = caller;
     state = new ReplicatedState(service, output, WINDOW);
     state.onRules(new RuleVersions(ReplicatedState.RULES, service.rulesVersion()));
+  }
+
+  /**
+   * Reports reads outside the service's input, and impossible lengths of answers. The listener
+   * receives a phrase that continues "the service".
+   */
+  public void onMistake(Consumer<String> listener) {
+    state.watchReads(listener);
+    state.onInvalidLength(listener);
   }
 
   /** Opens the initial sessions. */

@@ -67,6 +67,16 @@ public final class LoggedNodeEvents implements NodeEvents {
   }
 
   @Override
+  public void onInvalidAnswerLength(String mistake) {
+    String text =
+        "The service "
+            + mistake
+            + ". The operation was applied, but its client got no answer. The node keeps serving."
+            + " Fix onOperation: it must return 0 or the number of bytes that it wrote.";
+    log.notices().report(NoticeCode.ANSWER_INVALID, "answerLength", text);
+  }
+
+  @Override
   public void onSnapshotInstalled(long sequence) {
     log.event("snapshotInstalled", "sequence", sequence);
     onSnapshotInstalled.accept(sequence);

@@ -122,6 +122,7 @@ public final class Node implements AutoCloseable {
     ReplicatedState state =
         new ReplicatedState(service, egress, settings.configuration().sessionWindow());
     state.skipping(journal::skips);
+    state.onInvalidLength(ports.events()::onInvalidAnswerLength);
     egress.sessions(state.sessions());
     applyStage = new ApplyStage(ring, state, egress, sharedRole, settings, ports);
     pipeline = new Pipeline(ring, protocol, applyStage, applicable, settings, ports);

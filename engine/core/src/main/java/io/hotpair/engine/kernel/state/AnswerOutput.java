@@ -16,7 +16,8 @@ public interface AnswerOutput {
 
   /**
    * Called when an operation was applied. The answer starts at index 0 of the buffer, which is
-   * valid only during the call. The answer is also in the session's reply cache.
+   * valid only during the call. The answer is also in the session's reply cache. If the service has
+   * returned an impossible length, the answer is empty, and the cache has the reason.
    */
   default void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {}

@@ -4,9 +4,7 @@ import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Numbers a service's outputs. The position of each stream is part of the replicated state, so
@@ -39,8 +37,8 @@ public final class OutputStreams implements Outputs {
   private final OutputDigest digest;
   private final HostFailure failure;
   private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
-  private final byte[] bytes = new byte[MAX_LENGTH];
-  private final UnsafeBuffer payload = new UnsafeBuffer(bytes);
+  private final ServiceBuffer payload = ServiceBuffer.forOutputs();
+  private final byte[] bytes = payload.content().byteArray();
   private final OutputRecord record = new OutputRecord();
   private boolean isEnabled;
   private long position;
@@ -84,7 +82,7 @@ public final class OutputStreams implements Outputs {
   }
 
   @Override
-  public MutableDirectBuffer buffer() {
+  public ServiceBuffer buffer() {
     return payload;
   }
 

@@ -11,10 +11,9 @@ import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableDirectByteBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -24,7 +23,10 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 7;
+  public static final int RULES = 8;
+
+  /** The first rules version that compares the services' names, and digests more often (S4). */
+  public static final int SERVICES_MUST_MATCH = 8;
 
   /**
    * The first rules version in which every node reads batches, from the network and the journal.
@@ -61,7 +63,8 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version that supports outputs. */
   private static final int OUTPUTS_ARE_CARRIED = 3;
 
-  private static final int INITIAL_ANSWER_CAPACITY = 4096;
+  /** The first rules version in which a service's buffers hold nothing of earlier operations. */
+  private static final int BUFFERS_ARE_CLEAN = 8;
 
   private final ReplicatedService service;
   private final AtomicLong restoredFrames = new AtomicLong();
@@ -74,10 +77,12 @@ public final class ReplicatedState implements ServiceContext {
   private final HostFailure hostFailure = new HostFailure();
   private final SessionNames names;
   private final ReplyBudget replies;
-  private final ExpandableDirectByteBuffer answer =
-      new ExpandableDirectByteBuffer(INITIAL_ANSWER_CAPACITY);
+  private final ServiceInput input = new ServiceInput();
+  private final ServiceBuffer answer = ServiceBuffer.forAnswers(hostFailure::record);
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private Supplier<SkipTable> skips = () -> SkipTable.NONE;
+  private Consumer<String> onInvalidLength = mistake -> {};
+  private boolean areBuffersClean;
   private OutputStreams outputs;
   private volatile RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
@@ -106,6 +111,22 @@ public final class ReplicatedState implements ServiceContext {
     names = new SessionNames(output, window);
     replies = new ReplyBudget(sessions.values(), names, replyBytes);
     service.onStart(this);
+    if (outputs != null) {
+      outputs.buffer().keepAsTemplate();
+    }
+  }
+
+  /**
+   * Sets the listener for operations whose answer has an impossible length. It receives a phrase
+   * that starts with "returns".
+   */
+  public void onInvalidLength(Consumer<String> listener) {
+    onInvalidLength = listener;
+  }
+
+  /** Reports the service's reads outside its input, as {@link ServiceInput#watch} does. */
+  public void watchReads(Consumer<String> listener) {
+    input.watch(listener);
   }
 
   /**
@@ -156,6 +177,9 @@ public final class ReplicatedState implements ServiceContext {
   public void at(long epoch, long sequence, long timestampNs) {
     if (outputs != null) {
       outputs.at(epoch, sequence, timestampNs);
+      if (areBuffersClean) {
+        outputs.buffer().reset();
+      }
     }
   }
 
@@ -207,40 +231,70 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   private int answerTo(Operation operation) {
+    Operation seen = operation;
+    if (areBuffersClean) {
+      seen = input.of(operation);
+      answer.reset();
+    }
     // This stays set if the service throws anything, including an Error.
     failedAt = operation.sequence();
     int length;
     try {
-      length = service.onOperation(operation, answer);
+      length = service.onOperation(seen, answer);
     } catch (RuntimeException e) {
       hostFailure.rethrow();
-      length = service.onFailedOperation(operation, e, answer);
+      length = service.onFailedOperation(seen, e, answer);
     } finally {
       hostFailure.rethrow();
     }
+    int accepted = answer.acceptLength(length) ? length : reportInvalid(operation, length);
     failedAt = 0;
-    return length;
+    return accepted;
   }
 
+  /** Returns a negative length. Earlier releases have added the service's own to their digests. */
+  private int reportInvalid(Operation operation, int length) {
+    onInvalidLength.accept(
+        "returns " + length + " as the length of an answer (record " + operation.sequence() + ")");
+    return Math.min(length, -1);
+  }
+
+  /**
+   * Completes an operation. If the length is negative, the operation has no answer. The service has
+   * returned normally, so its state is intact, and the node keeps serving.
+   */
   private void onAnswered(Session session, Operation operation, int length) {
+    DirectBuffer bytes = answer.content();
     long clientSequence = operation.clientSequence();
     long sequence = operation.sequence();
     assert clientSequence > session.lastClientSequence() : "an operation is applied once";
     assert !session.hasLostName() : "a fenced session changes nothing";
     if (session.cachesReplies()) {
-      replies.put(session.replies(), clientSequence, sequence, answer, length);
+      replies.put(session.replies(), clientSequence, sequence, bytes, length);
     }
     session.onApplied(clientSequence);
     if (session.isLink()) {
       session.linkEpoch(LinkSession.epochOf(operation));
     }
-    digest.add(sequence, answer, length);
-    output.onAnswer(session, clientSequence, sequence, answer, length);
+    digest.add(sequence, bytes, length);
+    output.onAnswer(session, clientSequence, sequence, bytes, Math.max(0, length));
   }
 
-  /** Passes a query to the service, which writes its answer to {@code to} at index 0. */
-  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer to) {
-    return service.onQuery(query, offset, length, to);
+  /**
+   * Passes a query to the service, which writes its answer to {@code to}, and returns the answer's
+   * length.
+   *
+   * @throws IllegalStateException if the service returns an impossible length.
+   */
+  public int onQuery(DirectBuffer query, int offset, int length, ServiceBuffer to) {
+    input.load("query", query, offset, length);
+    to.reset();
+    int answerLength = service.onQuery(input.buffer(), input.offset(), length, to);
+    if (!to.acceptLength(answerLength)) {
+      throw new IllegalStateException(
+          "onQuery returned " + answerLength + ", which is not the length of what it wrote");
+    }
+    return answerLength;
   }
 
   /**
@@ -341,6 +395,7 @@ public final class ReplicatedState implements ServiceContext {
       isServiceRunning = false;
     }
     rules = next;
+    areBuffersClean = next.hotpair() >= BUFFERS_ARE_CLEAN;
     digest.onRules(next.hotpair());
     replies.enforce(next.hotpair() >= ANSWERS_HAVE_A_BUDGET);
     output.onRules(next.hotpair());
@@ -386,7 +441,7 @@ public final class ReplicatedState implements ServiceContext {
     OutputDigest next = new OutputDigest();
     next.onRules(rules.hotpair());
     next.restore(digest.value());
-    next.add(sequence, answer, 0);
+    next.add(sequence, answer.content(), 0);
     return next.with(service.digest());
   }
 
@@ -406,7 +461,7 @@ public final class ReplicatedState implements ServiceContext {
    * @throws IllegalArgumentException if the frames are not a valid snapshot. The state is then
    *     unusable until another snapshot has been read.
    */
-  public void readSnapshot(SnapshotInput input) {
+  public void readSnapshot(SnapshotInput snapshot) {
     sessions.clear();
     names.clear();
     replies.onCachesChanged();
@@ -417,11 +472,12 @@ public final class ReplicatedState implements ServiceContext {
     }
     StateSnapshotReader reader =
         new StateSnapshotReader(sessions, names, timers, digest, closed, outputs);
-    onRules(reader.read(input));
+    onRules(reader.read(snapshot));
+    SnapshotInput frames = input.of(snapshot);
     service.readSnapshot(
         handler -> {
           restoredFrames.lazySet(restoredFrames.get() + 1);
-          return input.poll(handler);
+          return frames.poll(handler);
         });
   }
 
@@ -430,7 +486,7 @@ public final class ReplicatedState implements ServiceContext {
     return restoredFrames.get();
   }
 
-  /** Returns the service's name, which is used to detect snapshots of a different service. */
+  /** Returns the service's name, which reveals a node or a snapshot of a different service. */
   public String serviceName() {
     return service.name();
   }

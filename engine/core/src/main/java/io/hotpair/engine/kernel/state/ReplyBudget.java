@@ -51,7 +51,9 @@ final class ReplyBudget {
 
   /** Caches an answer. Room is made first, because the answer may be sent from the cache. */
   void put(ReplyCache cache, long clientSequence, long sequence, DirectBuffer answer, int length) {
-    makeRoom(ReplyCache.ENTRY_BYTES + Math.min(length, ReplicatedService.MAX_ANSWER_LENGTH));
+    makeRoom(
+        ReplyCache.ENTRY_BYTES
+            + Math.min(Math.max(0, length), ReplicatedService.MAX_ANSWER_LENGTH));
     bytes -= cache.size();
     cache.put(clientSequence, sequence, answer, length, buffers);
     bytes += cache.size();

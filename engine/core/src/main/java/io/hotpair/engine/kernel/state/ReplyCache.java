@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The cache holds one session window of answers. A client never has more unanswered operations
  * than that, so the client has already received any answer that leaves the window. If the answers
  * are long, the oldest are evicted sooner, and {@link ReplyBudget} bounds all caches together. An
- * answer that is too long to send is replaced by an error text.
+ * answer that cannot be sent is replaced by an error text.
  *
  * <p>The cache starts small, because most clients send few operations. It stops allocating once its
  * buffers are large enough. Used only on the apply thread.
@@ -102,19 +102,22 @@ public final class ReplyCache {
 
   /**
    * Caches an operation's answer, which starts at index 0 of the buffer. This evicts the answer
-   * whose client sequence is lower by one session window.
+   * whose client sequence is lower by one session window. The length is negative if the service has
+   * returned an impossible one.
    */
   void put(
       long clientSequence, long sequence, DirectBuffer buffer, int length, AnswerBuffers buffers) {
-    if (length <= ReplicatedService.MAX_ANSWER_LENGTH) {
+    if (length >= 0 && length <= ReplicatedService.MAX_ANSWER_LENGTH) {
       keep(clientSequence, sequence, buffer, length, false, buffers);
     } else {
-      // This text is replicated state, so it must be the same in every release.
+      // These texts are replicated state, so they must be the same in every release.
       String why =
-          "the answer has "
-              + length
-              + " bytes, a client can be given "
-              + ReplicatedService.MAX_ANSWER_LENGTH;
+          length < 0
+              ? "the service returned an invalid length for the answer"
+              : "the answer has "
+                  + length
+                  + " bytes, a client can be given "
+                  + ReplicatedService.MAX_ANSWER_LENGTH;
       byte[] text = why.getBytes(StandardCharsets.UTF_8);
       keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true, buffers);
     }

@@ -9,7 +9,6 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -41,11 +41,16 @@ public final class DeterminismCheck {
   private final PrintWriter out;
   private final Path directory;
   private final Path operations;
+
+  /** The same operations, of which every other one lacks some of its last bytes. */
+  private final Path shortOperations;
+
   private final boolean hasSnapshots;
   private long count;
   private Path first;
   private int tried;
   private int different;
+  private int mistakes;
 
   /** The index of the first service call at which two identical runs differed. */
   private long firstRandomIndex = Long.MAX_VALUE;
@@ -64,6 +69,7 @@ public final class DeterminismCheck {
     this.out = out;
     this.directory = directory;
     operations = directory.resolve("operations");
+    shortOperations = directory.resolve("shortened");
   }
 
   /**
@@ -71,7 +77,7 @@ public final class DeterminismCheck {
    *
    * @param classPath an additional class path that may contain the service class
    * @param hasSnapshots whether the service's snapshots must also match
-   * @return true if all runs agree
+   * @return true if all runs agree, and the service stays within its buffers
    */
   public static boolean run(
       ServiceKind service,
@@ -91,16 +97,20 @@ public final class DeterminismCheck {
     }
   }
 
-  /** Writes the operations to the file that every run reads. */
+  /** Writes the operations to the files that the runs read. */
   private void write(OperationSource source) throws IOException, InterruptedException {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
-    try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations))) {
+    SplittableRandom random = new SplittableRandom(0);
+    try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations));
+        FrameWriter shortFile = new FrameWriter(Files.newOutputStream(shortOperations))) {
       int length = source.next(buffer, 0);
       for (; length != OperationSource.END; length = source.next(buffer, 0)) {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
         file.write(buffer, 0, length);
+        shortFile.write(
+            buffer, 0, count % 2 == 0 || length < 2 ? length : random.nextInt(1, length));
         count++;
       }
     }
@@ -109,17 +119,56 @@ public final class DeterminismCheck {
   private boolean run() throws IOException, InterruptedException {
     out.printf(Locale.ROOT, "%s, %,d operations%n", service, count);
     out.flush();
-    first = trial(Variation.FIRST);
+    first = trial(Variation.FIRST, operations);
+    reportMistake("the use of buffers", first);
     requireNoFailure();
     for (Variation variation : Variation.all(OtherJava.find())) {
       compare(variation);
     }
-    out.println(
-        different == 0
-            ? "no differences found"
-            : different + " of " + tried + " runs differed: two nodes would diverge");
+    if (mistakes == 0) {
+      tryShortOperations();
+    }
+    if (different > 0) {
+      out.println(different + " of " + tried + " runs differed: two nodes would diverge");
+    } else {
+      out.println(mistakes == 0 ? "no differences found" : "the service has a mistake");
+    }
     out.flush();
-    return different == 0;
+    return different == 0 && mistakes == 0;
+  }
+
+  private void reportMistake(String name, Path trace) throws IOException {
+    Optional<Step> found = TrialTrace.find(trace, step -> !step.mistake().isEmpty());
+    if (found.isPresent()) {
+      mistakes++;
+      out.printf(ROW, name, "MISTAKE");
+      show(found.get(), operations);
+    }
+  }
+
+  /** This only warns, because the service's clients may never send a short operation. */
+  private void tryShortOperations() throws IOException, InterruptedException {
+    Optional<Step> found =
+        TrialTrace.find(
+            trial(Variation.SHORT, shortOperations),
+            step -> step.isFailed() || !step.mistake().isEmpty());
+    out.printf(ROW, Variation.SHORT.name(), found.isEmpty() ? "handled" : "WARNING");
+    if (found.isPresent()) {
+      show(found.get(), shortOperations);
+    }
+  }
+
+  private void show(Step step, Path file) throws IOException {
+    out.println("  at " + where(step.event(), step.number(), file));
+    if (step.mistake().isEmpty()) {
+      out.println("  the service throws " + step.failure() + "; both nodes would stop");
+    } else {
+      out.println("  the service " + step.mistake());
+    }
+    out.println(
+        step.mistake().startsWith("returns")
+            ? "  return the number of bytes that the answer has, or 0 for an empty answer"
+            : "  read from offset() on, check length() first, and reject what is too short");
   }
 
   private void compare(Variation variation) throws IOException, InterruptedException {
@@ -165,7 +214,10 @@ public final class DeterminismCheck {
 
   private Optional<Difference> differenceTo(Variation variation)
       throws IOException, InterruptedException {
-    Path trace = trial(variation);
+    Path trace = trial(variation, operations);
+    if (variation.begin() == Trial.Begin.SNAPSHOT && mistakes == 0) {
+      reportMistake("the use of snapshot frames", trace);
+    }
     Optional<Difference> found =
         new Difference.Search(first, trace, hasSnapshots, service.newCodec())
             .run(variation.begin() == Trial.Begin.SNAPSHOT);
@@ -177,22 +229,19 @@ public final class DeterminismCheck {
   }
 
   private void requireNoFailure() throws IOException {
-    try (DataInputStream steps = StateFrames.open(TrialTrace.steps(first))) {
-      for (Step step = Step.read(steps); step != null; step = Step.read(steps)) {
-        if (step.isFailed()) {
-          throw new CommandException(
-              "the service fails at "
-                  + where(step.event(), step.number())
-                  + ": "
-                  + step.failure()
-                  + "; a replica would stop there");
-        }
-      }
+    Optional<Step> failed = TrialTrace.find(first, Step::isFailed);
+    if (failed.isPresent()) {
+      throw new CommandException(
+          "the service fails at "
+              + where(failed.get().event(), failed.get().number(), operations)
+              + ": "
+              + failed.get().failure()
+              + "; a replica would stop there");
     }
   }
 
   private void show(Difference difference, Variation variation) throws IOException {
-    String where = where(difference.event(), difference.number());
+    String where = where(difference.event(), difference.number(), operations);
     out.println("  first " + difference.what() + " that differs: " + where);
     out.println("    < " + shortened(difference.first()));
     out.println("    > " + shortened(difference.second()));
@@ -204,17 +253,17 @@ public final class DeterminismCheck {
     }
   }
 
-  private String where(String event, long number) throws IOException {
+  private String where(String event, long number, Path file) throws IOException {
     if (event.equals(ServiceRun.OPERATION)) {
-      return operation(number);
+      return operation(number, file);
     }
     return number == 0 ? event : event + ", after operation " + number;
   }
 
-  private String operation(long number) throws IOException {
+  private String operation(long number, Path file) throws IOException {
     StringBuilder text = new StringBuilder("operation ").append(number).append(' ');
     try (OperationSource source =
-        FlowSources.open(FlowKind.RECORDED, Optional.of(operations), 0, number)) {
+        FlowSources.open(FlowKind.RECORDED, Optional.of(file), 0, number)) {
       UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
       int length = 0;
       for (long i = 0; i < number; i++) {
@@ -230,10 +279,10 @@ public final class DeterminismCheck {
   }
 
   /** Runs the service once in a separate process, and returns the directory with its trace. */
-  private Path trial(Variation variation) throws IOException, InterruptedException {
+  private Path trial(Variation variation, Path file) throws IOException, InterruptedException {
     Path trace = Files.createTempDirectory(directory, "trace");
     Path output = trace.resolve("output");
-    ChildProcess process = ChildProcess.start("trial", command(variation, trace), output);
+    ChildProcess process = ChildProcess.start("trial", command(variation, file, trace), output);
     try {
       process.awaitEnd(Long.MAX_VALUE);
       if (process.exitCode() != 0) {
@@ -263,7 +312,7 @@ public final class DeterminismCheck {
         .orElse(lines.isEmpty() ? "it printed nothing" : lines.get(0));
   }
 
-  private List<String> command(Variation variation, Path trace) {
+  private List<String> command(Variation variation, Path file, Path trace) {
     boolean isShared =
         variation.equals(Variation.FIRST) || variation.begin() == Trial.Begin.SNAPSHOT;
     Path snapshot = isShared ? directory.resolve("snapshot") : directory.resolve("unused");
@@ -276,9 +325,8 @@ public final class DeterminismCheck {
         "trial",
         "--service=" + service.name(),
         "--jar=" + classPath,
-        "--operations=" + operations,
+        "--operations=" + file,
         "--count=" + count,
-        "--offset=" + variation.offset(),
         "--snapshot=" + snapshot,
         "--begin=" + variation.begin(),
         "--trace=" + trace);

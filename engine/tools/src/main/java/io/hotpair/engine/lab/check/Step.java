@@ -12,14 +12,23 @@ import java.io.IOException;
  * @param number the number of this operation, or of the previous operation if the call has another
  *     reason
  * @param failure the exception as text, or an empty string if the service did not throw
+ * @param mistake the first misuse of a buffer that a replica would survive, or an empty string
  * @param answer the answer to an operation, or the fingerprint of a snapshot
  * @param outputs the outputs, in the format of {@link io.hotpair.engine.process.Effects}
  */
-record Step(String event, long number, String failure, byte[] answer, byte[] outputs, long digest) {
+record Step(
+    String event,
+    long number,
+    String failure,
+    String mistake,
+    byte[] answer,
+    byte[] outputs,
+    long digest) {
   void write(DataOutputStream out) throws IOException {
     out.writeUTF(event);
     out.writeLong(number);
     out.writeUTF(failure);
+    out.writeUTF(mistake);
     out.writeInt(answer.length);
     out.write(answer);
     out.writeInt(outputs.length);
@@ -37,7 +46,8 @@ record Step(String event, long number, String failure, byte[] answer, byte[] out
     String event = in.readUTF();
     return event.isEmpty()
         ? null
-        : new Step(event, in.readLong(), in.readUTF(), bytes(in), bytes(in), in.readLong());
+        : new Step(
+            event, in.readLong(), in.readUTF(), in.readUTF(), bytes(in), bytes(in), in.readLong());
   }
 
   private static byte[] bytes(DataInputStream in) throws IOException {

@@ -18,11 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * @param operations a file of length-prefixed operations
  * @param count the number of operations to apply
- * @param offset the offset of each operation in its buffer. If the offset is not 0, the surrounding
- *     bytes are nonzero.
  * @param snapshot the snapshot file that the run writes or starts from
  */
-public record Trial(ServiceKind kind, Path operations, long count, int offset, Path snapshot) {
+public record Trial(ServiceKind kind, Path operations, long count, Path snapshot) {
   /** The starting point of a run. */
   public enum Begin {
     /** The run starts with the first operation. */
@@ -51,9 +49,9 @@ public record Trial(ServiceKind kind, Path operations, long count, int offset, P
         OperationSource source =
             FlowSources.open(FlowKind.RECORDED, Optional.of(operations), 0, count)) {
       UnsafeBuffer buffer =
-          new UnsafeBuffer(new byte[2 * offset + source.longest() + ServiceRun.TRAILER_LENGTH]);
+          new UnsafeBuffer(new byte[source.longest() + ServiceRun.TRAILER_LENGTH]);
       for (long i = 0; i < number; i++) {
-        source.next(buffer, offset);
+        source.next(buffer, 0);
       }
       steps.call(TrialTrace.BEGINNING, () -> start(steps, number));
       ServiceRun run = steps.run();
@@ -63,8 +61,9 @@ public record Trial(ServiceKind kind, Path operations, long count, int offset, P
         run.begin();
       }
       for (long next = number + 1; next <= count; next++) {
-        buffer.setMemory(0, buffer.capacity(), (byte) (offset == 0 ? 0 : -1));
-        run.apply(buffer, offset, source.next(buffer, offset));
+        int length = source.next(buffer, 0);
+        buffer.setMemory(length, ServiceRun.TRAILER_LENGTH, (byte) 0);
+        run.apply(buffer, 0, length);
         if (next == half) {
           steps.snapshot(TrialTrace.HALF_WAY);
           writeSnapshot(run);

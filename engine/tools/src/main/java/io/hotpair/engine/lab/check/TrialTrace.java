@@ -5,11 +5,14 @@ import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Records the result of each call to a service. Not thread-safe. */
 final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
@@ -27,6 +30,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private ReplicatedService service;
   private ServiceRun run;
   private byte[] fingerprint;
+  private String mistake = "";
   private long number;
 
   /** Thrown when the service has failed. A replica would stop at this point. */
@@ -48,6 +52,17 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     return directory.resolve(STEPS);
   }
 
+  /** Returns the first step of a trace that fulfils a condition. */
+  static Optional<Step> find(Path directory, Predicate<Step> condition) throws IOException {
+    try (DataInputStream steps = StateFrames.open(steps(directory))) {
+      Step step = Step.read(steps);
+      while (step != null && !condition.test(step)) {
+        step = Step.read(steps);
+      }
+      return Optional.ofNullable(step);
+    }
+  }
+
   /** Returns the snapshot file for {@link #HALF_WAY} or {@link #AT_THE_END}. */
   static Path snapshot(Path directory, String moment) {
     return directory.resolve(moment);
@@ -57,6 +72,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   void start(ServiceKind kind) {
     service = kind.newService();
     run = new ServiceRun(service, kind.link(), effects, this);
+    run.onMistake(next -> mistake = mistake.isEmpty() ? next : mistake);
   }
 
   ServiceRun run() {
@@ -68,15 +84,16 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     number += event.equals(ServiceRun.OPERATION) ? 1 : 0;
     effects.clear();
     fingerprint = null;
+    mistake = "";
     Step step;
     try {
       call.run();
       byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
-      step = new Step(event, number, "", answer, effects.outputs(), service.digest());
+      step = new Step(event, number, "", mistake, answer, effects.outputs(), service.digest());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       String text = e.toString();
       String failure = text.substring(0, Math.min(text.length(), LONGEST_FAILURE));
-      step = new Step(event, number, failure, NOTHING, NOTHING, 0);
+      step = new Step(event, number, failure, mistake, NOTHING, NOTHING, 0);
     }
     try {
       step.write(out);

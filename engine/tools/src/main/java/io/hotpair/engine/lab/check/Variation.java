@@ -13,20 +13,15 @@ import java.util.Optional;
  * @param advice the likely cause if this variation changes the results
  * @param jvmOptions JVM options that override those of the first run
  * @param javaHome the JDK to use
- * @param offset the offset of each operation in its buffer
  */
 record Variation(
-    String name,
-    String advice,
-    List<String> jvmOptions,
-    Path javaHome,
-    Trial.Begin begin,
-    int offset) {
-  private static final int ELSEWHERE = 64;
-
+    String name, String advice, List<String> jvmOptions, Path javaHome, Trial.Begin begin) {
   /** Repeats the first run without any change. */
   static final Variation AGAIN =
       of("the same again", "a clock, a random source, other threads, the process id");
+
+  /** Runs truncated operations. Its results are compared with no other run. */
+  static final Variation SHORT = of("operations that are too short", "");
 
   /**
    * The baseline run, with which all other runs are compared. In this run, all objects have the
@@ -90,35 +85,26 @@ record Variation(
                     "behavior that differs between Java releases",
                     List.of(),
                     home,
-                    Trial.Begin.FIRST,
-                    0)));
-    all.add(
-        of(
-            "operations at another buffer offset",
-            "reads before offset() or beyond length()",
-            Trial.Begin.FIRST,
-            ELSEWHERE));
+                    Trial.Begin.FIRST)));
     all.add(
         of(
             "a second instance in one process",
             "a static field that keeps state",
-            Trial.Begin.SECOND_INSTANCE,
-            0));
+            Trial.Begin.SECOND_INSTANCE));
     all.add(
         of(
             "from a snapshot half way",
             "state that writeSnapshot leaves out, or readSnapshot does not restore",
-            Trial.Begin.SNAPSHOT,
-            0));
+            Trial.Begin.SNAPSHOT));
     return all;
   }
 
-  private static Variation of(String name, String advice, Trial.Begin begin, int offset) {
-    return new Variation(name, advice, List.of(), JavaCommand.JAVA_HOME, begin, offset);
+  private static Variation of(String name, String advice, Trial.Begin begin) {
+    return new Variation(name, advice, List.of(), JavaCommand.JAVA_HOME, begin);
   }
 
   private static Variation of(String name, String advice, String... jvmOptions) {
     return new Variation(
-        name, advice, List.of(jvmOptions), JavaCommand.JAVA_HOME, Trial.Begin.FIRST, 0);
+        name, advice, List.of(jvmOptions), JavaCommand.JAVA_HOME, Trial.Begin.FIRST);
   }
 }

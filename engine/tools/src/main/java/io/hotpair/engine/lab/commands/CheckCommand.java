@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
       "Checks that a service is deterministic. Runs the same operations in processes that differ in"
           + " time zone, locale, charset, number of cores, JDK, identity hash codes or Set.of"
           + " order, and in one that restarts from a snapshot. Reports the first operation whose"
-          + " result differs.",
-      "The exit code is 0 only if all runs agree."
+          + " result differs, any read outside an operation, and any impossible answer length.",
+      "The exit code is 0 only if there is no such finding. A last run with truncated operations"
+          + " only warns."
     },
     showDefaultValues = true)
 public final class CheckCommand extends Subcommand {

@@ -22,9 +22,6 @@ public final class TrialCommand implements Callable<Integer> {
   @Option(names = "--count", required = true)
   private long count;
 
-  @Option(names = "--offset", required = true)
-  private int offset;
-
   @Option(names = "--snapshot", required = true)
   private Path snapshot;
 
@@ -37,7 +34,7 @@ public final class TrialCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ServiceKind kind = ServiceKind.of(service, classPath);
-    new Trial(kind, operations, count, offset, snapshot).run(begin, trace);
+    new Trial(kind, operations, count, snapshot).run(begin, trace);
     return 0;
   }
 }

@@ -37,7 +37,9 @@ public final class PlantedService implements ReplicatedService {
     FAILURE,
     SET_ORDER,
     MAP_ORDER,
-    UNREAD_FIELD
+    UNREAD_FIELD,
+    LONG_READ,
+    NEGATIVE_LENGTH
   }
 
   private static final AtomicLong SURVIVOR = new AtomicLong();
@@ -59,6 +61,10 @@ public final class PlantedService implements ReplicatedService {
       case STATIC -> outputs.buffer().putLong(0, SURVIVOR.incrementAndGet());
       case CLOCK_IN_STATE -> secret = System.nanoTime();
       case UNREAD_FIELD -> unread++;
+      case LONG_READ -> unread += operation.buffer().getLong(operation.offset());
+      case NEGATIVE_LENGTH -> {
+        return -1;
+      }
       default -> outputs.buffer().putLong(0, 0);
     }
     outputs.toStream(1, Long.BYTES);
@@ -67,7 +73,7 @@ public final class PlantedService implements ReplicatedService {
 
   private String commit(Mistake mistake, long nowNs) {
     return switch (mistake) {
-      case NONE, STATIC, CLOCK_IN_STATE, UNREAD_FIELD -> "";
+      case NONE, STATIC, CLOCK_IN_STATE, UNREAD_FIELD, LONG_READ, NEGATIVE_LENGTH -> "";
       case SET_ORDER -> Set.of(1, 2, 3).toString();
       case MAP_ORDER -> Map.of("buy", 1, "sell", 2).toString();
       case IDENTITY_ORDER -> {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -96,6 +97,16 @@ class UserServiceTest {
   void shouldFindStateThatASnapshotForgets() {
     Set<String> broken = brokenBy(() -> new Adder(true));
     assertTrue(broken.contains("one-state-of-the-service"), broken::toString);
+  }
+
+  @Test
+  void shouldReportAReadBeyondTheOperation() {
+    Simulation simulation =
+        Simulation.of(() -> new Adder(false)).operations(List.of(new byte[0])).seeds(1, 1);
+    assertContains(
+        assertThrows(AssertionError.class, simulation::run).getMessage(),
+        "the-service-keeps-its-bounds",
+        "Adder.onOperation");
   }
 
   @Test

@@ -31,6 +31,14 @@ public interface NodeEvents {
    */
   default void onQueryFailed(Throwable error) {}
 
+  /**
+   * Called on the apply thread when the service has applied an operation, but has returned an
+   * impossible length.
+   *
+   * @param mistake a phrase that starts with "returns".
+   */
+  default void onInvalidAnswerLength(String mistake) {}
+
   /** Called when the node has installed a view. */
   default void onView(View view, NodeRole role) {}
 

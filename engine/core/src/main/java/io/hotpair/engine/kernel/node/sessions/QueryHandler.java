@@ -2,13 +2,13 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.sbe.QueryDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,7 +18,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on the apply thread.
  */
 public final class QueryHandler {
-  private static final int INITIAL_CAPACITY = 4096;
   private static final int MAX_REASON_LENGTH = 1000;
   private static final String TOO_EARLY =
       "a node runs a build that does not support sequenced queries. Upgrade it, or send an"
@@ -28,8 +27,9 @@ public final class QueryHandler {
   private final Clients clients;
   private final Consumer<Throwable> onServiceFailure;
   private final QueryDecoder query = new QueryDecoder();
-  private final ExpandableDirectByteBuffer answer =
-      new ExpandableDirectByteBuffer(INITIAL_CAPACITY);
+
+  // A query has no replicated result, so a lack of memory only refuses it.
+  private final ServiceBuffer answer = ServiceBuffer.forAnswers(error -> {});
 
   /** Delivers the results of queries to clients. */
   public interface Clients {
@@ -75,7 +75,7 @@ public final class QueryHandler {
     int length = request.length() - QueryDecoder.BLOCK_LENGTH;
     int answerLength;
     try {
-      answerLength = answer(request.buffer(), offset, length);
+      answerLength = state.onQuery(request.buffer(), offset, length, answer);
     } catch (Throwable e) {
       // A query changes nothing, so the state is intact even after an Error. The client would
       // repeat the query on the other node, so stopping here would stop both.
@@ -84,20 +84,10 @@ public final class QueryHandler {
       return;
     }
     if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
-      send(Status.QUERY_ANSWERED, request, applied, answer, answerLength);
+      send(Status.QUERY_ANSWERED, request, applied, answer.content(), answerLength);
     } else {
       refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
     }
-  }
-
-  private int answer(DirectBuffer buffer, int offset, int length) {
-    int answerLength = state.onQuery(buffer, offset, length, answer);
-    boolean isTooLong = answerLength > ReplicatedService.MAX_ANSWER_LENGTH;
-    if (answerLength < 0 || (answerLength > answer.capacity() && !isTooLong)) {
-      throw new IllegalStateException(
-          "onQuery returned " + answerLength + ", which is not the length of what it wrote");
-    }
-    return answerLength;
   }
 
   /**

@@ -6,7 +6,6 @@ import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.kernel.state.Session;
-import io.hotpair.engine.service.ReplicatedService;
 import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
@@ -137,9 +136,8 @@ final class SessionEgress {
       firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
       lastDue = clientSequence;
     } else {
-      boolean isTooLong = length > ReplicatedService.MAX_ANSWER_LENGTH;
       Result result =
-          isTooLong
+          session.replies().isRefusal(clientSequence)
               ? sendCached(Status.OK, clientSequence)
               : send(Status.OK, clientSequence, sequence, buffer, length);
       firstUnsent = needsRetry(result) ? clientSequence : 0;

@@ -1,6 +1,8 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.kernel.state.BytesOperation;
+import io.hotpair.engine.kernel.state.ServiceBuffer;
+import io.hotpair.engine.kernel.state.ServiceInput;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.service.Operation;
@@ -9,6 +11,8 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,7 +34,10 @@ public final class CombinedService implements ReplicatedService {
   private final UserService supply;
   private final Observer observer;
 
-  private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
+  private final ServiceInput input = new ServiceInput();
+  private final ServiceBuffer answer = ServiceBuffer.forAnswers(error -> {});
+  private final ServiceBuffer said = ServiceBuffer.forOutputs();
+  private final List<String> mistakes = new ArrayList<>();
 
   /** The last output number of each stream to which the user's service has published. */
   private final NavigableMap<Long, Long> numbers = new TreeMap<>();
@@ -50,7 +57,6 @@ public final class CombinedService implements ReplicatedService {
    */
   private final class UserContext implements ServiceContext, Outputs {
     private final ServiceContext context;
-    private final UnsafeBuffer said = new UnsafeBuffer(new byte[MAX_LENGTH]);
     private int streamCount;
 
     UserContext(ServiceContext context) {
@@ -107,7 +113,7 @@ public final class CombinedService implements ReplicatedService {
       require(
           length >= 0 && length <= MAX_LENGTH,
           "an output of " + length + " bytes: 0 to " + MAX_LENGTH + "; say it in parts");
-      hash = Mix.of(Mix.of(hash, to), said, 0, length);
+      hash = Mix.of(Mix.of(hash, to), said.content(), 0, length);
       return numbers.merge(to, 1L, Long::sum);
     }
   }
@@ -117,6 +123,7 @@ public final class CombinedService implements ReplicatedService {
     this.supply = supply;
     this.observer = observer;
     userService = supply.services().get();
+    input.watch(mistakes::add);
   }
 
   @Override
@@ -133,9 +140,10 @@ public final class CombinedService implements ReplicatedService {
   public void onStart(ServiceContext context) {
     own.onStart(context);
     timers = new UserTimers(context);
-    requireNoException(
+    call(
         () -> {
           userService.onStart(new UserContext(context));
+          said.keepAsTemplate();
           userService.onRulesVersion(userService.rulesVersion());
         });
   }
@@ -149,11 +157,15 @@ public final class CombinedService implements ReplicatedService {
             .wrap(new UnsafeBuffer(bytes), 0, bytes.length)
             .at(carrier.sequence(), carrier.timestampNs())
             .by(carrier.sessionId(), carrier.clientSequence());
-    requireNoException(
+    call(
         () -> {
           // Read the hash only now, because the guest's outputs have changed it.
-          int answerLength = answerOf(operation);
-          hash = Mix.of(hash, answer, 0, answerLength);
+          int answerLength = answerOf(input.of(operation));
+          if (answer.acceptLength(answerLength)) {
+            hash = Mix.of(hash, answer.content(), 0, answerLength);
+          } else {
+            mistakes.add("returns " + answerLength + " as the length of an answer");
+          }
         });
     hash = Mix.of(hash, userService.digest());
     observer.onApplied(carrier.sequence(), hash);
@@ -187,12 +199,20 @@ public final class CombinedService implements ReplicatedService {
     }
   }
 
-  /** Runs a callback, and fails the run on an exception that would stop a real replica. */
-  private static void requireNoException(Runnable callback) {
+  /**
+   * Runs a callback with clean buffers. Fails the run if the callback misuses them, or throws an
+   * exception that would stop a real replica.
+   */
+  private void call(Runnable callback) {
+    answer.reset();
+    said.reset();
     try {
       callback.run();
     } catch (RuntimeException e) {
       throw new Violation("the-service-goes-on", "the service has failed: " + e, e);
+    }
+    if (!mistakes.isEmpty()) {
+      throw new Violation("the-service-keeps-its-bounds", "the service " + mistakes.get(0));
     }
   }
 
@@ -201,22 +221,20 @@ public final class CombinedService implements ReplicatedService {
     if (correlationId != UserTimers.ID) {
       own.onTimer(correlationId, timestampNs);
     } else {
-      timers
-          .fire(timestampNs)
-          .ifPresent(id -> requireNoException(() -> userService.onTimer(id, timestampNs)));
+      timers.fire(timestampNs).ifPresent(id -> call(() -> userService.onTimer(id, timestampNs)));
     }
   }
 
   @Override
   public void onSessionOpen(long sessionId, long timestampNs) {
     own.onSessionOpen(sessionId, timestampNs);
-    requireNoException(() -> userService.onSessionOpen(sessionId, timestampNs));
+    call(() -> userService.onSessionOpen(sessionId, timestampNs));
   }
 
   @Override
   public void onSessionClose(long sessionId, long timestampNs) {
     own.onSessionClose(sessionId, timestampNs);
-    requireNoException(() -> userService.onSessionClose(sessionId, timestampNs));
+    call(() -> userService.onSessionClose(sessionId, timestampNs));
   }
 
   @Override
@@ -249,15 +267,15 @@ public final class CombinedService implements ReplicatedService {
   }
 
   @Override
-  public void readSnapshot(SnapshotInput input) {
-    own.readSnapshot(input);
+  public void readSnapshot(SnapshotInput snapshot) {
+    own.readSnapshot(snapshot);
 
-    input.poll((frame, offset, length) -> hash = frame.getLong(offset));
+    snapshot.poll((frame, offset, length) -> hash = frame.getLong(offset));
     numbers.clear();
-    readPairs(input, numbers::put);
+    readPairs(snapshot, numbers::put);
     timers.clear();
-    readPairs(input, timers::restore);
-    userService.readSnapshot(input);
+    readPairs(snapshot, timers::restore);
+    userService.readSnapshot(snapshot);
   }
 
   private static void readPairs(SnapshotInput input, LongLongConsumer target) {

@@ -39,7 +39,7 @@ public final class SimService implements ReplicatedService {
    */
   public static final int TIMER_REQUESTS = 4;
 
-  /** The key that requests an answer longer than the maximum length. */
+  /** The key that requests an answer whose length is too great, or negative. */
   public static final int LONG_ANSWER = KEYS * (1 + TIMER_REQUESTS);
 
   /** The key of an operation that throws, and that the service then rejects. */
@@ -164,6 +164,9 @@ public final class SimService implements ReplicatedService {
       hash = Mix.of(hash, context.cancelTimer(operation.sequence() - 1) ? 1 : 0);
     }
     onTimerRequest(index, key / KEYS, value >>> 8, operation.timestampNs());
+    if (rulesInForce >= FIRST_BUILD) {
+      useBuffersCarelessly(operation, answer);
+    }
     observer.onApplied(operation, hash);
     if (hasOutputs) {
       outputs.buffer().putLong(0, hash);
@@ -176,9 +179,25 @@ public final class SimService implements ReplicatedService {
     answer.putLong(16, former, ByteOrder.LITTLE_ENDIAN);
     if (isLongAnswer(operation.buffer(), operation.offset())) {
       answer.putByte(MAX_ANSWER_LENGTH, (byte) 1);
-      return MAX_ANSWER_LENGTH + 1;
+      return value % 2 == 0 ? MAX_ANSWER_LENGTH + 1 : -1;
     }
     return value % 59 == 1 ? 2 * ReplyCache.SHORT : 3 * Long.BYTES;
+  }
+
+  /**
+   * Reads outside the operation, and leaves bytes where later answers and outputs do not write
+   * (S1). The record that activates {@link #FIRST_BUILD} also activates Hotpair's current rules.
+   */
+  private void useBuffersCarelessly(Operation operation, MutableDirectBuffer answer) {
+    DirectBuffer input = operation.buffer();
+    hash = Mix.of(hash, input.capacity() + operation.offset());
+    hash = Mix.of(hash, input.getLong(operation.offset() + operation.length()));
+    if (count % 7 == 0) {
+      answer.putLong(ReplyCache.SHORT, hash);
+      if (hasOutputs) {
+        outputs.buffer().putLong(LARGE_LENGTH / 2, hash);
+      }
+    }
   }
 
   /** Throws, mostly by asking for an output that the service's context must refuse. */
@@ -218,7 +237,7 @@ public final class SimService implements ReplicatedService {
       case 0 -> Long.BYTES;
       case 1 -> -1;
       case 2 -> MAX_ANSWER_LENGTH + 1;
-      case 3 -> answer.capacity() + 1;
+      case 3 -> Integer.MAX_VALUE;
       default -> throw new IllegalArgumentException("a query must be empty");
     };
   }
@@ -234,7 +253,7 @@ public final class SimService implements ReplicatedService {
         .array();
   }
 
-  /** Returns whether an operation requests an answer longer than the maximum length. */
+  /** Returns whether an operation requests an answer whose length is too great, or negative. */
   public static boolean isLongAnswer(DirectBuffer operation, int offset) {
     return operation.getLong(offset + 16, ByteOrder.LITTLE_ENDIAN) >= LONG_ANSWER;
   }
