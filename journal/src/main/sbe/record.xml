@@ -85,7 +85,7 @@
     <data name="responseChannel" id="2" type="asciiBytes"/>
   </sbe:message>
 
-  <sbe:message name="Rules" id="5" description="The payload of RULES. Both versions are 1 until the first such record.">
+  <sbe:message name="Rules" id="5" description="The payload of RULES. Both versions are 1 until the first such record. From Hotpair's rules version 8, the rest of the payload is the last 160 characters of the service's name, in UTF-8.">
     <field name="hotpair" id="1" type="int32" description="The version of Hotpair's rules."/>
     <field name="service" id="2" type="int32" description="The service version."/>
     <field name="formerHotpair" id="3" type="int32" description="This field and the next hold the versions that applied before this record."/>

@@ -213,7 +213,10 @@ public final class FileSnapshotTransfers implements SnapshotTransfers, AutoClose
               + cluster
               + "' and '"
               + service
-              + "'. Run the same build and settings on all nodes");
+              + "'. "
+              + (header.cluster().equals(cluster)
+                  ? SnapshotHeader.OTHER_SERVICE_REMEDY
+                  : "Run the same settings on all nodes"));
     }
   }
 

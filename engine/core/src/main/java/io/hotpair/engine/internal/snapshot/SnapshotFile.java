@@ -114,14 +114,23 @@ public final class SnapshotFile implements StateSnapshot {
    * @throws SnapshotException if it belongs to another cluster or service
    */
   public void requireOf(String cluster, String service) {
-    require("cluster", header.cluster(), cluster);
-    require("service", header.service(), service);
+    require("cluster", header.cluster(), cluster, "");
+    require("service", header.service(), service, ". " + SnapshotHeader.OTHER_SERVICE_REMEDY);
   }
 
-  private void require(String what, String found, String wanted) {
+  private void require(String what, String found, String wanted, String remedy) {
     if (!found.equals(wanted)) {
       throw new SnapshotException(
-          "snapshot " + path + " belongs to " + what + " '" + found + "', not to '" + wanted + "'");
+          "snapshot "
+              + path
+              + " belongs to "
+              + what
+              + " '"
+              + found
+              + "', not to '"
+              + wanted
+              + "'"
+              + remedy);
     }
   }
 

@@ -1,12 +1,50 @@
 package io.hotpair.engine.kernel.state;
 
-import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.journal.sbe.RulesDecoder;
-import org.agrona.DirectBuffer;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Decodes a RULES record. Such records are very rare, so the methods may allocate. */
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.journal.sbe.RulesDecoder;
+import java.util.Arrays;
+import java.util.Objects;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a RULES record. Such records are very rare, so the methods may allocate. */
 public final class RulesRecord {
+  /** With this many characters, the record fits the least maximum length of an operation. */
+  private static final int MAX_NAME_LENGTH = 160;
+
   private RulesRecord() {}
+
+  /**
+   * Returns the bytes that follow the versions from {@link ReplicatedState#SERVICES_MUST_MATCH} on.
+   * Of a long name they hold the end, where class names differ.
+   */
+  public static byte[] encodeName(@Nullable String serviceName) {
+    String name = Objects.requireNonNullElse(serviceName, "");
+    return name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH)).getBytes(UTF_8);
+  }
+
+  /**
+   * Checks that a record was written for this node's service (S4). An absent name matches any.
+   *
+   * @param ownName the result of {@link #encodeName}.
+   * @throws IllegalStateException if the names differ.
+   */
+  public static void requireService(Operation record, byte[] ownName) {
+    byte[] name = new byte[record.length() - RulesDecoder.BLOCK_LENGTH];
+    record.buffer().getBytes(record.offset() + RulesDecoder.BLOCK_LENGTH, name);
+    if (name.length > 0 && ownName.length > 0 && !Arrays.equals(name, ownName)) {
+      throw new IllegalStateException(
+          "the cluster runs the service '"
+              + new String(name, UTF_8)
+              + "', but this node runs '"
+              + new String(ownName, UTF_8)
+              + "', so it has stopped. Nothing is lost. "
+              + SnapshotHeader.OTHER_SERVICE_REMEDY);
+    }
+  }
 
   /** Returns the rules version that takes effect with the record. */
   public static RuleVersions next(DirectBuffer buffer, int payloadOffset) {

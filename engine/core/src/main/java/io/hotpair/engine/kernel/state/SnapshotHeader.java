@@ -23,6 +23,11 @@ public record SnapshotHeader(
   /** The maximum number of epochs that the header of a snapshot file can contain. */
   public static final int MAX_EPOCHS = 65_534;
 
+  /** What an operator does if a node's service has another name than the cluster's. */
+  public static final String OTHER_SERVICE_REMEDY =
+      "Run the cluster's service. If you have renamed the"
+          + " service's class, override name() to return the earlier name";
+
   /**
    * Checks that the snapshot covers at least one record, and that the epoch table ends at its last
    * record.

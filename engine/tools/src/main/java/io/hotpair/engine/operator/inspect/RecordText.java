@@ -95,7 +95,7 @@ final class RecordText {
     return switch (record.kind()) {
       case EPOCH_START -> length == EpochStartDecoder.BLOCK_LENGTH;
       case ADMIT, CANCEL_ADMIT -> length == AdmitDecoder.BLOCK_LENGTH;
-      case RULES -> length == RulesDecoder.BLOCK_LENGTH;
+      case RULES -> length >= RulesDecoder.BLOCK_LENGTH;
       case SESSION_OPEN -> {
         int fixed = SessionOpenedDecoder.BLOCK_LENGTH;
         int at = record.payloadOffset() + fixed;

@@ -25,6 +25,9 @@ import io.hotpair.journal.sbe.SessionOpenedDecoder;
  * apply thread.
  */
 public final class ApplyStage {
+  /** After this long without a record, the other nodes are probably at the same sequence. */
+  private static final long QUIET_NS = 200_000_000;
+
   private final OperationRing ring;
   private final ReplicatedState state;
   private final Egress egress;
@@ -49,6 +52,8 @@ public final class ApplyStage {
 
   private long position;
   private long timestampNs;
+  private long quietAt;
+  private long quietSinceNs;
 
   public ApplyStage(
       OperationRing ring,
@@ -88,8 +93,25 @@ public final class ApplyStage {
     if (position != first) {
       logOutputs();
       ring.applied().set(position);
+    } else if (lastApplied > digests.lastSequence() && hasExtraDigests()) {
+      digestIfQuiet();
     }
     return (int) (position - first);
+  }
+
+  private boolean hasExtraDigests() {
+    return state.rules().hotpair() >= ReplicatedState.SERVICES_MUST_MATCH;
+  }
+
+  /** Without this, a cluster with little traffic might not reach its next digest for days (S4). */
+  private void digestIfQuiet() {
+    long nowNs = turn.clock().nanoTime();
+    if (quietAt != lastApplied) {
+      quietAt = lastApplied;
+      quietSinceNs = nowNs;
+    } else if (nowNs - quietSinceNs >= QUIET_NS) {
+      digests.put(lastApplied, state.digest());
+    }
   }
 
   /** Snapshots and backups rely on the output log having the outputs of every applied record. */
@@ -189,7 +211,7 @@ public final class ApplyStage {
     } else if (slot.kind() == RecordKind.EPOCH_START) {
       egress.onEpochCommitted(slot.epoch());
     }
-    if (digests.isDue(sequence)) {
+    if (digests.isDue(sequence) || (slot.kind() == RecordKind.ADMIT && hasExtraDigests())) {
       digests.put(sequence, state.digest());
     }
     timestampNs = slot.timestampNs();

@@ -61,7 +61,7 @@ public final class DigestComparison {
   }
 
   private long compare(int fromId, long sequence, long digest) {
-    if (sequence == 0) {
+    if (sequence == 0 || digest == DigestLog.NONE) { // the peer has just replaced that digest
       return 0;
     }
     if (sequence > digests.lastSequence()) {

@@ -5,6 +5,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /**
  * Stores the most recent digests of this node's state for comparison with other nodes. Only the
  * apply thread writes. Any thread may read.
+ *
+ * <p>Every node computes a digest at each multiple of the interval. One further entry holds the
+ * latest digest at any other sequence, which can be compared if the peer has computed it too (S4).
  */
 public final class DigestLog {
   /** Returned if there is no digest for a sequence. */
@@ -12,8 +15,8 @@ public final class DigestLog {
 
   private static final int KEPT = 64;
 
-  private final AtomicLongArray sequences = new AtomicLongArray(KEPT);
-  private final AtomicLongArray digests = new AtomicLongArray(KEPT);
+  private final AtomicLongArray sequences = new AtomicLongArray(KEPT + 1);
+  private final AtomicLongArray digests = new AtomicLongArray(KEPT + 1);
   private final long interval;
   private volatile long lastSequence;
 
@@ -26,9 +29,13 @@ public final class DigestLog {
     return sequence % interval == 0;
   }
 
+  private int indexOf(long sequence) {
+    return isDue(sequence) ? (int) ((sequence / interval) % KEPT) : KEPT;
+  }
+
   void put(long sequence, long digest) {
-    assert isDue(sequence) && sequence > lastSequence : "digests follow the applied records";
-    int index = (int) ((sequence / interval) % KEPT);
+    assert sequence > lastSequence : "digests follow the applied records";
+    int index = indexOf(sequence);
     sequences.set(index, 0);
     digests.set(index, digest == NONE ? 1 : digest);
     sequences.set(index, sequence);
@@ -42,7 +49,7 @@ public final class DigestLog {
 
   /** Returns the digest that was computed after the given record, or {@link #NONE}. */
   public long digest(long sequence) {
-    int index = (int) ((sequence / interval) % KEPT);
+    int index = indexOf(sequence);
     if (sequences.get(index) != sequence) {
       return NONE;
     }

@@ -62,7 +62,12 @@ public final class Pipeline {
         new SequencedState(
             ring.clientSequences(),
             new RulesVersionTracker(
-                protocol.self().nodeId(), applicable, protocol, publisher, events),
+                protocol.self().nodeId(),
+                applicable,
+                applyStage.state().serviceName(),
+                protocol,
+                publisher,
+                events),
             new ReplicatedClock(ports.clocks().wall(), clock.nanoTime()));
     replay = new ReplayFeed(ring, journal, budget);
     records = new RecordFeed(ring, protocol, events.stages());

@@ -20,11 +20,15 @@ import io.hotpair.journal.record.BatchWriter;
  * takes effect only when every node supports it, except nodes that an operator has declared lost.
  * Nodes can therefore be upgraded one at a time. A replica that does not support the current
  * version is not admitted.
+ *
+ * <p>The record that sets the version also names the service, and a node with another service stops
+ * at that record (S4). Every node passes that record, or starts from a snapshot with the same name.
  */
 public final class RulesVersionTracker {
   private static final long ALL = -1;
 
   private final RuleVersions applicable;
+  private final byte[] serviceName;
   private final ReplicaProtocol protocol;
   private final SlotPublisher publisher;
   private final UpgradeRule upgrade;
@@ -42,10 +46,12 @@ public final class RulesVersionTracker {
   public RulesVersionTracker(
       int nodeId,
       RuleVersions applicable,
+      String serviceName,
       ReplicaProtocol protocol,
       SlotPublisher publisher,
       NodeEvents events) {
     this.applicable = applicable;
+    this.serviceName = RulesRecord.encodeName(serviceName);
     this.protocol = protocol;
     this.publisher = publisher;
     this.events = events;
@@ -75,11 +81,15 @@ public final class RulesVersionTracker {
   }
 
   private void raise(RuleVersions next, View view) {
-    if (!next.equals(journaled) && publisher.rules(next, journaled)) {
+    if (!next.equals(journaled) && publisher.rules(next, journaled, nameFor(next))) {
       assert next.covers(journaled) : "rules versions only rise";
       underWay = next;
       underWayInEpoch = view.epoch();
     }
+  }
+
+  private byte[] nameFor(RuleVersions next) {
+    return next.hotpair() >= ReplicatedState.SERVICES_MUST_MATCH ? serviceName : new byte[0];
   }
 
   private boolean isRaising() {
@@ -143,6 +153,7 @@ public final class RulesVersionTracker {
 
   /** Handles a RULES record that was appended to the journal. */
   void onJournaled(RingSlot slot) {
+    RulesRecord.requireService(slot, serviceName);
     set(RulesRecord.next(slot.buffer(), slot.offset()));
   }
 

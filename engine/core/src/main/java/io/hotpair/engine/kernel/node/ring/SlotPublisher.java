@@ -169,13 +169,15 @@ public final class SlotPublisher {
     return true;
   }
 
-  /** Publishes a record that changes the rules version. */
-  public boolean rules(RuleVersions next, RuleVersions former) {
+  /** Publishes a record that changes the rules version, and may name the service. */
+  public boolean rules(RuleVersions next, RuleVersions former, byte[] serviceName) {
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
       return false;
     }
-    RingSlot slot = claimed(position, RecordKind.RULES, 0, 0, RulesEncoder.BLOCK_LENGTH);
+    int length = RulesEncoder.BLOCK_LENGTH + serviceName.length;
+    RingSlot slot = claimed(position, RecordKind.RULES, 0, 0, length);
+    slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET + RulesEncoder.BLOCK_LENGTH, serviceName);
     rules
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .hotpair(next.hotpair())

@@ -57,6 +57,17 @@ class DigestComparisonTest {
   }
 
   @Test
+  void shouldCompareADigestBetweenTheIntervalsOnlyAtTheSameSequence() {
+    own.put(4, 40);
+    own.put(6, 60);
+    assertEquals(0, onDigest(5, 50));
+    assertEquals(0, onDigest(4, 40));
+    assertEquals(0, onDigest(6, DigestLog.NONE));
+    assertEquals(6, onDigest(6, 61));
+    assertEquals(List.of(List.of(4L, 6L, 60L, 0, 61L)), divergences);
+  }
+
+  @Test
   void shouldReportADivergenceOnceAndStayIfItIsThePrimary() {
     installView(2, SELF);
     own.put(4, 40);

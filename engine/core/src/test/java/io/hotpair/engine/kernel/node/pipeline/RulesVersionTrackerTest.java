@@ -46,6 +46,23 @@ class RulesVersionTrackerTest {
   }
 
   @Test
+  void shouldComputeADigestAfterAnAdmitRecordAndWhenQuiet() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      DigestLog digests = primary.node.digests();
+      primary.pass(100_000_000);
+      assertEquals(0, digests.lastSequence());
+      primary.pass(200_000_000);
+      assertEquals(primary.node.applied(), digests.lastSequence());
+
+      for (int i = 0; i < 10; i++) {
+        primary.hear(UPGRADED, ReplicatedState.RULES);
+        primary.pass(LonePrimary.TURN_NS * 4);
+      }
+      assertEquals(primary.kinds().indexOf(RecordKind.ADMIT) + 1, digests.lastSequence());
+    }
+  }
+
+  @Test
   void shouldStartANewClusterWithTheNewestVersion() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       assertEquals(List.of(RecordKind.EPOCH_START, RecordKind.RULES), primary.kinds());
