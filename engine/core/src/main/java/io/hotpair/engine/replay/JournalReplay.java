@@ -36,6 +36,7 @@ public final class JournalReplay implements AutoCloseable {
   private final RecordPlayer player = new RecordPlayer();
   private final ReplayPacer pacer;
   private final Long2ObjectHashMap<Path> snapshots = new Long2ObjectHashMap<>();
+  private final ReplayStart start;
   private RecordFields record;
   private boolean isPending;
   private long sequence;
@@ -52,11 +53,12 @@ public final class JournalReplay implements AutoCloseable {
         .list()
         .forEach(it -> snapshots.put(it.sequence(), it.path()));
     pacer = new ReplayPacer(context.speed, SystemNanoClock.INSTANCE, LockSupport::parkNanos);
-    if (context.snapshot != null) {
-      context.snapshot.restore(scan, state);
-      sequence = context.snapshot.sequence();
-      epoch = context.snapshot.epoch();
-      timestampNs = context.snapshot.timestampNs();
+    start = context.snapshot == null ? importedState(context, scan) : context.snapshot;
+    if (start != null) {
+      start.restore(scan, state);
+      sequence = start.sequence();
+      epoch = start.epoch();
+      timestampNs = start.timestampNs();
     } else if (scan.firstSequence() > 1) {
       throw new JournalException(
           context.directory
@@ -64,6 +66,13 @@ public final class JournalReplay implements AutoCloseable {
               + scan.firstSequence()
               + ": a replay without a snapshot needs every record from 1 on. Start from a snapshot (--from-snapshot), add the archive (--archive), or replay a backup");
     }
+  }
+
+  /** Returns the snapshot that an import has put in the place of record 1, or null. */
+  private static ReplayStart importedState(Context context, ReplaySource scan) {
+    return scan.firstSequence() == 2
+        ? ReplayStart.newest(context.directory, context.archive, 1, Long.MAX_VALUE).orElse(null)
+        : null;
   }
 
   /**
@@ -207,7 +216,7 @@ public final class JournalReplay implements AutoCloseable {
    * started at record 1.
    */
   public long snapshotSequence() {
-    return context.snapshot == null ? 0 : context.snapshot.sequence();
+    return start == null ? 0 : start.sequence();
   }
 
   /** Returns the epoch of the last applied record, or 0 if there is none. */
@@ -396,9 +405,9 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Sets a snapshot from which to start. By default, the replay starts at record 1. The records
-     * that the snapshot covers are not replayed or reported to the listener, so they may have been
-     * pruned.
+     * Sets a snapshot from which to start. By default, the replay starts at record 1, or from the
+     * state that was imported in its place. The records that the snapshot covers are not replayed
+     * or reported to the listener, so they may have been pruned.
      *
      * @param value a snapshot of the same cluster and service. Use {@link ReplayStart#newest} to
      *     find one.
