@@ -63,6 +63,10 @@ public final class ChainService implements ReplicatedService {
     return (state * 31 + operation) * 31 + version;
   }
 
+  void load(long imported) {
+    state = imported;
+  }
+
   int activeVersion() {
     return version;
   }

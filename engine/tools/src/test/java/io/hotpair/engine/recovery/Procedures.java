@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.SequenceRange;
+import io.hotpair.engine.backup.StateImport;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.NoticeCode;
@@ -341,6 +342,19 @@ final class Procedures {
     backups.follow(any(cluster.replicas()), traffic.run());
     SequenceRange range = any(Backup.restorable(backups.directory()));
     restoreTo(random.nextLong(range.first(), range.last() + 1));
+  }
+
+  /** A new cluster takes over the service's state, without the history, sessions and outputs. */
+  void importState() throws IOException {
+    traffic.run();
+    long state = traffic.forgetHistory();
+    backups.useNewDirectory();
+    StateImport.run(
+        cluster.settings(),
+        backups.directory(),
+        () -> new ChainService(cluster.build(), new ChainService.Hooks() {}),
+        service -> service.load(state));
+    restoreTo(1);
   }
 
   private void restoreTo(long sequence) throws IOException {

@@ -25,7 +25,7 @@ final class RecoveryWalkTest {
       failover, accept, skip, restore, repair:journal, add_observer, prune:pruned,
       promote_without_register, return_node, return_watchdog, takeover, power_failure, backup, skip,
       upgrade, empty_node, promote, skip, return_node, move_cluster, promote_observer,
-      return_watchdog, restore_earlier, promote_each, return_node, roll_back, return_node
+      return_watchdog, restore_earlier, promote_each, return_node, roll_back, return_node, import
       /
       prune:full, empty_node:pruned:copy:kill, failover:full:copy:promote, return_node,
       repair:outputs:cold, empty_node:quiet:transfer:kill_peer, repair:journal:emptied:kill,

@@ -21,6 +21,7 @@ final class ReferenceModel {
   private final List<Entry> entries = new ArrayList<>();
 
   private long generation;
+  private long firstState;
 
   /** The number of outputs that retention was entitled to delete. */
   private int expired;
@@ -68,6 +69,13 @@ final class ReferenceModel {
     return isLoss;
   }
 
+  /** Keeps only the state, and returns it. */
+  long forgetHistory() {
+    firstState = state();
+    loseAfter(0);
+    return firstState;
+  }
+
   void expireOutputs() {
     expired = outputs().size();
   }
@@ -94,7 +102,7 @@ final class ReferenceModel {
   }
 
   long state() {
-    return entries.isEmpty() ? 0 : entries.get(entries.size() - 1).state;
+    return entries.isEmpty() ? firstState : entries.get(entries.size() - 1).state;
   }
 
   List<Long> outputs() {

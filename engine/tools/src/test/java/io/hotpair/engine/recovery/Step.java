@@ -20,6 +20,7 @@ enum Step {
   BACKUP,
   RESTORE,
   RESTORE_EARLIER,
+  IMPORT,
   RETURN_NODE,
   RETURN_WATCHDOG,
   ADD_OBSERVER,
@@ -44,6 +45,7 @@ enum Step {
       case BACKUP -> procedures.backUp();
       case RESTORE -> procedures.restore();
       case RESTORE_EARLIER -> procedures.restoreEarlier();
+      case IMPORT -> procedures.importState();
       case RETURN_NODE -> procedures.returnNode(variant);
       case RETURN_WATCHDOG -> procedures.returnWatchdog();
       case ADD_OBSERVER -> procedures.addObserver(variant);

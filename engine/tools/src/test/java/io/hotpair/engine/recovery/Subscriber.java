@@ -79,6 +79,11 @@ final class Subscriber implements OutputListener, AutoCloseable {
     surviving = received.size() > outputs ? outputs : NO_LOSS;
   }
 
+  /** Drops the stored position, so that the next process starts at the first output. */
+  void forget() {
+    received.clear();
+  }
+
   void poll() {
     while (follower != null && follower.poll() > 0) {
       // The listener takes the outputs.

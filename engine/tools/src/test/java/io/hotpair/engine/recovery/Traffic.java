@@ -92,6 +92,12 @@ final class Traffic implements AutoCloseable {
     return isLoss;
   }
 
+  /** Expects a new history that starts from the current state. Returns that state. */
+  long forgetHistory() {
+    subscriber.forget();
+    return model.forgetHistory();
+  }
+
   /** Checks the session that has lived through a step, a new session, and every replica. */
   void check() throws IOException {
     NodeHost primary = cluster.settle().primary();
