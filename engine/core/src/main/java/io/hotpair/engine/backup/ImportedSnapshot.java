@@ -12,7 +12,9 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.EpochTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the snapshot of an import, and proves that it restores the loaded state. The snapshot
@@ -28,6 +30,9 @@ final class ImportedSnapshot<S extends ReplicatedService> {
   private final String cluster;
   private final Supplier<S> factory;
   private long emptyDigest;
+
+  /** The loaded state's {@link #countBytes}, or null if the service's digest shows that state. */
+  private long @Nullable [] loadedBytes;
 
   ImportedSnapshot(String cluster, Supplier<S> factory) {
     this.cluster = cluster;
@@ -68,13 +73,7 @@ final class ImportedSnapshot<S extends ReplicatedService> {
     ReplicatedState state = start(service);
     emptyDigest = service.digest();
     loader.load(service);
-    if (service.digest() == emptyDigest) {
-      throw BackupException.refusal(
-          "Nothing was imported, because the digest() of %s is the same before and after loading."
-              + " Either the loader added nothing, or the digest cannot show whether the snapshot"
-              + " is complete. Implement digest() so that it covers the whole state.",
-          service.name());
-    }
+    loadedBytes = service.digest() == emptyDigest ? countBytes(service) : null;
     state.onRules(new RuleVersions(ReplicatedState.RULES, service.rulesVersion()));
     EpochTable epochs = new EpochTable();
     epochs.onRecord(EPOCH, SEQUENCE);
@@ -106,6 +105,13 @@ final class ImportedSnapshot<S extends ReplicatedService> {
               + " instance on every call, without state in static fields or shared objects.",
           service.name());
     }
+    if (loadedBytes != null && Arrays.equals(loadedBytes, countBytes(service))) {
+      throw BackupException.refusal(
+          "Nothing was imported, because the loaded instance of %s has the same digest() and"
+              + " snapshot as a new instance. Check that the loader adds data, that writeSnapshot"
+              + " writes it, and that instances share no state.",
+          service.name());
+    }
     try {
       file.restore(state);
     } catch (SnapshotException e) {
@@ -114,13 +120,36 @@ final class ImportedSnapshot<S extends ReplicatedService> {
         throw e;
       }
       // The exception's own remedy is for a node, which has a journal to fall back on.
-      throw BackupException.permanent(
-          "Nothing was imported, because a new instance of "
-              + service.name()
-              + " does not restore the loaded state from its snapshot: "
-              + (cause == null ? "its digest() differs" : SnapshotException.describe(cause))
-              + ". Make writeSnapshot write the whole state, and readSnapshot read all of it.",
-          cause == null ? e : cause);
+      throw cause == null
+          ? notRestored(service, "its digest() differs", e)
+          : notRestored(service, SnapshotException.describe(cause), cause);
     }
+    if (loadedBytes != null && !Arrays.equals(loadedBytes, countBytes(service))) {
+      throw notRestored(
+          service, "it writes other bytes (if they are not state, implement digest())", null);
+    }
+  }
+
+  /** Counts how often each byte value occurs in a snapshot. A map may be written in any order. */
+  private static long[] countBytes(ReplicatedService service) {
+    long[] counts = new long[1 << Byte.SIZE];
+    service.writeSnapshot(
+        (buffer, offset, length) -> {
+          for (int i = offset; i < offset + length; i++) {
+            counts[Byte.toUnsignedInt(buffer.getByte(i))]++;
+          }
+        });
+    return counts;
+  }
+
+  private static BackupException notRestored(
+      ReplicatedService service, String evidence, @Nullable Throwable cause) {
+    return BackupException.permanent(
+        "Nothing was imported, because a new instance of "
+            + service.name()
+            + " does not restore the loaded state from its snapshot: "
+            + evidence
+            + ". Make writeSnapshot write the whole state, and readSnapshot read all of it.",
+        cause);
   }
 }

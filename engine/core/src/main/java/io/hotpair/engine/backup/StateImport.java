@@ -61,7 +61,8 @@ public final class StateImport {
   /**
    * Fills one instance of a service, and writes its snapshot as a backup. The backup is completed
    * only after a second instance has restored the snapshot and reproduced the {@link
-   * ReplicatedService#digest}. The first instance is discarded before the second one is created.
+   * ReplicatedService#digest}. Without a digest, that instance must write the same bytes again, in any
+   * order. The first instance is discarded before the second one is created.
    *
    * <p>If the import fails or is killed, nothing can be restored from the directory, and you can
    * run the import again.
@@ -69,8 +70,7 @@ public final class StateImport {
    * @param settings the settings of the new cluster. Only {@code hotpair.cluster} is used.
    * @param backup the directory to write. It must be missing or empty.
    * @param factory creates a new, empty instance on every call.
-   * @param loader fills the first instance, on the calling thread. The instance's digest must
-   *     change as a result.
+   * @param loader fills the first instance, on the calling thread.
    * @throws BackupException if the directory is not empty, the snapshot does not restore the state,
    *     the service or the loader throws, or the disk fails.
    */

@@ -158,15 +158,40 @@ class StateImportTest {
             });
   }
 
+  private static class WithoutDigest extends BalanceService {
+    @Override
+    public long digest() {
+      return 0;
+    }
+  }
+
   @Test
-  void shouldRefuseADigestThatWouldHideAnEmptySnapshot() throws IOException {
+  void shouldImportAServiceWithoutADigest() {
+    run(WithoutDigest::new);
+    assertEquals(BackupFixture.ranges(1, 1), Backup.restorable(backup));
+  }
+
+  @Test
+  void shouldRefuseAnEmptySnapshotWithoutADigest() throws IOException {
     assertNothingImported(
-        "Implement digest()",
+        "the same digest() and snapshot as a new instance",
         () ->
-            new BalanceService() {
+            new WithoutDigest() {
               @Override
-              public long digest() {
-                return 0;
+              public void writeSnapshot(SnapshotOutput output) {}
+            });
+  }
+
+  @Test
+  void shouldRefuseAPartialRestoreWithoutADigest() throws IOException {
+    assertNothingImported(
+        "it writes other bytes",
+        () ->
+            new WithoutDigest() {
+              @Override
+              public void readSnapshot(SnapshotInput input) {
+                input.poll((buffer, offset, length) -> {});
+                super.readSnapshot(input);
               }
             });
   }
