@@ -1,15 +1,15 @@
 package io.hotpair.engine.kernel.node.ring;
 
 import com.lmax.disruptor.InsufficientCapacityException;
-import com.lmax.disruptor.RingBuffer;
+import com.lmax.disruptor.MultiProducerSequencer;
 import com.lmax.disruptor.Sequence;
+import com.lmax.disruptor.Sequencer;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.journal.record.RecordLayout;
 import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
-import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -29,7 +29,10 @@ public final class OperationRing {
    */
   private static final int USUAL_RECORD_LENGTH = 256;
 
-  private final RingBuffer<RingSlot> ring;
+  /** Not a RingBuffer, because Disruptor 3 and 4 give its availability check different names. */
+  private final Sequencer ring;
+
+  private final RingSlot[] slots;
   private final Sequence journaled = new Sequence();
   private final Sequence replicated = new Sequence();
   private final Sequence committed = new Sequence();
@@ -49,16 +52,13 @@ public final class OperationRing {
     keptFreeOfRecords = size / 32 + 1;
     maxRecordLength = align(RecordLayout.recordLength(maxPayloadLength));
     int slotLength = Math.min(USUAL_RECORD_LENGTH, maxRecordLength);
-    ByteBuffer slots = allocate(size * slotLength);
-    MutableInteger made = new MutableInteger();
+    ByteBuffer memory = allocate(size * slotLength);
+    slots = new RingSlot[size];
+    for (int i = 0; i < size; i++) {
+      slots[i] = new RingSlot(new UnsafeBuffer(memory, i * slotLength, slotLength));
+    }
     // Every consumer polls, so the wait strategy is never used.
-    ring =
-        RingBuffer.createMultiProducer(
-            () ->
-                new RingSlot(
-                    new UnsafeBuffer(slots, made.getAndIncrement() * slotLength, slotLength)),
-            size,
-            new YieldingWaitStrategy());
+    ring = new MultiProducerSequencer(size, new YieldingWaitStrategy());
     ring.addGatingSequences(replicated, applied);
   }
 
@@ -125,7 +125,7 @@ public final class OperationRing {
   }
 
   public RingSlot slot(long position) {
-    return ring.get(position);
+    return slots[(int) position & (slots.length - 1)];
   }
 
   /**
@@ -133,7 +133,7 @@ public final class OperationRing {
    * The buffer never shrinks.
    */
   public RingSlot slot(long position, int recordLength) {
-    RingSlot slot = ring.get(position);
+    RingSlot slot = slot(position);
     if (slot.buffer().capacity() < recordLength) {
       int length = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
       slot.buffer().wrap(allocate(Math.min(length, maxRecordLength)));
@@ -144,7 +144,7 @@ public final class OperationRing {
   /** Reports that the records after one position, up to another, have passed a stage. */
   public void report(StageObserver observer, StageObserver.Stage stage, long after, long last) {
     for (long at = after + 1; at <= last && observer != StageObserver.NONE; at++) {
-      RingSlot slot = ring.get(at);
+      RingSlot slot = slot(at);
       if (slot.state() == SlotState.JOURNALED) {
         observer.on(stage, slot.sessionId(), slot.clientSequence(), slot.sequence());
       }
