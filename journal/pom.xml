@@ -19,6 +19,13 @@
     <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-queue</artifactId>
+      <exclusions>
+        <!-- A telemetry client. Chronicle looks for it by reflection, and runs without it. -->
+        <exclusion>
+          <groupId>net.openhft</groupId>
+          <artifactId>chronicle-analytics</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
