@@ -37,6 +37,14 @@ is_maven_here() {
     grep -qsxzF -f - /proc/[0-9]*/cmdline <<<"-Dmaven.multiModuleProjectDirectory=$home"
 }
 
+# Runs Maven without the user's garbage collector, because the build selects its own.
+maven() (
+  for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+    [ -z "${!name:-}" ] || export "$name=${!name//"$collector"/}"
+  done
+  cd "$home" && mvn "$@"
+)
+
 build() {
   command -v mvn >/dev/null 2>&1 ||
     fail "Maven (mvn) is needed to build Hotpair the first time: install it and put it on the PATH"
@@ -44,8 +52,8 @@ build() {
   mkdir -p "$target"
   rm -f "$target"/hotpair-*.jar # a jar of another version would remain
   local log="$target/hotpair-build.log"
-  if ! (cd "$home" && mvn -q -B -pl "$module" -am -DskipTests \
-    -Dassembly.skipAssembly=true -Dhotpair.lock=/dev/null package) >"$log" 2>&1 </dev/null; then
+  if ! maven -q -B -pl "$module" -am -DskipTests \
+    -Dassembly.skipAssembly=true -Dhotpair.lock=/dev/null package >"$log" 2>&1 </dev/null; then
     cat "$log" >&2
     fail "the build failed; its output is above and in $log"
   fi

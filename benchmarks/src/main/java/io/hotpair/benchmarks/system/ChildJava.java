@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.lab.harness.Collector;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class ChildJava {
 
   /** Describes the options that affect performance, for the report. */
   public static String options() {
-    return String.join(" ", JavaCommand.OF_NODES)
+    return String.join(" ", Collector.applyTo(JavaCommand.OF_NODES))
         + " "
         + String.join(" ", OPTIONS)
         + ", huge pages for "

@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.JvmOptions;
+import io.hotpair.engine.lab.harness.Collector;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class PeerJava {
     List<String> command = new ArrayList<>();
     command.add(JavaCommand.JAVA_HOME.resolve("bin/java").toString());
     command.addAll(JvmOptions.list());
-    command.addAll(OPTIONS);
+    command.addAll(Collector.applyTo(OPTIONS));
     if (HugePages.isHeap()) {
       command.add(HugePages.OF_HEAP);
     }
@@ -44,6 +45,6 @@ final class PeerJava {
 
   /** Describes the options that affect performance, for the report. */
   static String options() {
-    return String.join(" ", OPTIONS) + ", huge pages for " + HugePages.here();
+    return String.join(" ", Collector.applyTo(OPTIONS)) + ", huge pages for " + HugePages.here();
   }
 }

@@ -132,9 +132,14 @@ class ArchiveIT {
     String fromArchive = "io.hotpair.engine.cli.Hotpair source: shared objects file";
     assertFalse(runWith(own, "--version", "-Xlog:class+load").contains(fromArchive));
 
-    assertTrue(runWith(own, "cache", "").startsWith("created " + own.toRealPath().resolve("lib")));
+    // The archive serves the default collector, whichever collector its creator had.
+    String created =
+        run(Program.of(own.resolve("hotpair"), "cache").env("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"));
+    assertTrue(created.contains("\ncreated " + own.toRealPath().resolve("lib")), created);
     assertTrue(runWith(own, "--version", "-Xlog:class+load").contains(fromArchive));
     assertTrue(runWith(own, "--version", "-XX:-UseCompressedOops").matches("hotpair \\S+\\R"));
+    assertTrue(runWith(own, "--version", "-XX:+UseG1GC -Xlog:class+load").contains(fromArchive));
+    assertTrue(runWith(own, "--version", "-XX:+UseZGC").matches("hotpair \\S+\\R"));
 
     Path jar = only(own.resolve("lib"), "hotpair-core-*.jar");
     Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));

@@ -38,6 +38,7 @@ class HotpairScriptTest {
       """
       #!/bin/sh
       touch begun
+      echo "$JAVA_TOOL_OPTIONS$JDK_JAVA_OPTIONS" >options-of-maven
       echo "$@" >>built
       mkdir -p engine/dist/target/lib
       for jar in engine/dist/target/hotpair-engine-1.jar engine/dist/target/lib/other.jar; do
@@ -52,7 +53,7 @@ class HotpairScriptTest {
       #!/bin/sh
       for option; do
         case "$option" in
-          -Xmx* | -XX:TieredStopAtLevel=*) echo "$option" ;;
+          -Xm[xn]* | -XX:TieredStopAtLevel=* | -XX:+UseSerialGC) echo "$option" ;;
           -version) exec "$REAL_JAVA" "$@" ;;
           *'/*') echo "build" $(cat "${option%/*}"/hotpair-engine-1.jar) in "${option%/*}" ;;
         esac
@@ -62,6 +63,7 @@ class HotpairScriptTest {
 
   @TempDir private Path directory;
   private Path home;
+  private String variable = "HOTPAIR_JAVA_OPTIONS";
   private String javaOptions = "";
 
   @BeforeEach
@@ -101,7 +103,7 @@ class HotpairScriptTest {
     builder.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
     builder.environment().put("REAL_JAVA", System.getProperty("java.home") + "/bin/java");
-    builder.environment().put("HOTPAIR_JAVA_OPTIONS", javaOptions);
+    builder.environment().put(variable, javaOptions);
     // The script must not appear to have been started by Maven.
     builder.environment().remove("MAVEN_CMD_LINE_ARGS");
     return builder.redirectErrorStream(true).start();
@@ -170,7 +172,7 @@ class HotpairScriptTest {
     Process first = start("--version");
     BufferedReader output = first.inputReader(UTF_8);
     String line = output.readLine();
-    while (line.startsWith("hotpair: ") || line.startsWith("-Xmx")) {
+    while (line.startsWith("hotpair: ") || line.startsWith("-X")) {
       line = output.readLine();
     }
     assertTrue(line.startsWith("build 1 in "), line);
@@ -212,6 +214,28 @@ class HotpairScriptTest {
             .replace("/sys/fs/cgroup", system.toString())
             .replace("/proc/self/cgroup", own.toString()));
     assertTrue(run("node").contains("-Xmx" + heap + "\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseZGC, false",
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseGCOverheadLimit, true",
+    "HOTPAIR_JAVA_OPTIONS, @FILES/selecting, false",
+    "HOTPAIR_JAVA_OPTIONS, -XX:VMOptionsFile=FILES/selecting, false",
+    "HOTPAIR_JAVA_OPTIONS, @FILES/commenting, true",
+    "JAVA_TOOL_OPTIONS, -Da=b -XX:+UseG1GC, false",
+    "JDK_JAVA_OPTIONS, -XX:+UseShenandoahGC, false"
+  })
+  void shouldSelectTheSerialCollectorUnlessTheUserSelectsAnother(
+      String name, String options, boolean isSerial) throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("selecting"), "-XX:+UseParallelGC\n");
+    Files.writeString(directory.resolve("commenting"), "# -XX:+UseParallelGC\n");
+    variable = name;
+    javaOptions = options.replace("FILES", directory.toString());
+    String output = run("node");
+    assertEquals(isSerial, output.contains("-XX:+UseSerialGC"), output);
+    assertEquals(isSerial, output.contains("-Xmn"), output);
+    assertFalse(Files.readString(home.resolve("options-of-maven")).contains("GC"));
   }
 
   @ParameterizedTest

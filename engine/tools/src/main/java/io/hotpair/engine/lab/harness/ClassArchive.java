@@ -97,7 +97,9 @@ public final class ClassArchive {
     List<String> command = new ArrayList<>();
     command.add(JavaCommand.JAVA_HOME.resolve("bin/java").toString());
     command.addAll(JvmOptions.list());
-    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"));
+    // An archive that ZGC has written would be useless with every other collector.
+    command.addAll(Collector.serial());
     command.add("-XX:ErrorFile=" + scratch.resolve("crash"));
     command.addAll(List.of(arguments));
     try (ChildProcess child = ChildProcess.start(step, command, scratch.resolve("output"))) {

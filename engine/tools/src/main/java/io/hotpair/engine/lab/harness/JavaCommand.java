@@ -94,7 +94,7 @@ public final class JavaCommand {
     } else {
       command.removeIf(option -> option.startsWith(ClassArchive.OPTION));
     }
-    command.addAll(OF_NODES);
+    command.addAll(Collector.applyTo(OF_NODES));
     command.addAll(jvmOptions);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
     command.addAll(arguments);
