@@ -85,7 +85,7 @@ public final class Hotpair {
       Set.of("node", "watchdog", "gateway", "load");
 
   /** Commands that print JSON or CSV, which the logging of a user's service must not corrupt. */
-  private static final Set<String> PRINTING_DATA = Set.of("journal", "load");
+  private static final Set<String> PRINTING_DATA = Set.of("doctor", "follow", "journal", "load");
 
   private Hotpair() {}
 
