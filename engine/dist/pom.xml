@@ -177,6 +177,69 @@
           </exclusions>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <!-- For EmbeddingIT. -->
+              <execution>
+                <id>copy-other-versions</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/other-versions</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.lmax</groupId>
+                      <artifactId>disruptor</artifactId>
+                      <version>3.4.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.googlecode.disruptor</groupId>
+                      <artifactId>disruptor</artifactId>
+                      <version>2.10.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.agrona</groupId>
+                      <artifactId>agrona</artifactId>
+                      <version>2.2.4</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.agrona</groupId>
+                      <artifactId>agrona</artifactId>
+                      <version>1.23.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.aeron</groupId>
+                      <artifactId>aeron-driver</artifactId>
+                      <version>1.50.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.openhft</groupId>
+                      <artifactId>chronicle-queue</artifactId>
+                      <version>5.25ea16</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.openhft</groupId>
+                      <artifactId>chronicle-wire</artifactId>
+                      <version>2.25ea15</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.openhft</groupId>
+                      <artifactId>chronicle-threads</artifactId>
+                      <version>2.25ea6</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Only the fuzz targets need these, so a build without tests neither builds nor downloads them. -->
     <profile>

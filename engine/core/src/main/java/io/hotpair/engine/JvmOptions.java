@@ -1,6 +1,8 @@
 package io.hotpair.engine;
 
 import io.hotpair.engine.internal.host.NativeAccess;
+import io.hotpair.engine.internal.host.NodeLibraries;
+import io.hotpair.transport.driver.SupportedLibraries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,24 +20,44 @@ import org.agrona.DirectBuffer;
 /**
  * Provides the JVM options that Hotpair needs. Write them to a file with {@code java -jar
  * hotpair-core.jar >java-options}. Then start your application with {@code java @java-options ...}.
+ * For an application on the module path, add {@code --module-path} to the first command.
  */
 public final class JvmOptions {
   private static final String RESOURCE = "java-options";
+  private static final String MODULE_PATH = "--module-path";
+
+  /** The modules that use the JDK's internals. */
+  private static final String OPENED_TO =
+      "io.hotpair.core,io.hotpair.transport,org.agrona,chronicle.core,chronicle.bytes,"
+          + "chronicle.wire,chronicle.queue,affinity,posix";
+
+  /** The modules that load native code. */
+  private static final String NATIVE = "com.sun.jna,org.jnrproject.jffi";
 
   private JvmOptions() {}
 
   /**
    * Prints the options to standard output, in the format of a Java argument file.
    *
-   * @param arguments ignored.
+   * @param arguments {@code --module-path} selects the options for the module path. Other arguments
+   *     are ignored.
    * @throws IOException if standard output is closed.
    */
   public static void main(String[] arguments) throws IOException {
-    System.out.print(text());
+    System.out.print(List.of(arguments).contains(MODULE_PATH) ? textForModules() : text());
     System.out.flush();
   }
 
-  private static String text() throws IOException {
+  /** These options are separate because a JVM warns about each module that it does not know. */
+  private static String textForModules() {
+    return text()
+            .replaceAll("(?m)^--add-.*=ALL-UNNAMED$", "$0," + OPENED_TO)
+            .replaceAll("(?m)^--enable-native-access=.*$", "$0," + NATIVE)
+        + "# Automatic modules cannot declare which other modules they need.\n"
+        + "--add-modules=ALL-DEFAULT,ALL-MODULE-PATH\n";
+  }
+
+  private static String text() {
     try (InputStream options = JvmOptions.class.getResourceAsStream(RESOURCE)) {
       if (options == null) {
         throw new IllegalStateException(
@@ -43,16 +65,18 @@ public final class JvmOptions {
                 + " java -jar hotpair-core.jar");
       }
       return new String(options.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
   /** Returns the options, one per element, for a program that starts another JVM. */
   public static List<String> list() {
-    try {
-      return text().lines().filter(line -> !line.startsWith("#")).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return optionsIn(text());
+  }
+
+  private static List<String> optionsIn(String text) {
+    return text.lines().filter(line -> !line.startsWith("#")).toList();
   }
 
   /**
@@ -61,10 +85,12 @@ public final class JvmOptions {
    *
    * @throws IllegalStateException if an option is missing. The message explains how to start the
    *     JVM.
+   * @throws io.hotpair.transport.TransportException if Aeron or Agrona has an unsuitable version.
    */
   public static void requireBuffers() {
-    require(
-        Object.class.getModule().isExported("jdk.internal.misc", DirectBuffer.class.getModule()));
+    SupportedLibraries.require();
+    Module agrona = DirectBuffer.class.getModule();
+    require(Object.class.getModule().isExported("jdk.internal.misc", agrona), agrona);
   }
 
   /**
@@ -73,23 +99,26 @@ public final class JvmOptions {
    *
    * @throws IllegalStateException if an option is missing. The message explains how to start the
    *     JVM.
+   * @throws io.hotpair.transport.TransportException if a library has an unsuitable version.
    */
   public static void requireAll() {
     requireBuffers();
-    require(Object.class.getModule().isOpen("java.lang.reflect", OS.class.getModule()));
+    Module chronicle = OS.class.getModule();
+    require(Object.class.getModule().isOpen("java.lang.reflect", chronicle), chronicle);
     NativeAccess.require();
+    NodeLibraries.require();
   }
 
-  private static void require(boolean isGiven) {
+  private static void require(boolean isGiven, Module user) {
     if (!isGiven) {
       throw new IllegalStateException(
           "this JVM was started without the options that Hotpair needs. "
-              + remedy(JvmOptions.class.getProtectionDomain().getCodeSource()));
+              + remedy(JvmOptions.class.getProtectionDomain().getCodeSource(), user.isNamed()));
     }
   }
 
   /** Explains how to add the options, given where this class was loaded from. */
-  static String remedy(CodeSource source) {
+  static String remedy(CodeSource source, boolean isModulePath) {
     return classPathOf(source)
         .map(
             path ->
@@ -97,11 +126,12 @@ public final class JvmOptions {
                     + path.toString().replace("'", "'\\''")
                     + "' "
                     + JvmOptions.class.getName()
+                    + (isModulePath ? " " + MODULE_PATH : "")
                     + " >java-options. Then start the JVM with: java @java-options ...")
         .orElseGet(
             () ->
                 "Add them to the java command, before -jar, or to JDK_JAVA_OPTIONS: "
-                    + String.join(" ", list()));
+                    + String.join(" ", optionsIn(isModulePath ? textForModules() : text())));
   }
 
   /** Returns nothing if no class path can name the source, such as a jar within a fat jar. */

@@ -63,7 +63,7 @@ class JvmOptionsTest {
     URI nested = URI.create("jar:" + directory.resolve("fat.jar").toUri() + "!/");
     try (FileSystem jar = FileSystems.newFileSystem(nested, Map.of("create", "true"))) {
       assertEquals(jar.getPath("/"), Path.of(nested), "as under Spring Boot");
-      String remedy = JvmOptions.remedy(new CodeSource(nested.toURL(), (CodeSigner[]) null));
+      String remedy = JvmOptions.remedy(new CodeSource(nested.toURL(), (CodeSigner[]) null), false);
       Files.writeString(directory.resolve("pasted"), remedy.substring(remedy.indexOf(": ") + 2));
     }
     assertEquals("starts\n", run(JAVA, "@pasted", "-cp", CLASS_PATH, Application.class.getName()));

@@ -16,6 +16,8 @@ import io.hotpair.transport.socket.PathWarnings;
 import io.hotpair.transport.socket.ReadySockets;
 import io.hotpair.transport.socket.ReceiveEndpoint;
 import io.hotpair.transport.socket.SendEndpoint;
+import java.nio.file.Path;
+import java.util.Objects;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -30,7 +32,11 @@ final class EmbeddedDriver implements AutoCloseable {
 
   /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
   EmbeddedDriver(MediaDriverContext context, DriverKeys keys, ReadySockets sockets) {
-    directory = DriverDirectory.claim(context.baseDirectory, context.name);
+    SupportedLibraries.requireForDriver();
+    ApplicationProperties.warn(context.errorHandler, context.baseDirectory != null);
+    Path base =
+        Objects.requireNonNullElseGet(context.baseDirectory, ApplicationProperties::baseDirectory);
+    directory = DriverDirectory.claim(base, context.name);
     try {
       context.checkMemory(directory.path().getParent());
       clock = new SteadyEpochClock(context.systemClock.time());
@@ -60,7 +66,7 @@ final class EmbeddedDriver implements AutoCloseable {
     var policy =
         new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images, warnings);
     MediaDriver.Context driverContext =
-        DriverSettings.apply(new MediaDriver.Context())
+        DriverSettings.apply(ApplicationProperties.shield(new MediaDriver.Context()))
             .aeronDirectoryName(directory.path().toString())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)

@@ -1,7 +1,6 @@
 package io.hotpair.transport.driver;
 
 import io.aeron.Aeron;
-import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.hotpair.transport.TransportException;
@@ -26,7 +25,10 @@ import org.agrona.concurrent.SystemEpochClock;
 /** The settings of a {@link MediaDriverLauncher}. Not thread-safe. */
 public final class MediaDriverContext {
   String name = "process";
-  Path baseDirectory = defaultBaseDirectory();
+
+  /** Null for the default. */
+  Path baseDirectory;
+
   Path externalDirectory;
   ThreadingMode threadingMode = ThreadingMode.SHARED;
   Supplier<IdleStrategy> idleStrategy =
@@ -58,16 +60,16 @@ public final class MediaDriverContext {
   /**
    * Creates a context with the default settings.
    *
-   * @throws TransportException if the class path has an unsupported version of Aeron.
+   * @throws TransportException if the class path has an unsupported version of Aeron or Agrona.
    */
   public MediaDriverContext() {
     // The launcher cannot do this check, because that class may fail to link with another Aeron.
-    SupportedAeron.require();
+    SupportedLibraries.require();
   }
 
   /** Returns the directory in which drivers create their own directories by default. */
   public static Path defaultBaseDirectory() {
-    return Path.of(CommonContext.getAeronDirectoryName()).toAbsolutePath().getParent();
+    return ApplicationProperties.baseDirectory();
   }
 
   /**

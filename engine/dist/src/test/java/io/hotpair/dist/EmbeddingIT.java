@@ -1,0 +1,156 @@
+package io.hotpair.dist;
+
+import static io.hotpair.testing.Program.JAVA;
+import static io.hotpair.testing.TestFiles.HOME;
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.example.embedding.Application;
+import io.hotpair.engine.process.FreePorts;
+import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs an application with other versions of Hotpair's libraries, or with other packaging. */
+class EmbeddingIT {
+  private static final Path TARGET = HOME.resolve("engine/dist/target");
+  private static final Path LIB = TARGET.resolve("lib");
+  private static final String OPTIONS = "@" + HOME.resolve(".mvn/java-options");
+  private static final String MAIN = Application.class.getName();
+
+  /** The whole output of a failover, so no warning of the JVM goes unnoticed. */
+  private static final String COUNTED = "counted 200\n";
+
+  @TempDir private Path directory;
+
+  private Program java(Path java, Object... words) {
+    return Program.of(
+            java,
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Dhotpair.port.base=" + FreePorts.findBase(),
+            "-Dhotpair.idle=wait",
+            "-Dhotpair.warm.up=off",
+            "-Dhotpair.patience.floor.us=2000000",
+            "-Dhotpair.patience.ceiling.us=2000000",
+            words)
+        .in(directory);
+  }
+
+  /** Puts other versions, such as agrona-2.2.4, before Hotpair's libraries on the class path. */
+  private Program with(String others, String role) {
+    String first =
+        Stream.of(others.split(" "))
+            .map(name -> TARGET.resolve("other-versions/" + name + ".jar:").toString())
+            .collect(Collectors.joining());
+    String classPath = first + TARGET.resolve("test-classes") + ":" + LIB + "/*";
+    return java(JAVA, OPTIONS, "-cp", classPath, MAIN, role);
+  }
+
+  @Test
+  void shouldFailOverWithOlderVersionsThatWork() {
+    assertEquals(COUNTED, with("disruptor-3.4.4 chronicle-queue-5.25ea16", "pair").expect(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node, disruptor, 2.10.4, Disruptor 3.4 or later, com.lmax:disruptor:4",
+    "node, chronicle-wire, 2.25ea15, NoSuchFieldError, net.openhft:chronicle-wire:20",
+    "node, chronicle-threads, 2.25ea6, ClassCastException, net.openhft:chronicle-threads:20",
+    "node, agrona, 1.23.1, Agrona 2.4 or later, org.agrona:agrona:2",
+    "watchdog, agrona, 2.2.4, Agrona 2.4 or later, org.agrona:agrona:2",
+    "client, agrona, 2.2.4, Agrona 2.4 or later, org.agrona:agrona:2",
+    "client, aeron-driver, 1.50.0, Aeron 1.51.x, io.aeron:aeron-driver:1.51"
+  })
+  void shouldRefuseAnUnsuitableVersionInOneLine(
+      String role, String artifact, String version, String need, String pin) {
+    String jar = artifact + "-" + version;
+    String refusal = with(jar, role).expect(1);
+    assertEquals(1, refusal.lines().count(), refusal);
+    assertContains(refusal, artifact + " " + version, jar + ".jar", need, "Pin " + pin);
+  }
+
+  @Test
+  void shouldStartAWatchdogWithLibrariesThatOnlyANodeCannotUse() {
+    assertEquals("", with("disruptor-2.10.4 chronicle-wire-2.25ea15", "watchdog").expect(0));
+  }
+
+  @Test
+  void shouldStartFromAFatJarWithoutManifests() throws IOException {
+    Path fat = directory.resolve("fat.jar");
+    Set<String> names = new HashSet<>();
+    try (var out = new ZipOutputStream(Files.newOutputStream(fat))) {
+      out.setLevel(0);
+      for (Path jar : TestFiles.list(LIB).toList()) {
+        try (var in = new ZipInputStream(Files.newInputStream(jar))) {
+          for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+            String name = entry.getName();
+            if (!name.matches("META-INF/(?!services/).*") && names.add(name)) {
+              out.putNextEntry(new ZipEntry(name));
+              in.transferTo(out);
+            }
+          }
+        }
+      }
+    }
+    String classPath = fat + ":" + TARGET.resolve("test-classes");
+    assertEquals("", java(JAVA, OPTIONS, "-cp", classPath, MAIN, "node").expect(0));
+  }
+
+  /** This JDK, and Java 25 if it is installed. Newer JDKs restrict native access by module. */
+  static Stream<Path> launchers() {
+    Path jdks = JAVA.getParent().getParent().getParent();
+    Stream<Path> newer =
+        TestFiles.list(jdks)
+            .filter(jdk -> jdk.getFileName().toString().contains("25"))
+            .map(jdk -> jdk.resolve("bin/java"))
+            .filter(Files::isExecutable)
+            .limit(1);
+    return Stream.concat(Stream.of(JAVA), newer).distinct();
+  }
+
+  /** Follows the instructions in the error message literally. */
+  @ParameterizedTest
+  @MethodSource("launchers")
+  void shouldFailOverOnTheModulePath(Path java) throws IOException {
+    List<String> module = List.of("-p", compileModule() + ":" + LIB, "-m", "app/" + MAIN, "pair");
+    String refusal = java(java, OPTIONS, module).expect(1);
+    Matcher remedy = Pattern.compile("java (-cp .* >java-options)\\.").matcher(refusal);
+    assertTrue(remedy.find(), refusal);
+    Program.of("sh", "-c", "'" + java + "' " + remedy.group(1)).in(directory).expect(0);
+
+    assertEquals(COUNTED, java(java, "@java-options", module).expect(0));
+  }
+
+  private Path compileModule() throws IOException {
+    Path classes = directory.resolve("app");
+    Path descriptor = directory.resolve("module-info.java");
+    Files.writeString(descriptor, "module app { requires io.hotpair.core; requires org.agrona; }");
+    Path source = HOME.resolve("engine/dist/src/test/java/" + MAIN.replace('.', '/') + ".java");
+    String[] arguments =
+        Stream.of("-proc:none", "-p", LIB, "-d", classes, descriptor, source)
+            .map(Object::toString)
+            .toArray(String[]::new);
+    assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
+    return classes;
+  }
+}

@@ -1,0 +1,41 @@
+package io.hotpair.transport.driver;
+
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SupportedLibrariesTest {
+  @Test
+  void shouldAcceptAndRecommendTheBuildsVersions() {
+    assertDoesNotThrow(SupportedLibraries::require);
+    assertDoesNotThrow(SupportedLibraries::requireForDriver);
+    assertEquals(SupportedLibraries.AGRONA.version(), SupportedLibraries.AGRONA.builtWith());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.51.9, true",
+    "1.50.4, false",
+    "1.52.0, false",
+    "1.510.0, false",
+    "2.51.0, false",
+    ", false"
+  })
+  void shouldSupportOnlyPatchVersionsOfAeron(String version, boolean isSupported) {
+    assertEquals(isSupported, SupportedLibraries.isSupportedAeron(version));
+  }
+
+  @Test
+  void shouldNameALibraryThatIsMissing() {
+    Library missing = new Library("org.example", "absent", "1.2", "org.example.Absent");
+    assertContains(
+        Library.refusal(List.of(missing), "Absent 1", null).getMessage(),
+        "absent of an unknown version (not loadable",
+        "It needs Absent 1. Pin org.example:absent:1.2 in your build.");
+  }
+}
