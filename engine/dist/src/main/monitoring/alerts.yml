@@ -81,6 +81,22 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: one of the configured watchdogs is down, or its console is"
           action: Start the missing watchdog or console. The remaining watchdog still performs failovers.
+      # A node whose service hangs can keep its role, so the rules above may count it as serving.
+      - alert: HotpairNodeStalled
+        expr: hotpair_node_stalled_seconds > 0
+        for: 5s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: a duty thread is stalled; unless another node serves, clients wait"
+          action: Run 'hotpair status' on that host. Its notice names the thread and where it hangs.
+          page: docs/paged/node-stalled.md
+      - alert: HotpairTaskStalled
+        expr: hotpair_node_task_stalled_seconds > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: the snapshot thread or a listener is stalled"
+          action: Run 'hotpair status' on that host. The event threadStalled shows where the thread hangs.
       - alert: HotpairDiskHangs
         expr: hotpair_disk_wait_seconds > 1
         for: 5s

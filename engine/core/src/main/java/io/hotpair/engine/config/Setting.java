@@ -428,6 +428,14 @@ public enum Setting {
           + "suspects a node that is behind another node and has made no progress for this "
           + "long. A link between two members may hold up commits for a sixteenth of this time,"
           + " but at least for 60 ms and for `hotpair.patience.floor.us`. 0 disables both checks."),
+  STALL_TIMEOUT_MS(
+      Task.EXPERT,
+      "hotpair.stall.timeout.ms",
+      time(MILLISECONDS, 100, 3_600_000),
+      "5000",
+      "How long a node's duty thread may make no progress before the node raises `NODE_STALLED`."
+          + " The snapshot thread and the listeners get 12 times as long, and raise"
+          + " `TASK_STALLED`. These reports cause no failover."),
   MULTICAST_REPLICATION_GROUP(
       Task.EXPERT,
       "hotpair.multicast.replication.group",

@@ -212,6 +212,22 @@ public enum NoticeCode {
       "Every node stops at this record, and stops there again after a restart. Clients wait.",
       "Install a build that can apply the operation. Or stop all nodes, run `hotpair"
           + " skip SEQUENCE --why TEXT` on each node's host, and start them again."),
+  NODE_STALLED(
+      "A duty thread has made no progress for `hotpair.stall.timeout.ms`. Usually the service or"
+          + " another callback hangs. The notice names the thread and its top stack frames.",
+      "This node answers nothing. If all nodes hang at the same operation, clients wait. Nothing"
+          + " is lost, and the notice clears when the thread resumes.",
+      "Release whatever the thread waits for. If another node serves, restart this node. If an"
+          + " operation never returns, it also hangs after a restart and in `hotpair skip`. Then"
+          + " install a build in which the operation returns or throws."),
+  TASK_STALLED(
+      "The snapshot thread, the `RoleListener` or the `NoticeListener` has made no progress for 12"
+          + " times `hotpair.stall.timeout.ms`. The notice names the thread and its top stack"
+          + " frames.",
+      "A node that serves keeps serving. Without its snapshot thread, the node cannot take, send"
+          + " or restore snapshots, and its journal grows. A stalled listener receives no calls.",
+      "Release whatever the thread waits for. Otherwise fix the callback, and restart the nodes"
+          + " one at a time."),
   HISTORY_DISCARDED(
       "This node had records that the primary does not have, after a forced promotion"
           + " or a power failure of all hosts, or it had other skips than the primary."

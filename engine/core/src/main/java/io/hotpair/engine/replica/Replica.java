@@ -5,6 +5,7 @@ import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.duty.ReplicaThreads;
+import io.hotpair.engine.internal.duty.StallMonitor.Job;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
@@ -71,7 +72,9 @@ public final class Replica implements AutoCloseable {
       context.onServiceStarted.accept(context.plan.application().service());
       Agent warmUp = newWarmUp();
       threads = wiring.start(this::onDivergence);
+      wiring.stalls().watch(Job.NOTICE_LISTENER, context.noticePulse);
       if (roles != null) {
+        wiring.stalls().watch(Job.ROLE_LISTENER, roles.pulse);
         threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
       }
       threads.startInBackground(warmUp, ReplicaThreads.UPKEEP_IDLE_NS);
@@ -178,7 +181,12 @@ public final class Replica implements AutoCloseable {
   @NullMarked
   public ReplicaStatus status() {
     return new ReplicaStatus(
-        settings.nodeId, node, this::held, log.notices().current(), failure.cause());
+        settings.nodeId,
+        node,
+        this::held,
+        log.notices().current(),
+        wiring.stalls().notices(),
+        failure.cause());
   }
 
   /**

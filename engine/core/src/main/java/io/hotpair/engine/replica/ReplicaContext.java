@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.launch.LaunchProfile;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
+import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.service.OperationGenerator;
@@ -56,6 +57,8 @@ public final class ReplicaContext {
 
   /** Null until {@link #conclude} has run. */
   ReplicaPlan plan;
+
+  final Pulse noticePulse = new Pulse();
 
   /** Whether the replica opened the event log itself, and so must close it. */
   boolean isOwnEventLog;
@@ -282,7 +285,10 @@ public final class ReplicaContext {
             profile,
             eventLog);
     if (noticeListener != null) {
-      eventLog.notices().listen(noticeListener);
+      NoticeListener listener = noticeListener;
+      eventLog
+          .notices()
+          .listen((notice, isOver) -> noticePulse.during(() -> listener.onNotice(notice, isOver)));
     }
     if (!settings.warnings().isEmpty()) {
       String warnings = String.join(" ", settings.warnings());

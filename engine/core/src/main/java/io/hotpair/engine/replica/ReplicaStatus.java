@@ -1,12 +1,14 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ public final class ReplicaStatus {
   private final boolean isRunning;
   private final ReplicaRole role;
   private final View view;
+  private final boolean isStalled;
   private final boolean isRedundant;
   private final long applied;
   private final long committed;
@@ -34,6 +37,7 @@ public final class ReplicaStatus {
       Node node,
       LongSupplier journalEnd,
       List<Notice> notices,
+      List<Notice> stalls,
       @Nullable Throwable failure) {
     SharedRole shared = node.sharedRole();
     SharedRole.Membership membership = shared.membership();
@@ -41,14 +45,15 @@ public final class ReplicaStatus {
     isRunning = failure == null && !shared.isStopped();
     role = isRunning ? membership.role().told() : ReplicaRole.RECOVERING;
     view = isRunning ? membership.view() : View.NONE;
-    isRedundant = view.members().size() > 1 && !shared.isMemberSilent();
+    isStalled = stalls.stream().anyMatch(notice -> notice.code() == NoticeCode.NODE_STALLED);
+    isRedundant = view.members().size() > 1 && !shared.isMemberSilent() && !isStalled;
     // Different threads publish the positions at different times, so raise each position to at
     // least the previous one.
     applied = node.applied();
     committed = Math.max(applied, shared.committed());
     appended = Math.max(committed, journalEnd.getAsLong());
     isWarm = shared.isWarm();
-    this.notices = List.copyOf(notices);
+    this.notices = Stream.concat(notices.stream(), stalls.stream()).distinct().toList();
     this.failure = failure;
   }
 
@@ -81,9 +86,19 @@ public final class ReplicaStatus {
   }
 
   /**
+   * Returns whether a duty thread has made no progress for {@code hotpair.stall.timeout.ms}, for
+   * example because the service hangs. The node then answers nothing, whatever its {@link #role}.
+   * The notice {@link NoticeCode#NODE_STALLED} names the thread and where it is.
+   */
+  public boolean isStalled() {
+    return isStalled;
+  }
+
+  /**
    * Returns whether the cluster has a hot standby. This is the case if the view has two or more
    * members, and no member is known to be silent. A member counts as silent after one second, even
-   * if no watchdog is running to drop it.
+   * if no watchdog is running to drop it. The result is also false while this node {@link
+   * #isStalled}.
    *
    * <p>A failover also needs a watchdog. If the watchdog is unreachable, {@link #notices} reports
    * that.
@@ -142,7 +157,7 @@ public final class ReplicaStatus {
   @Override
   public String toString() {
     return ("ReplicaStatus[nodeId=%s, running=%s, role=%s, view=%s, redundant=%s, appended=%s,"
-            + " committed=%s, applied=%s, warm=%s, notices=%s, failure=%s]")
+            + " committed=%s, applied=%s, warm=%s, stalled=%s, notices=%s, failure=%s]")
         .formatted(
             nodeId,
             isRunning,
@@ -153,6 +168,7 @@ public final class ReplicaStatus {
             committed,
             applied,
             isWarm,
+            isStalled,
             notices,
             failure);
   }

@@ -3,6 +3,7 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;
 import java.util.Queue;
@@ -18,6 +19,8 @@ import org.agrona.concurrent.NanoClock;
  */
 final class RoleAgent implements Agent {
   private static final long PROGRESS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  final Pulse pulse = new Pulse();
 
   private final RoleListener listener;
 
@@ -126,7 +129,7 @@ final class RoleAgent implements Agent {
    */
   private void callListener(Runnable call) {
     try {
-      call.run();
+      pulse.during(call);
     } catch (Throwable e) {
       log.event("roleListenerFailed", "error", e.toString());
       new IsolatedFaults(log)

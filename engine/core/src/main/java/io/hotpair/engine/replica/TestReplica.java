@@ -15,8 +15,8 @@ import org.agrona.concurrent.AgentTerminationException;
  * A replica that a test can kill, pause and partition within the test's own process. The test kit's
  * {@code TestPair} is built on this class.
  *
- * <p>A test replica has its own media driver and one duty thread. It skips the warm-up and the
- * startup delays, so that it gets its role quickly. Not thread-safe.
+ * <p>A test replica has its own media driver and duty threads. It skips the warm-up and the startup
+ * delays, so that it gets its role quickly. Not thread-safe.
  */
 public final class TestReplica implements AutoCloseable {
   private final ReplicaContext context;
@@ -30,7 +30,8 @@ public final class TestReplica implements AutoCloseable {
   private AutoCloseable activePause;
 
   /**
-   * Starts a replica, as {@link Replica#launch} does. Requires {@code hotpair.threads = shared}.
+   * Starts a replica, as {@link Replica#launch} does. {@link #pause} and {@link #cut} require
+   * {@code hotpair.threads = shared}.
    */
   public TestReplica(ReplicaContext context) {
     this.context = context;

@@ -38,6 +38,8 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter membersSilentNs;
   private final Counter announced;
   private final Counter clockOffsetNs;
+  private final Counter stalledNs;
+  private final Counter taskStalledNs;
 
   /**
    * Opens the counters.
@@ -76,6 +78,8 @@ public final class NodeCounters implements AutoCloseable {
     membersSilentNs = counters.add(type + 26, "members silent ns");
     announced = counters.add(type + 27, "committed in the cluster");
     clockOffsetNs = counters.add(type + 28, "clock offset ns (cluster time minus monotonic time)");
+    stalledNs = counters.add(type + 29, "stalled ns (of a duty thread; 0: none is stalled)");
+    taskStalledNs = counters.add(type + 30, "task stalled ns (0: none is stalled)");
   }
 
   /** Publishes the node's role and view. */
@@ -148,6 +152,14 @@ public final class NodeCounters implements AutoCloseable {
     snapshotFailing.setRelease(isSnapshotFailing ? 1 : 0);
     snapshotFailures.setRelease(snapshots);
     failingStorageTasks.setRelease(failingTasks);
+  }
+
+  /** Publishes the durations of the current stalls. One other thread may call this method. */
+  public void stalls(long ofDutyNs, long ofTaskNs) {
+    if (!stalledNs.isClosed()) { // a lost media driver closes the counters
+      stalledNs.setRelease(ofDutyNs);
+      taskStalledNs.setRelease(ofTaskNs);
+    }
   }
 
   /** Returns the counter that shows when the node's current disk wait began. */

@@ -41,6 +41,27 @@ public final class ApplyAgent implements Agent {
     }
   }
 
+  /** Returns a number that changes with each operation, even within a duty cycle. Any thread. */
+  long position() {
+    return Math.max(node.applied(), runningOperation());
+  }
+
+  /** Describes for a notice where this agent is. Any thread. */
+  String place() {
+    long running = runningOperation();
+    return running > 0
+        ? " in the operation at record " + running
+        : ", after it applied record " + node.applied();
+  }
+
+  /**
+   * Returns the sequence of the operation that the service has not finished, or 0. The read is not
+   * synchronized, so that applying pays nothing for it. Only reports may use the result.
+   */
+  private long runningOperation() {
+    return node.replicated().failedAt();
+  }
+
   private void reportFailedOperation(long sequence, Throwable e) {
     log.event("operationFailed", "sequence", sequence, "why", e.toString());
     log.notices()

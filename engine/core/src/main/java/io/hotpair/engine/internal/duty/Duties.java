@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.duty;
 
 import io.hotpair.engine.internal.host.AgentWrapper;
+import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.node.Node;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,12 +34,12 @@ final class Duties {
   }
 
   /**
-   * Wraps an agent to detect its termination. Wrap both the sequencing agent and the apply agent
-   * before starting either of them.
+   * Wraps an agent to detect its termination, and to beat a pulse in each cycle. Wrap both the
+   * sequencing agent and the apply agent before starting either of them.
    */
-  Agent watch(Agent agent) {
+  Agent watch(Agent agent, Pulse pulse) {
     running.incrementAndGet();
-    return new Watched(agent, this);
+    return new Watched(agent, pulse, this);
   }
 
   /** Marks the start of a shutdown, after which the end of an agent is not a failure. */
@@ -72,10 +73,11 @@ final class Duties {
     }
   }
 
-  private record Watched(Agent agent, Duties duties) implements AgentWrapper {
+  private record Watched(Agent agent, Pulse pulse, Duties duties) implements AgentWrapper {
 
     @Override
     public int doWork() throws Exception {
+      pulse.beat();
       try {
         return agent.doWork();
       } catch (Error e) {

@@ -20,7 +20,6 @@ final class JoinNotices {
 
   private static final String JOIN = "join";
   private static final String SNAPSHOTS = "join.snapshots";
-  private static final String THREAD = "join.thread";
   private static final String STATE =
       "This node is not catching up with the primary, so it cannot serve. ";
   private static final String THREAD_DUMP =
@@ -42,18 +41,6 @@ final class JoinNotices {
 
   /** Call this about once a second while the node is joining. */
   void onSample(Sample sample, long nowNs) {
-    // A service that hangs may block this thread, which could then raise nothing. So the notice is
-    // raised in advance, and withdrawn for as long as the thread runs.
-    notices.clear(THREAD);
-    notices.raise(
-        NoticeCode.JOIN_STALLED,
-        THREAD,
-        STATE
-            + "Its duty thread is blocked, probably in the service or by the disk. "
-            + THREAD_DUMP
-            + ", fix the cause, and restart this node.",
-        LIMIT_NS);
-
     boolean hasAdvanced = advance(sample);
     if (!hasAdvanced && nowNs - sinceNs < LIMIT_NS + sample.graceNs()) {
       return;
@@ -102,7 +89,6 @@ final class JoinNotices {
       snapshots = 0;
       notices.clear(JOIN);
       notices.clear(SNAPSHOTS);
-      notices.clear(THREAD);
     }
   }
 

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.duty;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.duty.StallMonitor.Job;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
@@ -13,6 +14,7 @@ import io.hotpair.engine.internal.liveness.LivenessClient;
 import io.hotpair.engine.internal.liveness.LivenessListener;
 import io.hotpair.engine.internal.storage.PeriodicForce;
 import io.hotpair.engine.internal.threads.AgentThread;
+import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.Durability;
@@ -78,12 +80,20 @@ public final class ReplicaThreads implements AutoCloseable {
     process = plan.threading().process();
   }
 
-  /** Starts the sequencing and apply duty cycles, either on one thread or on one thread each. */
-  public void startDuties(Agent sequencingAgent, Agent applyAgent) {
-    Agent sequencing = duties.watch(sequencingAgent);
-    Agent applying = duties.watch(applyAgent);
+  /**
+   * Starts the sequencing and apply duty cycles, either on one thread or on one thread each, and
+   * the monitor that watches them.
+   */
+  public void startDuties(Agent sequencingAgent, ApplyAgent applyAgent, StallMonitor stalls) {
+    startIsolated(stalls, StallMonitor.IDLE_NS);
+    Pulse applyPulse = new Pulse();
+    Pulse sequencingPulse = settings.host.threads().isShared() ? applyPulse : new Pulse();
+    Agent sequencing = duties.watch(sequencingAgent, sequencingPulse);
+    Agent applying = duties.watch(applyAgent, applyPulse);
     Agent both = new CompositeAgent(sequencing, applying);
+    stalls.watch(Job.APPLYING, applyPulse, applyAgent::position, applyAgent::place);
     if (!settings.host.threads().isShared()) {
+      stalls.watch(Job.SEQUENCING, sequencingPulse);
       startDuty(applying, settings.applyCore);
       startDuty(attributed(sequencing), settings.sequencingCore);
     } else if (plan.threading().isDriven()) {

@@ -72,6 +72,7 @@ public final class ReplicaSettings {
   public final int sequencingCore;
   public final int applyCore;
   public final long heartbeatIntervalNs;
+  public final long stallTimeoutNs;
 
   /**
    * The record count and the delay that trigger a background fsync. A value of 0 disables that
@@ -106,6 +107,7 @@ public final class ReplicaSettings {
     long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
     heartbeatIntervalNs =
         isObserver ? OBSERVER_HEARTBEAT_NS : Math.min(intervalNs, LONGEST_HEARTBEAT_NS);
+    stallTimeoutNs = settings.getDuration(Setting.STALL_TIMEOUT_MS).toNanos();
     forceRecords = readForce(Setting.FORCE_RECORDS);
     forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
     writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;

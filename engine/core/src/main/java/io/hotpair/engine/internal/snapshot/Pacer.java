@@ -52,9 +52,19 @@ public final class Pacer {
     return new Pacer(Math.max(1, percent * 2 / 5), clock, rest, check);
   }
 
+  /** Returns a pacer that never sleeps, but runs the same checks. */
+  Pacer unlimited() {
+    return none().checking(check);
+  }
+
   /** Returns a pacer that also runs a check after each step. The check throws to abort the work. */
-  Pacer checking(Runnable check) {
-    return new Pacer(percent, clock, rest, check);
+  public Pacer checking(Runnable further) {
+    Runnable both =
+        () -> {
+          check.run();
+          further.run();
+        };
+    return new Pacer(percent, clock, rest, both);
   }
 
   /** Records a step of work, and sleeps if the current slice is used up. */

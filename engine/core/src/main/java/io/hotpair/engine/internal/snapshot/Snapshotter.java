@@ -77,7 +77,7 @@ public final class Snapshotter {
     this.heap = heap;
     guarded = pacer.checking(heap::check);
     leisurely = guarded.leisurely();
-    unlimited = Pacer.none().checking(heap::check);
+    unlimited = guarded.unlimited();
   }
 
   /**

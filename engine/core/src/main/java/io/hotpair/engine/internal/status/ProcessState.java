@@ -31,6 +31,8 @@ public record ProcessState(
   private static final Pattern NODE = Pattern.compile("watchdog node (\\d+) (.+)");
   private static final String SILENT_NS = "silent ns";
   private static final String WATCHDOG_SILENT_NS = "watchdog silent ns";
+  private static final String STALLED_NS = "stalled ns";
+  private static final String TASK_STALLED_NS = "task stalled ns";
   private static final double NS_PER_S = 1e9;
 
   /** The watchdog's counters for a node that have no value before the node's first heartbeat. */
@@ -199,7 +201,12 @@ public record ProcessState(
               + " has not returned for "
               + seconds(diskWaitNs()));
     }
-    if (NodeStatus.isSilent(own.counters())) {
+    if (own.value(TASK_STALLED_NS) > 0) {
+      troubles.add(stall("the snapshot thread or a listener", own.value(TASK_STALLED_NS)));
+    }
+    if (own.value(STALLED_NS) > 0) {
+      troubles.add(stall("this node answers nothing: a duty thread", own.value(STALLED_NS)));
+    } else if (NodeStatus.isSilent(own.counters())) {
       troubles.add(
           "the process has been stalled for "
               + seconds(own.value(SILENT_NS))
@@ -211,6 +218,13 @@ public record ProcessState(
       nodes.forEach((id, node) -> addOfHeard(id, node, troubles));
     }
     return troubles;
+  }
+
+  private static String stall(String subject, long ns) {
+    return subject
+        + " has made no progress for "
+        + seconds(ns)
+        + ". The event threadStalled has its stack trace";
   }
 
   private void addOfNode(List<String> troubles) {

@@ -15,6 +15,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
+import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -44,6 +45,7 @@ public final class NodeSnapshots implements AutoCloseable {
   private final FileSnapshotTransfers transfers;
   private final CatchUpFiles catchUpFiles;
   private final HeapGuard heap;
+  private final Pulse pulse = new Pulse();
 
   /** Null if the node takes no snapshots. */
   private SnapshotManager keeper;
@@ -67,7 +69,7 @@ public final class NodeSnapshots implements AutoCloseable {
     store = new SnapshotStore(port.disk(), plan.directory());
     store.prepare();
     events = new LoggedSnapshotEvents(plan.log(), health);
-    pacer = port.pacer(settings.cpuPercent());
+    pacer = port.pacer(settings.cpuPercent()).checking(pulse::beat);
     catchUpFiles = new CatchUpFiles(store, logs, events);
     transfers =
         new FileSnapshotTransfers(
@@ -184,8 +186,19 @@ public final class NodeSnapshots implements AutoCloseable {
     installed = sequence;
   }
 
+  /** Returns the snapshot thread's pulse, which beats in each cycle and in each paced step. */
+  public Pulse pulse() {
+    return pulse;
+  }
+
+  /** Returns a number that changes while a received snapshot is installed, unpaced. Thread-safe. */
+  public long position(Node node) {
+    return node.replicated().restoredFrames() + transfers.installedOutputs();
+  }
+
   /** Runs one duty cycle of the snapshot thread. */
   public int doWork() {
+    pulse.beat();
     int work = transfers.work();
     // A copy of outputs relies on this thread to watch the free space, so no long step may begin.
     if (keeper == null || transfers.isCopyingOutputs() || clock.nanoTime() - nextNs < 0) {

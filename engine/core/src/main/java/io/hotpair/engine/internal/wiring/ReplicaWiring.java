@@ -16,6 +16,8 @@ import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.duty.NodeMonitor;
 import io.hotpair.engine.internal.duty.ReplicaAgent;
 import io.hotpair.engine.internal.duty.ReplicaThreads;
+import io.hotpair.engine.internal.duty.StallMonitor;
+import io.hotpair.engine.internal.duty.StallMonitor.Job;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IsolatedFaults;
@@ -87,6 +89,7 @@ public final class ReplicaWiring {
   private final HostClocks clocks;
   private final EpochNanoClock epochClock;
   private final Node node;
+  private StallMonitor stalls;
 
   /**
    * Opens the storage and the media driver, and creates the node. The service is then started, but
@@ -135,6 +138,11 @@ public final class ReplicaWiring {
 
   public EpochNanoClock epochClock() {
     return epochClock;
+  }
+
+  /** Returns the monitor of this replica's threads, or null before {@link #start}. */
+  public StallMonitor stalls() {
+    return stalls;
   }
 
   public InProcessIngress ingress(InProcessAnswers answers) {
@@ -202,7 +210,10 @@ public final class ReplicaWiring {
     opened(this::takeLastSnapshot);
     opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
     ReplicaThreads threads = opened(new ReplicaThreads(plan, driver, failure, node));
-    threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
+    stalls =
+        new StallMonitor(
+            settings.stallTimeoutNs, node.sharedRole()::isStopped, counters::stalls, log);
+    threads.startDuties(sequencing, new ApplyAgent(node, failure, log), stalls);
     if (!settings.isObserver) {
       threads.startLivenessConnections(cluster, node.sharedRole());
     }
@@ -277,6 +288,7 @@ public final class ReplicaWiring {
         ReplicaThreads.UPKEEP_IDLE_NS);
     threads.repeatIsolated("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
     snapshots.enableFor(node);
+    stalls.watch(Job.SNAPSHOTS, snapshots.pulse(), () -> snapshots.position(node), () -> "");
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startJournalTasks(journal);

@@ -72,13 +72,6 @@ class JoinNoticesTest {
   }
 
   @Test
-  void shouldReportABlockedThreadWithoutItsHelp() {
-    pass(1, i -> new Sample(Phase.APPLYING, 0, 0, 1, 0));
-    notices.tell(System.nanoTime() + 10 * SECOND_NS);
-    assertTrue(notices.current().get(0).text().contains("duty thread is blocked"));
-  }
-
-  @Test
   void shouldLeaveNoNoticeAfterTheJoin() {
     assertEquals(1, pass(11, i -> new Sample(Phase.TRIAL, 0, 0, 0, 0)));
     join.reset();

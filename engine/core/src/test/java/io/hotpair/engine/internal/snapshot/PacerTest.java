@@ -41,6 +41,16 @@ class PacerTest {
   }
 
   @Test
+  void shouldKeepItsChecksAtEveryPace() {
+    StringBuilder checks = new StringBuilder();
+    Pacer pacer = pacer(25).checking(() -> checks.append('a')).checking(() -> checks.append('b'));
+    pacer.onWork();
+    pacer.leisurely().onWork();
+    pacer.unlimited().onWork();
+    assertEquals("ababab", checks.toString());
+  }
+
+  @Test
   void shouldNeverRestWithAWholeCore() {
     Pacer pacer = pacer(100);
     nowNs += 2_000_000;

@@ -87,6 +87,8 @@ final class HostMetrics {
     number(Metric.SNAPSHOT_FAILING, of, own, "snapshot failing");
     number(Metric.STORAGE_TASKS_FAILING, of, own, "failing storage tasks");
     number(Metric.DISK_LOW, of, own, "disk low");
+    seconds(Metric.NODE_STALLED, of, own, "stalled ns");
+    seconds(Metric.NODE_TASK_STALLED, of, own, "task stalled ns");
     seconds(Metric.NODE_WATCHDOG_SILENT, of, own, "watchdog silent ns");
   }
 

@@ -72,6 +72,15 @@ public enum Metric {
   NODE_EXPECTED_MEMBERS(Type.GAUGE, "hotpair_node_expected_members", "Nodes in hotpair.nodes."),
   NODE_WARM(
       Type.GAUGE, "hotpair_node_warm", "1 once the node's warm-up has finished, and 0 before."),
+  NODE_STALLED(
+      Type.GAUGE,
+      "hotpair_node_stalled_seconds",
+      "Time for which a duty thread has made no progress. 0 below hotpair.stall.timeout.ms."),
+  NODE_TASK_STALLED(
+      Type.GAUGE,
+      "hotpair_node_task_stalled_seconds",
+      "Time for which the snapshot thread or a listener has made no progress. 0 below 12 times"
+          + " hotpair.stall.timeout.ms."),
   NODE_SESSIONS(Type.GAUGE, "hotpair_node_sessions", "Open client sessions."),
   NODE_OUTPUTS(Type.COUNTER, "hotpair_node_outputs", "Outputs that the service has published."),
   NODE_SUBSCRIBERS(Type.GAUGE, "hotpair_node_followers", "Subscribers that this node serves."),

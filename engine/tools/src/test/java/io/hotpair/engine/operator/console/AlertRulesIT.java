@@ -100,6 +100,13 @@ class AlertRulesIT {
   void shouldAlertForTroublesOfRunningProcesses() throws Exception {
     expect(running("healthy"), List.of());
     expect(running("hangs").with("w0", "disk waits since ns", 1), List.of("DiskHangs"));
+    expect(
+        running("hung")
+            .with("n0", "stalled ns", 6_000_000_000L)
+            .with("n1", "stalled ns", 6_000_000_000L),
+        List.of("NodeStalled"));
+    expect(running("resumed").with("n0", "stalled ns", 0), List.of());
+    expect(running("task").with("n1", "task stalled ns", 61_000_000_000L), List.of("TaskStalled"));
     expect(running("low").with("n1", "disk low", 1), List.of("DiskLow"));
     expect(running("fills").with("n0", "disk free bytes", 1_500_000_000), List.of("DiskFills"));
     expect(running("unmeasured").with("n0", "disk free bytes", 0), List.of());
