@@ -39,6 +39,8 @@ public final class ChainService implements ReplicatedService {
   interface Hooks {
     default void onStart() {}
 
+    default void onOperation() {}
+
     default void onHalfRead() {}
 
     default void onHalfWritten() {}
@@ -89,6 +91,7 @@ public final class ChainService implements ReplicatedService {
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
+    hooks.onOperation();
     long number = operation.buffer().getLong(operation.offset());
     if (number == INVALID) {
       throw new IllegalArgumentException("an invalid operation");

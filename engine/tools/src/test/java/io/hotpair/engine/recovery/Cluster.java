@@ -2,6 +2,7 @@ package io.hotpair.engine.recovery;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
@@ -42,6 +43,7 @@ final class Cluster implements AutoCloseable {
   private final List<AutoCloseable> everyHost = new ArrayList<>();
   private final Path root;
   private final Settings common;
+  private final ThreadingMode nodeThreads;
 
   /** The nodes have this id and the next one. The observer has the id after those. */
   private int firstId;
@@ -50,7 +52,8 @@ final class Cluster implements AutoCloseable {
   private int paths;
   private Runnable duty = () -> {};
 
-  Cluster(Path root, int port, ClusterClock clock) {
+  Cluster(Path root, int port, ClusterClock clock, ThreadingMode nodeThreads) {
+    this.nodeThreads = nodeThreads;
     this.clock = clock;
     this.root = root;
 
@@ -64,6 +67,7 @@ final class Cluster implements AutoCloseable {
             .with(Setting.HEARTBEAT_INTERVAL_US, 10_000)
             .with(Setting.PATIENCE_FLOOR_US, 1_000_000)
             .with(Setting.PATIENCE_START_MS, 1_000)
+            .with(Setting.STALL_TIMEOUT_MS, 500)
             .with(Setting.SESSION_TIMEOUT_MS, 600_000)
             .with(Setting.SESSION_WINDOW, SESSION_WINDOW)
             .with(Setting.MTU, 1408)
@@ -107,7 +111,7 @@ final class Cluster implements AutoCloseable {
   }
 
   NodeHost newNode(int id) throws IOException {
-    NodeHost node = new NodeHost(id, newPath("node-" + id), clock);
+    NodeHost node = new NodeHost(id, newPath("node-" + id), clock, nodeThreads);
     node.configure(settings());
     everyHost.add(node::close);
     return node;

@@ -2,6 +2,7 @@ package io.hotpair.engine.recovery;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
@@ -43,6 +44,7 @@ final class NodeHost {
   final Path outputLog;
   private final Path snapshots;
   private final ClusterClock clock;
+  private final ThreadingMode threads;
   private final Path root;
   private final HostLog log;
   private Settings settings;
@@ -50,9 +52,11 @@ final class NodeHost {
   private TestReplica process;
   private volatile boolean isRunning;
   private volatile Optional<Breakpoint> breakpoint = Optional.empty();
+  private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
   private CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-  NodeHost(int id, Path root, ClusterClock clock) throws IOException {
+  NodeHost(int id, Path root, ClusterClock clock, ThreadingMode threads) throws IOException {
+    this.threads = threads;
     this.clock = clock;
     this.id = id;
     this.root = root;
@@ -83,7 +87,11 @@ final class NodeHost {
   }
 
   void configure(Settings cluster) {
-    settings = cluster.with(Setting.NODE_ID, id).with(Setting.DIR, directory);
+    settings =
+        cluster
+            .with(Setting.NODE_ID, id)
+            .with(Setting.DIR, directory)
+            .with(Setting.THREADS, threads);
   }
 
   Settings settings() {
@@ -107,16 +115,29 @@ final class NodeHost {
     if (clock.lags()) {
       context.clock(clock);
     }
+    if (threads == ThreadingMode.DEDICATED) {
+      TestHosts.betweenSequencingCycles(context, this::onDutyCycle, failure::complete);
+    }
     process = TestHosts.launch(context, root);
     isRunning = true;
+  }
+
+  private void onDutyCycle() {
+    breakpoint.ifPresent(Breakpoint::onDutyCycle);
   }
 
   private ChainService.Hooks servingHooks(ReplicaContext context) {
     return new ChainService.Hooks() {
       @Override
       public void onStart() {
-        TestHosts.betweenDutyCycles(
-            context, () -> breakpoint.ifPresent(Breakpoint::onDutyCycle), failure::complete);
+        if (threads == ThreadingMode.SHARED) {
+          TestHosts.betweenDutyCycles(context, NodeHost.this::onDutyCycle, failure::complete);
+        }
+      }
+
+      @Override
+      public void onOperation() {
+        resumed.join();
       }
 
       @Override
@@ -140,6 +161,15 @@ final class NodeHost {
     Breakpoint armed = new Breakpoint(this, moment);
     breakpoint = Optional.of(armed);
     return armed;
+  }
+
+  /** Makes the serving instance block in its next operation, until {@link #resume}. */
+  void hang() {
+    resumed = new CompletableFuture<>();
+  }
+
+  void resume() {
+    resumed.complete(null);
   }
 
   /** Also puts back a half-written snapshot, which only a live process would delete. */
@@ -235,6 +265,7 @@ final class NodeHost {
 
   void stop() {
     isRunning = false;
+    resume();
     breakpoint.filter(Breakpoint::isReached).ifPresent(Breakpoint::abort);
     CloseHelper.closeAll(process, log);
   }

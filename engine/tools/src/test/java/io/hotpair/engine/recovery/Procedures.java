@@ -14,6 +14,7 @@ import io.hotpair.engine.recovery.Variant.Damage;
 import io.hotpair.engine.recovery.Variant.Fault;
 import io.hotpair.engine.recovery.Variant.Moment;
 import io.hotpair.engine.recovery.Variant.Start;
+import io.hotpair.engine.replica.ReplicaStatus;
 import io.hotpair.journal.DiskDamage;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
@@ -252,6 +253,35 @@ final class Procedures {
       operator.run(node.settings(), "skip", sequence, "--why", "a test");
     }
     cluster.startReplicas();
+  }
+
+  /** The service hangs at the same operation on every node, and later resumes (S5). */
+  void hang() throws IOException {
+    long applied = traffic.run();
+    for (NodeHost node : cluster.nodes) {
+      traffic.awaitState(node);
+      node.hang();
+    }
+    traffic.gateway.submitBurst(Traffic.BURST);
+    for (NodeHost node : cluster.nodes) {
+      cluster.await(
+          "node " + node.id + " reports where its service hangs",
+          () -> node.log().notices().toString().contains("ChainService.onOperation"));
+      ReplicaStatus status = node.status();
+      assertTrue(status.isStalled() && !status.isRedundant(), status::toString);
+      long record = Long.parseLong(Operator.read("operation at record (\\d+)", status.toString()));
+      assertTrue(record > applied && record <= status.appended(), status::toString);
+      cluster.await(
+          "the health check of node " + node.id + " fails",
+          () -> {
+            CommandRun check = operator.attempt(node.settings(), "status", "--check");
+            return check.exitCode() == 3 && check.out().contains("NOTICE: NODE_STALLED");
+          });
+    }
+    cluster.nodes.forEach(NodeHost::resume);
+    cluster.await(
+        "the reports end",
+        () -> cluster.nodes.stream().noneMatch(node -> node.status().isStalled()));
   }
 
   /** A node finds its journal or its output log corrupt. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.process.FreePorts;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,9 +28,9 @@ final class RecoveryWalkTest {
       upgrade, empty_node, promote, skip, return_node, move_cluster, promote_observer,
       return_watchdog, restore_earlier, promote_each, return_node, roll_back, return_node, import
       /
-      prune:full, empty_node:pruned:copy:kill, failover:full:copy:promote, return_node,
+      dedicated, prune:full, empty_node:pruned:copy:kill, failover:full:copy:promote, return_node,
       repair:outputs:cold, empty_node:quiet:transfer:kill_peer, repair:journal:emptied:kill,
-      prune:pruned:write:kill, failover:pruned:restore:kill_and_promote, return_node
+      prune:pruned:write:kill, failover:pruned:restore:kill_and_promote, return_node, hang
       """;
 
   private static final String PAIRS = "pairs";
@@ -91,6 +92,16 @@ final class RecoveryWalkTest {
           words.addAll(variant.options());
         });
     return words;
+  }
+
+  @Test
+  void drawnWalksUseBothThreadingModesAndCanBeRepeated() {
+    Set<ThreadingMode> modes = new HashSet<>();
+    for (Walk walk : Walk.allPairs(1).toList()) {
+      modes.add(walk.threads());
+      assertEquals(walk, Walk.parse(walk.seed(), walk.text()));
+    }
+    assertEquals(Set.of(ThreadingMode.values()), modes);
   }
 
   @Test

@@ -25,7 +25,8 @@ enum Step {
   RETURN_WATCHDOG,
   ADD_OBSERVER,
   PROMOTE_OBSERVER,
-  UPGRADE;
+  UPGRADE,
+  HANG;
 
   void run(Procedures procedures, Variant variant) throws IOException, InterruptedException {
     switch (this) {
@@ -51,6 +52,7 @@ enum Step {
       case ADD_OBSERVER -> procedures.addObserver(variant);
       case PROMOTE_OBSERVER -> procedures.promoteObserver();
       case UPGRADE -> procedures.upgrade();
+      case HANG -> procedures.hang();
     }
   }
 }

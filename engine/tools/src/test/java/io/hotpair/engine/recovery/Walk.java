@@ -1,5 +1,6 @@
 package io.hotpair.engine.recovery;
 
+import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.recovery.Variant.Age;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,13 +17,21 @@ import org.agrona.IoUtil;
  *
  * @param seed selects what a step leaves open, such as the node to damage. Timing is not
  *     repeatable.
+ * @param threads the threading mode of the nodes and observers.
  */
-record Walk(long seed, List<Variant> steps) {
+record Walk(long seed, ThreadingMode threads, List<Variant> steps) {
   private static final int RANDOM_LENGTH = 40;
+  private static final int DEDICATED_ONE_IN = 3;
+  private static final String DEDICATED = "dedicated,";
 
-  /** Parses a list of steps such as {@code skip,empty_node:quiet}. */
-  static Walk parse(long seed, String names) {
-    return new Walk(seed, Stream.of(names.split(",", -1)).map(Variant::parse).toList());
+  /** Parses steps such as {@code skip,empty_node:quiet}, which may follow {@code dedicated}. */
+  static Walk parse(long seed, String text) {
+    boolean isDedicated = text.strip().startsWith(DEDICATED);
+    String names = text.strip().substring(isDedicated ? DEDICATED.length() : 0);
+    return new Walk(
+        seed,
+        isDedicated ? ThreadingMode.DEDICATED : ThreadingMode.SHARED,
+        Stream.of(names.split(",", -1)).map(Variant::parse).toList());
   }
 
   static Walk random(long seed) {
@@ -32,7 +41,7 @@ record Walk(long seed, List<Variant> steps) {
         seed, random.ints(RANDOM_LENGTH, 0, all.length).mapToObj(i -> all[i]).toList(), random);
   }
 
-  /** Draws the cluster's age at the start, and a variant of each step. */
+  /** Draws the cluster's age at the start, a variant of each step, and the threading mode. */
   private static Walk draw(long seed, List<Step> steps, Random random) {
     List<Variant> variants = new ArrayList<>();
     for (Age age : List.of(Age.FULL, Age.QUIET)) {
@@ -41,7 +50,8 @@ record Walk(long seed, List<Variant> steps) {
       }
     }
     steps.forEach(step -> variants.add(Variant.draw(step, random)));
-    return new Walk(seed, variants);
+    boolean isDedicated = random.nextInt(DEDICATED_ONE_IN) == 0;
+    return new Walk(seed, isDedicated ? ThreadingMode.DEDICATED : ThreadingMode.SHARED, variants);
   }
 
   /** Returns walks in which every step directly follows every step: a a b a c a, b b c b, c c. */
@@ -63,7 +73,7 @@ record Walk(long seed, List<Variant> steps) {
     System.out.println("Walking " + this);
     Path root = Files.createTempDirectory("hotpair-walk-");
     int weekends = (int) steps.stream().filter(step -> step.has(Age.QUIET)).count();
-    try (Cluster cluster = new Cluster(root, portBase, new ClusterClock(weekends));
+    try (Cluster cluster = new Cluster(root, portBase, new ClusterClock(weekends), threads);
         Traffic traffic = new Traffic(cluster)) {
       Procedures procedures = new Procedures(cluster, traffic, new Random(seed));
       List<Variant> begun = new ArrayList<>();
@@ -79,12 +89,11 @@ record Walk(long seed, List<Variant> steps) {
           System.out.println(variant + ": " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
         }
       } catch (Exception | AssertionError e) {
-        System.out.println("Failed: " + new Walk(seed, begun) + " in " + root + ": " + e);
+        Walk failed = new Walk(seed, threads, begun);
+        System.out.println("Failed: " + failed + " in " + root + ": " + e);
         Files.writeString(root.resolve("threads.txt"), threadDump());
         throw new AssertionError(
-            "%s%nRepeat with %s%nThe files are in %s%n%s"
-                .formatted(e, new Walk(seed, begun), root, cluster),
-            e);
+            "%s%nRepeat with %s%nThe files are in %s%n%s".formatted(e, failed, root, cluster), e);
       }
     }
     IoUtil.delete(root.toFile(), false);
@@ -103,7 +112,12 @@ record Walk(long seed, List<Variant> steps) {
 
   @Override
   public String toString() {
+    return "-Dhotpair.test.seed=" + seed + " -Dwalk=" + text();
+  }
+
+  /** Returns the form that {@link #parse} reads. */
+  String text() {
     String names = steps.stream().map(Variant::toString).collect(Collectors.joining(","));
-    return "-Dhotpair.test.seed=" + seed + " -Dwalk=" + names;
+    return (threads == ThreadingMode.DEDICATED ? DEDICATED : "") + names;
   }
 }
