@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderBookSettings;
@@ -34,7 +35,6 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The sample services' operations and snapshots, and files of order flow. */
@@ -162,7 +162,8 @@ public final class SampleTargets {
         state.onOperation(operation);
       }
       try {
-        state.onQuery(new UnsafeBuffer(bytes), 0, bytes.length, new ExpandableArrayBuffer());
+        state.onQuery(
+            new UnsafeBuffer(bytes), 0, bytes.length, ServiceBuffer.forAnswers(error -> {}));
       } catch (UnsupportedOperationException e) {
         // This service has no queries.
       }

@@ -61,8 +61,8 @@ public final class StateImport {
   /**
    * Fills one instance of a service, and writes its snapshot as a backup. The backup is completed
    * only after a second instance has restored the snapshot and reproduced the {@link
-   * ReplicatedService#digest}. Without a digest, that instance must write the same bytes again, in any
-   * order. The first instance is discarded before the second one is created.
+   * ReplicatedService#digest}. Without a digest, that instance must write the same bytes again, in
+   * any order. The first instance is discarded before the second one is created.
    *
    * <p>If the import fails or is killed, nothing can be restored from the directory, and you can
    * run the import again.

@@ -37,6 +37,10 @@ public final class ChainService implements ReplicatedService {
 
   /** Lets the host act on the thread of a callback. */
   interface Hooks {
+    default String name() {
+      return ChainService.class.getName();
+    }
+
     default void onStart() {}
 
     default void onOperation() {}
@@ -63,6 +67,11 @@ public final class ChainService implements ReplicatedService {
 
   static long next(long state, long operation, long version) {
     return (state * 31 + operation) * 31 + version;
+  }
+
+  @Override
+  public String name() {
+    return hooks.name();
   }
 
   void load(long imported) {

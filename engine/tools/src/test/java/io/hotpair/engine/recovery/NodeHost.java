@@ -122,6 +122,29 @@ final class NodeHost {
     isRunning = true;
   }
 
+  /** Starts a process that is not supervised, and returns its failure. */
+  CompletableFuture<Throwable> startAnotherService(int build, String name) throws IOException {
+    ChainService.Hooks renamed =
+        new ChainService.Hooks() {
+          @Override
+          public String name() {
+            return name;
+          }
+        };
+    CompletableFuture<Throwable> refusal = new CompletableFuture<>();
+    ReplicaContext context =
+        new ReplicaContext()
+            .settings(settings)
+            .serviceFactory(() -> new ChainService(build, renamed))
+            .eventLog(log.open())
+            .failureHandler(refusal::complete);
+    if (clock.lags()) {
+      context.clock(clock);
+    }
+    process = TestHosts.launch(context, root);
+    return refusal;
+  }
+
   private void onDutyCycle() {
     breakpoint.ifPresent(Breakpoint::onDutyCycle);
   }

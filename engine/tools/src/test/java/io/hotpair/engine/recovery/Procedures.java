@@ -1,5 +1,6 @@
 package io.hotpair.engine.recovery;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
 
@@ -341,7 +343,21 @@ final class Procedures {
     node.stop();
     IoUtil.delete(node.directory.toFile(), false);
     traffic.run();
+    if (variant.options().isEmpty()) {
+      joinWithAnotherService(node);
+    }
     join(node, 0, variant);
+  }
+
+  /** The node stops at the record or the snapshot that names the cluster's service (S4). */
+  private void joinWithAnotherService(NodeHost node) throws IOException {
+    CompletableFuture<Throwable> refusal = node.startAnotherService(cluster.build(), "other");
+    try {
+      cluster.await("the node with another service stops", refusal::isDone);
+    } finally {
+      node.stop();
+    }
+    assertContains(refusal.join().getMessage(), "'other'", "name()");
   }
 
   /** Every replica replaces both of its snapshots, and prunes the records of all earlier steps. */

@@ -30,7 +30,7 @@ final class WatchedBuffer extends UnsafeBuffer {
     long first = (long) index - start;
     if (length > 0 && (first < 0 || first + length > inputLength)) {
       listener.accept(
-          "reads %d bytes at position %d of its %s, which has only %d bytes, in %s"
+          "reads %s bytes at position %s of its %s, which has only %s bytes, in %s"
               .formatted(length, first, kind, inputLength, reader()));
     }
   }
