@@ -130,4 +130,9 @@ final class StampingService implements ReplicatedService, StageObserver {
   public void readSnapshot(SnapshotInput input) {
     service.readSnapshot(input);
   }
+
+  @Override
+  public void onInstanceDiscarded() {
+    service.onInstanceDiscarded();
+  }
 }

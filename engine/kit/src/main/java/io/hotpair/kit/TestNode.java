@@ -3,6 +3,7 @@ package io.hotpair.kit;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.TestReplica;
@@ -21,6 +22,7 @@ final class TestNode implements AutoCloseable {
   private final Supplier<ReplicatedService> services;
   private final AtomicReference<AssertionError> outsideRead = new AtomicReference<>();
   private TestReplica running;
+  private ReplicatedService serving;
   private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
   private volatile Throwable failure;
 
@@ -29,7 +31,18 @@ final class TestNode implements AutoCloseable {
     this.services = services;
   }
 
+  /** Starts the node with a new instance, which this object discards when the node ends. */
   void start(ReplicatedService service) {
+    try {
+      launch(service);
+    } catch (RuntimeException | Error e) {
+      ServiceInstances.discard(service);
+      throw e;
+    }
+    serving = service;
+  }
+
+  private void launch(ReplicatedService service) {
     ending.join();
     failure = null;
     running =
@@ -89,7 +102,11 @@ final class TestNode implements AutoCloseable {
   /** Closes the node in the background, because stopping its threads is slow. */
   void end() {
     if (running != null) {
-      ending = runOnNewThread(running::close);
+      TestReplica replica = running;
+      ReplicatedService service = serving;
+      ending =
+          runOnNewThread(replica::close)
+              .whenComplete((none, error) -> ServiceInstances.discard(service));
       running = null;
     }
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.backup;
 
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.model.RuleVersions;
@@ -70,6 +71,15 @@ final class ImportedSnapshot<S extends ReplicatedService> {
   private void loadAndWrite(StateImport.Loader<? super S> loader, SnapshotStore store)
       throws Exception {
     S service = factory.get();
+    try {
+      loadAndWrite(service, loader, store);
+    } finally {
+      ServiceInstances.discard(service);
+    }
+  }
+
+  private void loadAndWrite(S service, StateImport.Loader<? super S> loader, SnapshotStore store)
+      throws Exception {
     ReplicatedState state = start(service);
     emptyDigest = service.digest();
     loader.load(service);
@@ -96,6 +106,14 @@ final class ImportedSnapshot<S extends ReplicatedService> {
 
   private void prove(SnapshotFile file) {
     S service = factory.get();
+    try {
+      prove(service, file);
+    } finally {
+      ServiceInstances.discard(service);
+    }
+  }
+
+  private void prove(S service, SnapshotFile file) {
     ReplicatedState state = start(service);
     // With shared state, even an empty snapshot would reproduce the digest.
     if (service.digest() != emptyDigest) {

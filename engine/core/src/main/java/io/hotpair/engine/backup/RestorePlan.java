@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.watchdog.RestoredRegister;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.kernel.state.AnswerOutput;
@@ -140,7 +141,9 @@ record RestorePlan(
 
   private static List<String> streamsOf(RestoreContext context, String component) {
     ReplicatedService service = Objects.requireNonNull(context.services).apply(component);
-    OutputStreams streams = new ReplicatedState(service, AnswerOutput.NONE, 1).outputStreams();
+    OutputStreams streams =
+        ServiceInstances.use(
+            service, it -> new ReplicatedState(it, AnswerOutput.NONE, 1).outputStreams());
     return streams == null ? List.of() : streams.names();
   }
 

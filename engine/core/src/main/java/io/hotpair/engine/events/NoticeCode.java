@@ -289,12 +289,17 @@ public enum NoticeCode {
   SNAPSHOT_FAILED(
       "A snapshot could not be taken: the service or its factory threw, the service is"
           + " not deterministic, the heap has no room for a second instance, or the disk"
-          + " refused the file.",
+          + " refused the file. Or the service does not restore its state from a snapshot.",
       "The node keeps serving and retries, with a delay that doubles from 5 seconds to"
-          + " 15 minutes. Its journal grows until a snapshot succeeds.",
+          + " 15 minutes. Its journal grows until a snapshot succeeds, and will fill the disk."
+          + " If the service does not restore a snapshot that it has just written, the node does"
+          + " not retry, and `hotpair status --check` fails.",
       "Fix the cause that the notice names, then run `hotpair snapshot` on this host."
           + " The heap (`-Xmx`) needs 2.5 times the size of the state. The disk needs room"
-          + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB."),
+          + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB. If snapshots do"
+          + " not restore the state, fix `writeSnapshot` and `readSnapshot`, and restart one node"
+          + " at a time with the fixed build. Each node replays the journal that it has kept, and"
+          + " prunes it after its next snapshot."),
   SNAPSHOT_UNUSABLE(
       "A snapshot file is corrupt, or does not match the journal.",
       "The node uses an older snapshot or replays the journal, so it starts more slowly.",

@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.storage.LocalStorage;
 import io.hotpair.engine.internal.storage.StoragePlan;
 import io.hotpair.engine.internal.storage.StorageRepair;
@@ -62,6 +63,10 @@ public final class Replica implements AutoCloseable {
     this.context = context;
     settings = context.plan.settings();
     log = context.isOwnEventLog ? resources.add(context.eventLog) : context.eventLog;
+    CheckedServiceFactory factory = context.plan.application().factory();
+    if (factory != null) {
+      resources.add(factory::discardServing); // runs after all of the replica's threads have ended
+    }
     failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
     closer = new CloseOnce(this::release, failure::fail);
     RoleAgent roles = context.roleListener == null ? null : newRoleAgent();

@@ -261,6 +261,18 @@ public final class ReplicaContext {
     if (plan != null) {
       throw new IllegalStateException("a ReplicaContext can be launched only once");
     }
+    try {
+      makePlan();
+    } catch (RuntimeException | Error e) {
+      if (serviceFactory != null) {
+        serviceFactory.discardServing();
+      }
+      throw e;
+    }
+    return this;
+  }
+
+  private void makePlan() {
     if (serviceFactory != null) {
       if (service == null) { // an instance that the user supplied need not be empty
         onServiceStarted = serviceFactory.sharedState()::recordEmpty;
@@ -294,7 +306,6 @@ public final class ReplicaContext {
       String warnings = String.join(" ", settings.warnings());
       eventLog.notices().raise(NoticeCode.SETTING_IGNORED, "settings", warnings);
     }
-    return this;
   }
 
   private ReplicaSettings readSettings() {

@@ -173,4 +173,19 @@ public interface ReplicatedService {
    *     should give the reason.
    */
   void readSnapshot(SnapshotInput input);
+
+  /**
+   * Called once, as the last callback, when Hotpair discards an instance that it obtained from your
+   * factory. Free what the garbage collector cannot free, such as native memory or threads. Do not
+   * free anything that instances share, because other instances may still be serving. The default
+   * implementation does nothing.
+   *
+   * <p>The call can come on any thread, before {@link #onStart}, or after another callback has
+   * thrown. If this method throws, Hotpair prints the exception to standard error and continues.
+   * Hotpair never calls this method on an instance that you passed to it directly.
+   *
+   * <p>If you override this method, a node proves its snapshots once an hour instead of once per
+   * launch. Each proof needs a new instance.
+   */
+  default void onInstanceDiscarded() {}
 }

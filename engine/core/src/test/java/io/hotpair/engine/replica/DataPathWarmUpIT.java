@@ -48,6 +48,7 @@ class DataPathWarmUpIT {
   private final AtomicInteger servedOperations = new AtomicInteger();
   private volatile Consumer<Operation> onScratchOperation = operation -> {};
   private final AtomicInteger instances = new AtomicInteger();
+  private final AtomicInteger discarded = new AtomicInteger();
   private volatile boolean isCountInDigest;
   private PairHarness cluster;
 
@@ -153,6 +154,7 @@ class DataPathWarmUpIT {
 
     assertNoScratchCluster();
     assertEquals(List.of(), events("notRehearsed"));
+    assertEquals(instances.get(), discarded.get());
   }
 
   @Test
@@ -248,6 +250,11 @@ class DataPathWarmUpIT {
 
     Service() {
       instances.incrementAndGet();
+    }
+
+    @Override
+    public void onInstanceDiscarded() {
+      discarded.incrementAndGet();
     }
 
     @Override

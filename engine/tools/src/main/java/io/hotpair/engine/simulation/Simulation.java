@@ -85,6 +85,7 @@ public final class Simulation {
   public void run() {
     CheckedServiceFactory factory = new CheckedServiceFactory(services);
     factory.launch(null); // Otherwise a singleton would be reported as a failed simulation run.
+    factory.discardServing();
     UserService userService = new UserService(factory, operations);
     SimulationOptions options = SimulationOptions.of(nodes, userService);
     SeedRange range = new SeedRange(from, seeds, 1, false);

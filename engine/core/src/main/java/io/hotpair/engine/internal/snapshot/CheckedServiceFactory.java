@@ -4,6 +4,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,7 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   private final Deque<WeakReference<ReplicatedService>> recent = new ArrayDeque<>();
   private final SharedStateCheck sharedState = new SharedStateCheck();
   private ReplicatedService serving;
+  private final AtomicBoolean ownsServing = new AtomicBoolean();
   private long initialBytes;
   private Throwable probeFailure;
 
@@ -82,6 +84,7 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
    */
   public ReplicatedService launch(ReplicatedService given) {
     serving = given == null ? getAndMeasure() : given;
+    ownsServing.set(given == null);
     if (factory instanceof CheckedServiceFactory) {
       return serving; // the test kit has already compared the instances of its two nodes
     }
@@ -95,9 +98,21 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     return serving;
   }
 
+  /** Discards the serving instance, unless the user supplied it or it is already discarded. */
+  public void discardServing() {
+    if (ownsServing.getAndSet(false)) {
+      ServiceInstances.discard(serving);
+    }
+  }
+
   private void probe() {
     try {
-      sharedState.compareFields(serving, getAndMeasure());
+      ReplicatedService other = getAndMeasure();
+      try {
+        sharedState.compareFields(serving, other);
+      } finally {
+        ServiceInstances.discard(other);
+      }
     } catch (ContractViolation e) {
       throw e;
     } catch (Throwable e) {

@@ -105,7 +105,14 @@ public final class HeapGuard {
 
   /** Records why the second instance failed. */
   void onFailure(Throwable cause) {
-    wasExhausted |= cause instanceof OutOfMemoryError;
+    // A service may wrap the error.
+    wasExhausted |=
+        cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError;
+  }
+
+  /** Returns whether the latest second instance ran out of memory. */
+  boolean wasExhausted() {
+    return wasExhausted;
   }
 
   /** Called just before a second instance is created. */

@@ -24,6 +24,9 @@ public interface JournalSource {
    */
   long digest(long sequence);
 
+  /** Returns the service version that is active in the live state. */
+  int serviceVersion();
+
   /** Fsyncs the journal up to the given record. */
   void forceUpTo(long sequence);
 }

@@ -52,10 +52,15 @@ public record OperationSkipper(
     }
 
     store.prepare();
-    ShadowState shadow = stateBefore(sequence);
-    Throwable failure = failureAt(sequence, shadow);
+    Throwable failure;
+    int rules;
+    try (ShadowState shadow = new ShadowState(services.get(), sessionWindow)) {
+      advanceToBefore(sequence, shadow);
+      failure = failureAt(sequence, shadow);
+      rules = shadow.state().rules().hotpair();
+    }
     journal.storeSkips(before.with(List.of(skip)));
-    if (shadow.state().rules().hotpair() < ReplicatedState.SKIPS_ARE_STORED) {
+    if (rules < ReplicatedState.SKIPS_ARE_STORED) {
       try {
         writeSnapshot(sequence);
       } catch (SnapshotException | JournalException e) {
@@ -90,10 +95,13 @@ public record OperationSkipper(
    * knows no other form. That release needs the output log to reach the snapshot.
    */
   private void writeSnapshot(long sequence) {
-    ShadowState shadow = stateBefore(sequence);
-    shadow.replay(journal, sequence);
-    SnapshotHeader header = shadow.header(cluster);
-    store.write(header, shadow.state(), Pacer.none());
+    SnapshotHeader header;
+    try (ShadowState shadow = new ShadowState(services.get(), sessionWindow)) {
+      advanceToBefore(sequence, shadow);
+      shadow.replay(journal, sequence);
+      header = shadow.header(cluster);
+      store.write(header, shadow.state(), Pacer.none());
+    }
     SnapshotFile written = store.verify(store.path(sequence, header.epoch()), Pacer.none());
     if (written.outputs() > 0) {
       try (Journal log = outputLog.get()) {
@@ -102,12 +110,12 @@ public record OperationSkipper(
     }
   }
 
-  private ShadowState stateBefore(long sequence) {
-    ReplicatedService service = services.get();
-    ShadowState state = new ShadowState(service, sessionWindow);
+  /** Brings a new instance to the state before a record. */
+  private void advanceToBefore(long sequence, ShadowState state) {
+    String service = state.service().name();
     SnapshotFile base =
         store.baseOf(
-            journal.firstSequence(), journal.epochs(), cluster, service.name(), (path, why) -> {});
+            journal.firstSequence(), journal.epochs(), cluster, service, (path, why) -> {});
     if (base != null) {
       if (base.sequence() >= sequence) {
         throw new SnapshotException(
@@ -124,6 +132,5 @@ public record OperationSkipper(
           : new SnapshotException(
               "the service already throws at record " + failedAt + ". Skip that record first", e);
     }
-    return state;
   }
 }

@@ -1,8 +1,11 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
-import io.hotpair.journal.Journal;
+import io.hotpair.journal.writer.SegmentedJournal;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,8 +20,10 @@ public final class Retention {
   /** The value of {@code heldFrom} that disables journal pruning. */
   public static final long KEEP_ALL = 1;
 
+  private static final String REJECTED_NAME = "rejected";
+
   private final SnapshotStore store;
-  private final Journal journal;
+  private final SegmentedJournal journal;
   private final int keep;
   private final LongSupplier heldFrom;
   private final Pacer pacer;
@@ -34,7 +39,7 @@ public final class Retention {
    */
   public Retention(
       SnapshotStore store,
-      Journal journal,
+      SegmentedJournal journal,
       int keep,
       LongSupplier heldFrom,
       Pacer pacer,
@@ -54,9 +59,7 @@ public final class Retention {
    *     later
    */
   public boolean run() {
-    long last = journal.lastSequence();
-    List<SnapshotStore.Entry> entries =
-        store.list().stream().filter(entry -> entry.sequence() <= last).toList();
+    List<SnapshotStore.Entry> entries = entries();
     if (entries.size() < keep) {
       return false;
     }
@@ -80,6 +83,56 @@ public final class Retention {
       events.onPruned(journal.firstSequence());
     }
     return needed > KEEP_ALL && needed <= oldest.sequence();
+  }
+
+  private List<SnapshotStore.Entry> entries() {
+    long last = journal.lastSequence();
+    return store.list().stream().filter(entry -> entry.sequence() <= last).toList();
+  }
+
+  /**
+   * Returns the newest snapshot, if {@link #run} could delete something and that snapshot can be
+   * checked by replaying the journal up to it. Otherwise returns null.
+   */
+  SnapshotFile snapshotToProve() {
+    List<SnapshotStore.Entry> entries = entries();
+    boolean couldDelete =
+        entries.size() > keep
+            || (entries.size() == keep
+                && journal.usage().get(0).lastSequence() <= entries.get(keep - 1).sequence());
+    if (!couldDelete || !isDispensable(entries.get(0))) {
+      return null;
+    }
+    SnapshotFile newest = store.verify(entries.get(0).path(), pacer);
+    return newest.mayHideSkips() ? null : newest;
+  }
+
+  /**
+   * Moves snapshots that have failed their proof out of the way of the next start, as far as the
+   * node can start without them (S3).
+   */
+  void reject(LongPredicate isSuspect) throws IOException {
+    List<SnapshotStore.Entry> suspects =
+        entries().stream()
+            .filter(it -> isSuspect.test(it.sequence()) && isDispensable(it))
+            .toList();
+    if (suspects.isEmpty()) {
+      return;
+    }
+    Path rejected = store.directory().resolve(REJECTED_NAME);
+    store.disk().deleteTree(rejected);
+    store.disk().createDirectories(rejected);
+    for (SnapshotStore.Entry suspect : suspects) {
+      store.moveTo(rejected, suspect);
+    }
+  }
+
+  /** Returns whether the journal leads to a snapshot, from an older snapshot or from record 1. */
+  private boolean isDispensable(SnapshotStore.Entry snapshot) {
+    long needed = Math.max(journal.firstSequence() - 1, store.baseline().sequence());
+    return needed == 0
+        || entries().stream()
+            .anyMatch(it -> it.sequence() >= needed && it.sequence() < snapshot.sequence());
   }
 
   /**

@@ -10,37 +10,52 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.RecordFields;
+import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
 
 /**
  * A second instance of the replicated state, which is advanced by replaying the journal. Not
  * thread-safe.
  */
-final class ShadowState {
+final class ShadowState implements AutoCloseable {
+  private final ReplicatedService service;
   private final ReplicatedState state;
 
   private final RecordPlayer player = new RecordPlayer();
   private EpochTable epochs = new EpochTable();
   private long sequence;
   private long timestampNs;
+  private boolean isRestoring;
+  private boolean hasAppliedOperation;
 
   ShadowState(ReplicatedService service, int sessionWindow) {
     this(service, AnswerOutput.NONE, sessionWindow);
   }
 
+  /** Starts a new service instance, which this object discards in the end. */
   ShadowState(ReplicatedService service, AnswerOutput output, int sessionWindow) {
-    state = new ReplicatedState(service, output, sessionWindow);
+    this.service = service;
+    try {
+      state = new ReplicatedState(service, output, sessionWindow);
+    } catch (Throwable e) {
+      ServiceInstances.discard(service);
+      throw e;
+    }
   }
 
   void restore(SnapshotFile snapshot, Pacer pacer) {
+    isRestoring = true;
     snapshot.restore(state, pacer);
+    isRestoring = false;
     epochs = snapshot.header().epochs().copy();
     sequence = snapshot.sequence();
     timestampNs = snapshot.header().timestampNs();
   }
 
   /**
-   * Applies the records up to {@code toSequence}, all of which must be in the journal.
+   * Applies the records up to {@code toSequence}, all of which must be in the journal. Returns
+   * early where a {@link SnapshotProof} may begin: after this instance's first operation, and after
+   * a change of the service version.
    *
    * @param check a callback that receives the sequence of each applied record, and throws if the
    *     live state had a different digest at that record
@@ -50,8 +65,12 @@ final class ShadowState {
       return;
     }
     state.skipping(journal::skips);
+    int version = serviceVersion();
+    boolean hadOperation = hasAppliedOperation;
     try (JournalCursor cursor = journal.cursor(sequence + 1)) {
-      while (sequence < toSequence) {
+      while (sequence < toSequence
+          && serviceVersion() == version
+          && hasAppliedOperation == hadOperation) {
         if (!cursor.next()) {
           throw new SnapshotException(
               "the journal ends with record "
@@ -62,6 +81,7 @@ final class ShadowState {
         }
         RecordFields record = cursor.fields();
         player.at(record).apply(state);
+        hasAppliedOperation |= record.kind() == RecordKind.OPERATION;
         timestampNs = record.timestampNs();
         epochs.onRecord(record.epoch(), record.sequence());
         sequence = record.sequence();
@@ -76,7 +96,30 @@ final class ShadowState {
 
   /** Applies the records up to {@code toSequence} at full speed. */
   void replay(Journal journal, long toSequence) {
-    replay(journal, toSequence, Pacer.none(), any -> {});
+    while (sequence < toSequence) {
+      replay(journal, toSequence, Pacer.none(), any -> {});
+    }
+  }
+
+  /** Returns whether a failure of a restore or a replay came from the service, not from a file. */
+  boolean isFailureOfService(Throwable failure) {
+    if (failure instanceof SnapshotException) {
+      return failure instanceof RejectedSnapshotException;
+    }
+    // The JVM reports a disk error under a mapped file as an InternalError, at any later moment.
+    return !(failure instanceof InternalError) && (isRestoring || state.isInDoubt());
+  }
+
+  ReplicatedService service() {
+    return service;
+  }
+
+  boolean hasAppliedOperation() {
+    return hasAppliedOperation;
+  }
+
+  int serviceVersion() {
+    return state.rules().service();
   }
 
   ReplicatedState state() {
@@ -96,5 +139,10 @@ final class ShadowState {
         timestampNs,
         state.digest(),
         epochs.copy());
+  }
+
+  @Override
+  public void close() {
+    ServiceInstances.discard(service);
   }
 }

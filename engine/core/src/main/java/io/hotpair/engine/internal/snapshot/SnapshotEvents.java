@@ -18,6 +18,12 @@ public interface SnapshotEvents {
   /** Called when the state replayed for a snapshot differs from the live state. */
   default void onDivergence(SnapshotDivergenceException divergence) {}
 
+  /** Called when an instance has restored a snapshot, and matched the live state at a record. */
+  default void onProven(long sequence) {}
+
+  /** Called when an instance has failed to do so on its way to a record. Pruning stops. */
+  default void onProofFailed(long sequence, ProofFailedException failure) {}
+
   /** Called when a snapshot is skipped because it cannot be used. */
   default void onSkipped(Path path, String why) {}
 

@@ -158,24 +158,23 @@ public final class SnapshotFile implements StateSnapshot {
     } catch (IOException e) {
       throw new SnapshotException("snapshot " + path + " cannot be read: " + e, e);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new SnapshotException(
-          "snapshot "
-              + path
-              + " is intact, but the service rejects it: "
+      throw new RejectedSnapshotException(
+          path,
+          "is intact, but the service rejects it: "
               + e.getMessage()
               + ". Run the build that wrote it, or delete it if the journal still has all records",
           e);
     }
     if (state.digest() != header.digest()) {
-      throw new SnapshotException(
-          "snapshot "
-              + path
-              + " restores to the digest "
+      throw new RejectedSnapshotException(
+          path,
+          "restores to the digest "
               + Long.toHexString(state.digest())
               + " instead of "
               + Long.toHexString(header.digest())
               + ": the service does not restore what it wrote. Fix the service, or delete the"
-              + " snapshot if the journal still has all records");
+              + " snapshot if the journal still has all records",
+          null);
     }
   }
 

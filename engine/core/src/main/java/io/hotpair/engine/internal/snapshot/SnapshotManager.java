@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -34,8 +35,12 @@ public final class SnapshotManager {
   /** A snapshot is overdue once the journal has grown by this many intervals since its start. */
   private static final int OVERDUE_INTERVALS = 2;
 
+  /** How often the proof is repeated for a service that frees its instances. */
+  private static final long PROOF_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
+
   private final SnapshotStore store;
   private final Snapshotter snapshotter;
+  private final SnapshotProof proof;
   private final JournalSource source;
   private final Retention retention;
   private final SnapshotSchedule schedule;
@@ -49,7 +54,12 @@ public final class SnapshotManager {
   private long lastSequence;
   private long lastBytes;
   private long lastNs;
+  private long provenNs;
   private boolean isRetentionDue = true;
+  private Pruning pruning = Pruning.UNDECIDED;
+
+  /** Why the latest proof failed. */
+  private String proofFailure;
 
   /**
    * Whether deleting the request file failed. The leftover file must not trigger snapshots
@@ -57,8 +67,30 @@ public final class SnapshotManager {
    */
   private boolean isRequestStuck;
 
+  /** Whether retention may rely on the stored snapshots (S3). */
+  private enum Pruning {
+    /** All snapshots are from an earlier launch, which may never have proven them. */
+    UNDECIDED,
+    ALLOWED,
+    /** A proof has failed, and no snapshot has been taken since. */
+    STOPPED
+  }
+
+  private enum Purpose {
+    /** The snapshot only speeds up the next start. */
+    OPTIONAL,
+    DUE,
+    REQUESTED,
+    /** An earlier launch has stored this snapshot, and the replay must reproduce its digest. */
+    PROOF
+  }
+
   /** The snapshot in progress, with the live state's digest at its last record. */
-  private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isUrgent) {}
+  private record Goal(long sequence, long liveDigest, Purpose purpose) {
+    boolean isRequested() {
+      return purpose == Purpose.REQUESTED;
+    }
+  }
 
   /**
    * Creates the snapshot manager.
@@ -76,6 +108,7 @@ public final class SnapshotManager {
     this.snapshotter = snapshotter;
     store = snapshotter.store;
     source = snapshotter.source;
+    proof = snapshotter.proof;
     this.retention = retention;
     this.schedule = schedule;
     this.factor = factor;
@@ -94,11 +127,16 @@ public final class SnapshotManager {
     if (goal == null) {
       begin();
     }
+    if (goal == null && pruning == Pruning.UNDECIDED) {
+      beginProof();
+    }
     if (goal != null) {
       approach();
       count++;
     }
-    if (isRetentionDue && !retentionBackoff.isWaiting(clock.nanoTime())) {
+    if (isRetentionDue
+        && pruning == Pruning.ALLOWED
+        && !retentionBackoff.isWaiting(clock.nanoTime())) {
       isRetentionDue = runRetention();
       count += isRetentionDue ? 0 : 1; // Waiting for a joining replica does not count as work.
     }
@@ -154,47 +192,115 @@ public final class SnapshotManager {
   private void begin() {
     boolean isRequested = !isRequestStuck && store.disk().exists(request);
     long sequence = target();
-    if (sequence > lastSequence && (isRequested || isDue())) {
-      boolean isUrgent = isRequested || snapshotBackoff.hasFailed() || isUrgent();
+    if (proof.hasFailed(source.serviceVersion())) {
+      if (isRequested) {
+        refuseRequest(proofFailure + ". Deploy a build that restores its snapshots");
+      }
+    } else if (sequence > lastSequence && (isRequested || isDue())) {
+      Purpose scheduled =
+          snapshotBackoff.hasFailed() || isUrgent() ? Purpose.DUE : Purpose.OPTIONAL;
       lastBytes = source.journal().appendedBytes();
       lastNs = clock.nanoTime();
       lastSequence = sequence;
-      goal = new Goal(sequence, source.digest(sequence), isRequested, isUrgent);
+      goal =
+          new Goal(sequence, source.digest(sequence), isRequested ? Purpose.REQUESTED : scheduled);
+      if (snapshotter.canRepeatProof() && lastNs - provenNs >= PROOF_INTERVAL_NS) {
+        proof.expire();
+      }
     } else if (isRequested) {
       deleteRequest();
     }
   }
 
+  /** Proves an earlier launch's snapshots, because a quiet node may not take another for long. */
+  private void beginProof() {
+    try {
+      SnapshotFile stored = retention.snapshotToProve();
+      if (stored != null) {
+        long digest = Snapshotter.asLive(stored.header().digest());
+        goal = new Goal(stored.sequence(), digest, Purpose.PROOF);
+        return;
+      }
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // Retention reports a file that it cannot read.
+    }
+    pruning = Thread.currentThread().isInterrupted() ? Pruning.UNDECIDED : Pruning.ALLOWED;
+  }
+
   private void approach() {
     Goal now = goal;
-    goal = null;
     try {
       if (!now.isRequested()) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
-
-      if (snapshotter.follow(now.sequence(), PIECE_RECORDS, urgencyOf(now)) < now.sequence()) {
-        goal = now;
-        return;
+      Snapshotter.Progress progress =
+          snapshotter.follow(now.sequence(), now.liveDigest(), PIECE_RECORDS, urgencyOf(now));
+      if (progress.isProven()) {
+        provenNs = clock.nanoTime();
+        events.onProven(now.sequence());
       }
-      events.onTaken(snapshotter.take(now.sequence(), now.liveDigest()));
-    } catch (SnapshotDivergenceException e) {
-      events.onDivergence(e);
-      onFailure(now, e.getMessage());
-      return;
+      if (progress.sequence() == now.sequence()) {
+        finish(now);
+      }
+    } catch (ProofFailedException e) {
+      onProofFailed(now, e);
     } catch (Throwable e) { // the service's code runs here, and can throw anything
       if (!Thread.currentThread().isInterrupted()) { // An interrupt means shutdown.
-        String why = SnapshotException.describe(e);
-        events.onNotTaken(now.sequence(), why);
-        onFailure(now, why);
+        onNotTaken(now, e);
       }
-      return;
     }
-    snapshotBackoff.onSuccess();
+  }
+
+  private void finish(Goal reached) {
+    if (reached.purpose() != Purpose.PROOF) {
+      events.onTaken(snapshotter.take(reached.sequence(), reached.liveDigest()));
+      snapshotBackoff.onSuccess();
+    }
+    goal = null;
+    pruning = Pruning.ALLOWED;
     isRetentionDue = true;
-    if (now.isRequested() || isRequestStuck) {
+    if (reached.isRequested() || isRequestStuck) {
       deleteRequest();
     }
+  }
+
+  private void onNotTaken(Goal failed, Throwable cause) {
+    if (cause instanceof SnapshotDivergenceException divergence) {
+      pruning = Pruning.STOPPED;
+      events.onDivergence(divergence);
+      onFailure(failed, divergence.getMessage());
+    } else if (failed.purpose() == Purpose.PROOF) {
+      // Only a mismatch or a failed restore stops pruning. The next snapshot reports a lasting
+      // cause.
+      goal = null;
+      pruning = Pruning.ALLOWED;
+    } else {
+      String why = SnapshotException.describe(cause);
+      events.onNotTaken(failed.sequence(), why);
+      onFailure(failed, why);
+    }
+  }
+
+  private void onProofFailed(Goal failed, ProofFailedException failure) {
+    pruning = Pruning.STOPPED;
+    proofFailure = failure.getMessage();
+    try {
+      retention.reject(proof::isOwn);
+    } catch (IOException | RuntimeException e) {
+      events.onRetentionFailed(SnapshotException.describe(e));
+      retentionBackoff.onFailure(clock.nanoTime());
+    }
+    events.onProofFailed(failed.sequence(), failure);
+    onFailure(failed, proofFailure);
+  }
+
+  /**
+   * Returns whether a node that shuts down may store its live state, from which it would start
+   * next. It must not after a failed proof, or in place of a proof that the shutdown interrupted.
+   * Call this after the background thread has ended.
+   */
+  public boolean allowsLastSnapshot() {
+    return pruning != Pruning.STOPPED && (goal == null || proof.isDone(source.serviceVersion()));
   }
 
   /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */
@@ -203,23 +309,30 @@ public final class SnapshotManager {
     if (schedule.isDue(target() - lastSequence, bytes, 0, OVERDUE_INTERVALS * factor.getAsInt())) {
       return Snapshotter.Urgency.OVERDUE;
     }
-    return now.isUrgent() || isUrgent() ? Snapshotter.Urgency.DUE : Snapshotter.Urgency.OPTIONAL;
+    return now.purpose() != Purpose.OPTIONAL || isUrgent()
+        ? Snapshotter.Urgency.DUE
+        : Snapshotter.Urgency.OPTIONAL;
   }
 
   private void onFailure(Goal failed, String why) {
+    goal = null;
     snapshotBackoff.onFailure(clock.nanoTime());
     lastSequence = store.newest().sequence();
     if (failed.isRequested()) {
-      try {
-        store.disk().replace(request, why);
-      } catch (IOException e) {
-        // The disk may be full. The event log has the reason, too.
-      }
-      try {
-        store.disk().rename(request, request.resolveSibling(FAILED_REQUEST_NAME));
-      } catch (IOException e) {
-        deleteRequest();
-      }
+      refuseRequest(why);
+    }
+  }
+
+  private void refuseRequest(String why) {
+    try {
+      store.disk().replace(request, why);
+    } catch (IOException e) {
+      // The disk may be full. The event log has the reason, too.
+    }
+    try {
+      store.disk().rename(request, request.resolveSibling(FAILED_REQUEST_NAME));
+    } catch (IOException e) {
+      deleteRequest();
     }
   }
 
@@ -242,5 +355,6 @@ public final class SnapshotManager {
     goal = null;
     isRetentionDue = true;
     snapshotter.forget();
+    proof.onInstalled();
   }
 }

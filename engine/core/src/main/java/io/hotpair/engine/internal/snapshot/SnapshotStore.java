@@ -282,10 +282,22 @@ public final class SnapshotStore {
    * @throws SnapshotException if a write fails or the disk is nearly full
    */
   public long write(SnapshotHeader header, ReplicatedState state, Pacer pacer) {
+    Path draft = writeDraft(header, state, pacer);
+    long size = disk.length(draft);
+    try {
+      add(draft, header.sequence(), header.epoch());
+    } catch (IOException | UncheckedIOException e) {
+      deleteQuietly(draft);
+      throw cannotWrite(header, e);
+    }
+    return size;
+  }
+
+  /** Like {@link #write}, but the file does not count as a snapshot, and a restart deletes it. */
+  Path writeDraft(SnapshotHeader header, ReplicatedState state, Pacer pacer) {
     Path target = path(header.sequence(), header.epoch());
     Path aside = directory.resolve(ASIDE_PREFIX + target.getFileName());
     try {
-      long size;
       try (Disk.OpenFile file = disk.create(aside)) {
         FrameWriter writer = new FrameWriter(file, pacer);
         HeaderCodec codec = new HeaderCodec();
@@ -293,18 +305,21 @@ public final class SnapshotStore {
         writeState(state, writer);
         codec.writeEnd(writer);
         writer.flush();
-        size = writer.size();
         file.force();
       }
-      add(aside, header.sequence(), header.epoch());
-      return size;
+      return aside;
     } catch (IOException | UncheckedIOException e) {
       deleteQuietly(aside);
-      throw new SnapshotException("cannot write snapshot " + target + ": " + e, e);
+      throw cannotWrite(header, e);
     } catch (Throwable e) {
       deleteQuietly(aside);
       throw e;
     }
+  }
+
+  private SnapshotException cannotWrite(SnapshotHeader header, Exception cause) {
+    Path target = path(header.sequence(), header.epoch());
+    return new SnapshotException("cannot write snapshot " + target + ": " + cause, cause);
   }
 
   private void writeState(ReplicatedState state, FrameWriter writer) {
@@ -350,7 +365,7 @@ public final class SnapshotStore {
     look();
   }
 
-  private void deleteQuietly(Path file) {
+  void deleteQuietly(Path file) {
     try {
       disk.delete(file);
     } catch (IOException e) {

@@ -4,14 +4,15 @@ import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
-import java.lang.ref.SoftReference;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * Takes snapshots in the background. Replays the node's own journal into a second service instance,
  * compares its digests with the live digests, and writes the resulting state. The live state is
- * never touched, and each snapshot also checks that the service is deterministic. Use this class
- * from a single background thread.
+ * never touched, and each snapshot also checks that the service is deterministic. The first
+ * snapshot includes the {@link SnapshotProof}. Use this class from a single background thread.
  */
 public final class Snapshotter {
   final SnapshotStore store;
@@ -22,16 +23,25 @@ public final class Snapshotter {
   private final Pacer leisurely;
   private final Pacer unlimited;
   private final HeapGuard heap;
+  private final SnapshotInstance instance;
+  final SnapshotProof proof = new SnapshotProof();
 
-  /**
-   * The second service instance, or null. Between calls, the JVM may collect the instance to avoid
-   * running out of memory. The instance is then rebuilt from the newest snapshot.
-   */
-  private SoftReference<ShadowState> retained;
+  /** The snapshot from which the instance started, or null if it started empty. */
+  private Origin origin;
 
+  /** The record at which the current snapshot ends, and the digest that is expected there. */
+  private long goal;
+
+  private long goalDigest;
   private volatile CorruptSnapshotException corruption;
   private long replayed;
   private long replayNs;
+
+  /** {@code isOwn} is true if this launch wrote the snapshot, under a proof or for a proof. */
+  private record Origin(long sequence, int serviceVersion, boolean isOwn) {}
+
+  /** The record that a replay has reached, and whether a proof has passed there. */
+  record Progress(long sequence, boolean isProven) {}
 
   /** How much of a core the replay for a snapshot may use. */
   public enum Urgency {
@@ -75,6 +85,7 @@ public final class Snapshotter {
     this.subject = subject;
     this.pacer = pacer;
     this.heap = heap;
+    instance = new SnapshotInstance(heap);
     guarded = pacer.checking(heap::check);
     leisurely = guarded.leisurely();
     unlimited = guarded.unlimited();
@@ -88,7 +99,7 @@ public final class Snapshotter {
    */
   void requireRoom() {
     store.requireSpace(store.newest().length());
-    if (retained == null || retained.refersTo(null)) {
+    if (!instance.exists()) {
       heap.requireRoom(store.newest().length());
     }
   }
@@ -96,12 +107,13 @@ public final class Snapshotter {
   /**
    * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
    *
-   * @return the sequence number reached
-   * @throws SnapshotDivergenceException if the second instance's state differs from the live state
+   * @param liveDigest the live digest after that record, or {@link JournalSource#NO_DIGEST}
+   * @throws ProofFailedException if an instance that started from a snapshot fails or differs
+   * @throws SnapshotDivergenceException if an instance that started empty differs
    * @throws SnapshotException if the journal ends too early; the next call starts over
    * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
-  public long follow(long sequence, long most, Urgency urgency) {
+  Progress follow(long sequence, long liveDigest, long most, Urgency urgency) {
     Pacer pace =
         switch (urgency) {
           case OPTIONAL -> leisurely;
@@ -109,22 +121,82 @@ public final class Snapshotter {
           case OVERDUE -> unlimited;
         };
     try {
-      return advance(sequence, most, pace).sequence();
+      long reached = advance(sequence, liveDigest, most, pace);
+      return new Progress(reached, reached == sequence && proof.onGoalReached(instance.get()));
     } catch (Throwable e) {
       onFailure(e);
       throw e;
+    } finally {
+      instance.release();
     }
   }
 
-  private ShadowState advance(long sequence, long most, Pacer pace) {
+  /** No local variable refers to the instance here, because a proof replaces the instance. */
+  private long advance(long sequence, long liveDigest, long most, Pacer pace) {
     long startNs = System.nanoTime();
-    ShadowState shadow = shadowBefore(sequence);
-    long from = shadow.sequence();
+    if (sequence != goal || liveDigest != JournalSource.NO_DIGEST) {
+      goal = sequence;
+      goalDigest = liveDigest;
+    }
+    ensureInstance();
+    long from = position();
     long to = from + Math.min(sequence - from, most);
-    shadow.replay(source.journal(), to, pace, at -> check(shadow, source.digest(at)));
+    while (true) {
+      long trialAt = proof.plan(instance.get(), goal);
+      if (position() == trialAt) {
+        restoreTrial(writeTrial(pace), pace);
+      } else if (position() < to) {
+        replay(Math.min(to, trialAt), pace);
+      } else {
+        break;
+      }
+    }
     replayed += to - from;
     replayNs += System.nanoTime() - startNs;
-    return shadow;
+    return to;
+  }
+
+  private long position() {
+    return instance.get().sequence();
+  }
+
+  private void replay(long to, Pacer pace) {
+    ShadowState shadow = instance.get();
+    shadow.replay(
+        source.journal(),
+        to,
+        pace,
+        at -> check(shadow, at == goal ? goalDigest : source.digest(at)));
+  }
+
+  /** Writes the trial snapshot, and discards the instance. */
+  private Path writeTrial(Pacer pace) {
+    SnapshotHeader header = instance.get().header(subject.cluster());
+    Path trial = store.writeDraft(header, instance.get().state(), pace);
+    try {
+      // A young cluster has no live digest yet, so this instance stands in for the live state.
+      if (goalDigest == JournalSource.NO_DIGEST) {
+        while (position() < goal) {
+          replay(goal, pace);
+        }
+        goalDigest = asLive(instance.get().state().digest());
+      }
+    } catch (Throwable e) {
+      store.deleteQuietly(trial);
+      throw e;
+    }
+    instance.discard();
+    proof.onTrialWritten();
+    return trial;
+  }
+
+  private void restoreTrial(Path trial, Pacer pace) {
+    try {
+      createInstance();
+      restore(store.verify(trial, pace), true, pace);
+    } finally {
+      store.deleteQuietly(trial);
+    }
   }
 
   /**
@@ -146,19 +218,27 @@ public final class Snapshotter {
    */
   Taken take(long sequence, long liveDigest) {
     try {
-      return write(advance(sequence, Long.MAX_VALUE, guarded), liveDigest);
+      advance(sequence, liveDigest, Long.MAX_VALUE, guarded);
+      return write(instance.get());
     } catch (Throwable e) {
       onFailure(e);
       throw e;
+    } finally {
+      instance.release();
     }
   }
 
-  private Taken write(ShadowState shadow, long liveDigest) {
-    check(shadow, liveDigest);
+  private Taken write(ShadowState shadow) {
+    check(shadow, goalDigest);
+    if (proof.hasFailed(shadow.serviceVersion())) {
+      throw new SnapshotException(
+          "record " + goal + " still has the service version whose snapshots are faulty");
+    }
     long startNs = System.nanoTime();
     source.forceUpTo(shadow.sequence());
     SnapshotHeader header = shadow.header(subject.cluster());
     long bytes = store.write(header, shadow.state(), guarded);
+    proof.onSnapshotWritten(shadow.sequence());
     long writeNs = System.nanoTime() - startNs;
     Taken taken = new Taken(shadow.sequence(), header.epoch(), bytes, replayed, replayNs, writeNs);
     replayed = 0;
@@ -166,24 +246,20 @@ public final class Snapshotter {
     return taken;
   }
 
-  private ShadowState shadowBefore(long sequence) {
-    ShadowState shadow = retained == null ? null : retained.get();
-    if (shadow == null || shadow.sequence() > sequence) {
-      heap.onCreating();
-      heap.check();
-      ReplicatedService service = subject.services().get();
-      shadow = new ShadowState(service, subject.sessionWindow());
-      if (subject.services() instanceof CheckedServiceFactory factory) {
-        factory.sharedState().check(service);
+  private void ensureInstance() {
+    if (instance.get() == null || position() > goal) {
+      // If a proof was under way, only a lack of heap can have ended its instance.
+      proof.onInstanceLost(instance.get() == null);
+      if (instance.exists()) {
+        instance.discard();
       }
-      retained = new SoftReference<>(shadow);
-      heap.check();
-      SnapshotFile base = newestUpTo(sequence);
+      createInstance();
+      SnapshotFile base = newestBeforeGoal();
       if (base != null) {
-        shadow.restore(base, guarded);
+        restore(base, proof.isOwn(base.sequence()), guarded);
       }
     }
-    if (shadow.sequence() + 1 < source.journal().firstSequence()) {
+    if (position() + 1 < source.journal().firstSequence()) {
       throw new SnapshotException(
           "the journal begins with record "
               + source.journal().firstSequence()
@@ -191,15 +267,30 @@ public final class Snapshotter {
               + store.directory()
               + " has no intact snapshot that covers the earlier records");
     }
-    return shadow;
   }
 
-  /** Returns the newest intact snapshot from which a replay can reach {@code sequence}, or null. */
-  private SnapshotFile newestUpTo(long sequence) {
+  private void createInstance() {
+    origin = null;
+    heap.onCreating();
+    heap.check();
+    instance.set(new ShadowState(subject.services().get(), subject.sessionWindow()));
+    if (subject.services() instanceof CheckedServiceFactory factory) {
+      factory.sharedState().check(instance.get().service());
+    }
+    heap.check();
+  }
+
+  private void restore(SnapshotFile snapshot, boolean isOwn, Pacer pace) {
+    origin = new Origin(snapshot.sequence(), snapshot.rules().service(), isOwn);
+    instance.get().restore(snapshot, pace);
+  }
+
+  /** Returns the newest intact snapshot from which a replay can reach the goal, or null. */
+  private SnapshotFile newestBeforeGoal() {
     CorruptSnapshotException corrupt = null;
-    for (SnapshotStore.Entry entry : store.list()) {
-      if (entry.sequence() <= sequence
-          && entry.sequence() + 1 >= source.journal().firstSequence()) {
+    List<SnapshotStore.Entry> entries = store.list();
+    for (SnapshotStore.Entry entry : entries) {
+      if (entry.sequence() < goal && entry.sequence() + 1 >= source.journal().firstSequence()) {
         try {
           SnapshotFile file = store.verify(entry.path(), pacer);
           corruption = null;
@@ -212,7 +303,8 @@ public final class Snapshotter {
       }
     }
     boolean isNeeded = source.journal().firstSequence() > 1 || store.baseline().sequence() > 0;
-    corruption = isNeeded ? corrupt : null;
+    boolean isGoalStored = entries.stream().anyMatch(entry -> entry.sequence() == goal);
+    corruption = isNeeded && !isGoalStored ? corrupt : null;
     return null;
   }
 
@@ -227,27 +319,50 @@ public final class Snapshotter {
   private static void check(ShadowState shadow, long liveDigest) {
     if (liveDigest != JournalSource.NO_DIGEST) {
       long digest = shadow.state().digest();
-      // The live node stores 1 for a digest that equals NO_DIGEST, as an empty state's digest may.
-      if (digest != liveDigest && !(digest == JournalSource.NO_DIGEST && liveDigest == 1)) {
+      if (asLive(digest) != liveDigest) {
         throw new SnapshotDivergenceException(shadow.sequence(), liveDigest, digest);
       }
     }
   }
 
-  private void onFailure(Throwable cause) {
-    heap.onFailure(cause);
-    forget();
+  /** The live node stores 1 for a digest that equals NO_DIGEST, as an empty state's digest may. */
+  static long asLive(long digest) {
+    return digest == JournalSource.NO_DIGEST ? 1 : digest;
   }
 
   /**
-   * Accesses the soft reference to the second service instance, so that the JVM does not collect
-   * the instance while memory is sufficient.
+   * Discards the instance after a failure.
+   *
+   * @throws ProofFailedException if the failure speaks against the instance's snapshot
    */
-  @SuppressWarnings("ReturnValueIgnored")
-  void keepAlive() {
-    if (retained != null) {
-      retained.get();
+  private void onFailure(Throwable cause) {
+    heap.onFailure(cause);
+    boolean isOfSnapshot =
+        origin != null
+            && instance.get() != null
+            && !heap.wasExhausted()
+            && !Thread.currentThread().isInterrupted()
+            && (cause instanceof SnapshotDivergenceException
+                || instance.get().isFailureOfService(cause));
+    proof.onInstanceLost(heap.wasExhausted());
+    forget();
+    if (isOfSnapshot) {
+      // A snapshot from another launch or node may be from another build.
+      if (origin.isOwn()) {
+        proof.onFailed(origin.serviceVersion());
+      }
+      throw new ProofFailedException(origin.sequence(), cause);
     }
+  }
+
+  /** See {@link SnapshotInstance#keepAlive}. */
+  void keepAlive() {
+    instance.keepAlive();
+  }
+
+  /** Returns whether the service can free its instances, so that a further proof leaks nothing. */
+  boolean canRepeatProof() {
+    return instance.freesItself();
   }
 
   /**
@@ -255,11 +370,8 @@ public final class Snapshotter {
    * disk.
    */
   public void forget() {
-    if (retained != null) {
-      retained.clear();
-      retained = null;
-    }
-    heap.onDropped();
+    instance.discard();
+    proof.onInstanceLost(false);
     replayed = 0;
     replayNs = 0;
   }

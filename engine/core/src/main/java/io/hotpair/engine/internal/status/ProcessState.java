@@ -27,6 +27,9 @@ import java.util.regex.Pattern;
  */
 public record ProcessState(
     ProcessFile.Entry process, NodeStatus own, SortedMap<Integer, NodeStatus> nodes) {
+  /** The key of the notice of a node whose snapshots have failed their proof (S3). */
+  public static final String FAILED_PROOF_NOTICE = "snapshotProof";
+
   private static final Pattern OWN = Pattern.compile("(?:node \\d+|watchdog) (.+)");
   private static final Pattern NODE = Pattern.compile("watchdog node (\\d+) (.+)");
   private static final String SILENT_NS = "silent ns";
@@ -236,6 +239,9 @@ public record ProcessState(
     }
     if (own.value("disk low") != 0) {
       troubles.add("the disk is nearly full, so intake is paused");
+    }
+    if (process.notices().containsKey(FAILED_PROOF_NOTICE)) {
+      troubles.add("the service cannot restore its snapshots, so the journal will fill the disk");
     }
     if (own.isServing()) {
       long members = own.value("members of the view");

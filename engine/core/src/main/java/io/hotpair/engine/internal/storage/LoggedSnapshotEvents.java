@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.snapshot.ProofFailedException;
 import io.hotpair.engine.internal.snapshot.SnapshotDivergenceException;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
@@ -42,7 +43,27 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   }
 
   @Override
+  public void onProven(long sequence) {
+    log.event("snapshotProven", "sequence", sequence);
+  }
+
+  @Override
+  public void onProofFailed(long sequence, ProofFailedException failure) {
+    if (failure.getCause() instanceof SnapshotDivergenceException divergence) {
+      logDivergence(divergence, failure.getMessage());
+    } else {
+      log.event("snapshotFailed", "sequence", sequence, "message", failure.getMessage());
+    }
+    health.onProofFailed(failure.getMessage());
+  }
+
+  @Override
   public void onDivergence(SnapshotDivergenceException divergence) {
+    logDivergence(divergence, divergence.getMessage());
+    health.onSnapshotFailed(divergence.getMessage());
+  }
+
+  private void logDivergence(SnapshotDivergenceException divergence, String message) {
     log.event(
         "divergence",
         "sequence",
@@ -52,8 +73,7 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
         "replayedDigest",
         Long.toHexString(divergence.replayedDigest()),
         "message",
-        divergence.getMessage());
-    health.onSnapshotFailed(divergence.getMessage());
+        message);
   }
 
   @Override

@@ -221,7 +221,9 @@ public final class NodeSnapshots implements AutoCloseable {
   public void takeLast(Node node) {
     long sequence = node.applied();
     boolean isDue =
-        factory != null && settings.schedule().isReplayLong(sequence - newest(), store.newest());
+        keeper != null
+            && keeper.allowsLastSnapshot()
+            && settings.schedule().isReplayLong(sequence - newest(), store.newest());
     if (!isDue) {
       return;
     }
@@ -247,6 +249,9 @@ public final class NodeSnapshots implements AutoCloseable {
 
   @Override
   public void close() {
+    if (snapshotter != null) {
+      snapshotter.forget();
+    }
     transfers.close();
   }
 
@@ -259,6 +264,11 @@ public final class NodeSnapshots implements AutoCloseable {
     @Override
     public long digest(long sequence) {
       return node.digests().digest(sequence);
+    }
+
+    @Override
+    public int serviceVersion() {
+      return node.replicated().rules().service();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.storage;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,6 +65,8 @@ final class StorageHealth {
 
   StorageHealth(AdapterLog log) {
     this.log = log;
+    // An earlier launch may have raised the notice in the same log.
+    log.notices().clear(ProcessState.FAILED_PROOF_NOTICE);
   }
 
   void onSnapshotFailed(String why) {
@@ -79,8 +82,25 @@ final class StorageHealth {
                 + " snapshot succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
   }
 
+  void onProofFailed(String why) {
+    snapshotFailures.incrementAndGet();
+    isSnapshotFailing = true;
+    log.notices().clear(SNAPSHOT_NOTICE);
+    log.notices()
+        .raise(
+            NoticeCode.SNAPSHOT_FAILED,
+            ProcessState.FAILED_PROOF_NOTICE,
+            "The service's snapshots do not restore its state: "
+                + why
+                + ". The node keeps serving, but no longer prunes its journal, so its disk WILL"
+                + " FILL. Make writeSnapshot and readSnapshot cover the whole state, and check"
+                + " that the service is deterministic ('hotpair check'). Then restart one node at"
+                + " a time with the fixed build.");
+  }
+
   void onSnapshotTaken() {
     isSnapshotFailing = false;
+    log.notices().clear(ProcessState.FAILED_PROOF_NOTICE);
     log.notices().clear(SNAPSHOT_NOTICE);
   }
 

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.launch.LaunchProfile;
 import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.internal.launch.ReplicaResources;
 import io.hotpair.engine.internal.launch.ReplicaSettings;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
@@ -83,6 +84,7 @@ final class ScratchCluster implements AutoCloseable {
             LaunchProfile.SCRATCH,
             log);
     ScratchNode replica = new ScratchNode();
+    replica.resources.add(() -> ServiceInstances.discard(service));
     try {
       replica.wiring = new ReplicaWiring(plan, replica.resources, replica.latch, null);
       check.accept(service);

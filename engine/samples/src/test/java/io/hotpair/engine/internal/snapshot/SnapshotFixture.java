@@ -78,7 +78,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
     if (base != null) {
       state.restore(base, Pacer.none());
     }
-    state.replay(journal(), toSequence, Pacer.none(), sequence -> {});
+    state.replay(journal(), toSequence);
     return state;
   }
 
@@ -99,6 +99,11 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   @Override
   public long digest(long sequence) {
     return sequence == wrongDigestAt ? liveDigest : NO_DIGEST;
+  }
+
+  @Override
+  public int serviceVersion() {
+    return 1;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.lab.drill.proof.AccountsProof;
 import io.hotpair.engine.lab.drill.proof.AnswerLog;
 import io.hotpair.engine.lab.drill.proof.ClientEvidence;
@@ -187,6 +188,7 @@ final class Proof {
       if (cleared.isPresent() && cleared.get().to().equals(site.component())) {
         accounts.get().compare(service);
       }
+      ServiceInstances.discard(service);
     }
     return runs.get(0);
   }

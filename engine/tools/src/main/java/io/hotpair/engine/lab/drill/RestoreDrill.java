@@ -8,6 +8,7 @@ import io.hotpair.engine.backup.RestoreContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.lab.drill.RestoreReference.Position;
 import io.hotpair.engine.lab.harness.ChildProcess;
@@ -24,6 +25,7 @@ import io.hotpair.engine.process.Polling;
 import io.hotpair.engine.process.SnapshotRequest;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayStart;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -99,11 +101,13 @@ public final class RestoreDrill {
     stop();
     RestoreReference reference = new RestoreReference(plan).advance(original, sequence);
     Position atPoint = reference.lastOutput();
-    Position beyond = new RestoreReference(plan).advance(original, Long.MAX_VALUE).lastOutput();
+    RestoreReference whole = new RestoreReference(plan).advance(original, Long.MAX_VALUE);
+    Position beyond = whole.lastOutput();
+    whole.discard();
     String expected = reference.digest();
 
     deleteAndRestore(sequence);
-    String restored = replayRestored();
+    String restored = ServiceInstances.use(plan.service().newService(), this::replayRestored);
     check(restored.equals(expected), "digest " + restored + ", reference " + expected);
     start();
     checkSubscriberBeyond(atPoint, beyond);
@@ -115,6 +119,7 @@ public final class RestoreDrill {
     await("all nodes have applied the load", system.catchUp()::isCaughtUp);
     stop();
     checkFinalStates(reference);
+    reference.discard();
 
     problems.forEach(problem -> screen.line("PROBLEM: " + problem));
     screen.line(problems.isEmpty() ? "verdict: ok" : "verdict: NOT ok");
@@ -226,12 +231,12 @@ public final class RestoreDrill {
   }
 
   /** Returns the digest of the restored snapshot and journal. */
-  private String replayRestored() {
+  private String replayRestored(ReplicatedService service) {
     Path directory = pair.directoryOf(pair.nodeIds().get(0));
     JournalReplay.Context context =
         new JournalReplay.Context()
             .directory(directory)
-            .service(plan.service().newService())
+            .service(service)
             .snapshot(ReplayStart.newest(directory, Long.MAX_VALUE, Long.MAX_VALUE).orElse(null));
     try (JournalReplay replay = JournalReplay.open(context)) {
       replay.run();

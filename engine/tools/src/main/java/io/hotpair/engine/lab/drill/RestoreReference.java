@@ -1,10 +1,12 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
@@ -20,6 +22,7 @@ final class RestoreReference implements AnswerOutput {
   /** The id of the first public stream. */
   private static final long STREAM = -1;
 
+  private final ReplicatedService service;
   private final ReplicatedState state;
   private Position lastOutput = new Position(0, 0);
   private long sequence;
@@ -29,7 +32,12 @@ final class RestoreReference implements AnswerOutput {
 
   RestoreReference(DrillPlan plan) {
     int window = plan.settings().getInt(Setting.SESSION_WINDOW);
-    state = new ReplicatedState(plan.service().newService(), this, window);
+    service = plan.service().newService();
+    state = new ReplicatedState(service, this, window);
+  }
+
+  void discard() {
+    ServiceInstances.discard(service);
   }
 
   /**

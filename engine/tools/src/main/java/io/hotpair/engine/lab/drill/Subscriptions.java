@@ -1,11 +1,13 @@
 package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.lab.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.operator.inspect.StreamNames;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +60,10 @@ public final class Subscriptions {
         };
     UnsafeBuffer buffer =
         new UnsafeBuffer(new byte[operations.longest() + ServiceRun.TRAILER_LENGTH]);
+    ReplicatedService instance = service.newService();
     try {
       ServiceRun run =
-          new ServiceRun(service.newService(), service.link(), hearing, (what, call) -> call.run());
+          new ServiceRun(instance, service.link(), hearing, (what, call) -> call.run());
       run.begin();
       for (int i = 0; i < TRIED_OPERATIONS && owners.size() < OWNERS; i++) {
         int length = operations.next(buffer, 0);
@@ -71,6 +74,8 @@ public final class Subscriptions {
       }
     } catch (RuntimeException e) {
       return owners; // The nodes will fail on the same operation and report the cause.
+    } finally {
+      ServiceInstances.discard(instance);
     }
     return owners;
   }

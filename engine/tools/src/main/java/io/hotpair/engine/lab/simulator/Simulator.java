@@ -142,6 +142,8 @@ public final class Simulator {
       violation = e;
     } catch (RuntimeException | AssertionError e) {
       violation = new Violation("nobody-fails", e + " at " + e.getStackTrace()[0], e);
+    } finally {
+      sim.userService().discardAll();
     }
     return new SimRunResult(
         seed,

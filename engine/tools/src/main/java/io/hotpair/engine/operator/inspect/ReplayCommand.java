@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.process.ServiceKind;
@@ -144,7 +145,11 @@ final class ReplayCommand extends Tool.OfNode {
   int run(Lines lines) {
     check(service.choice());
     byte[] asked = query == null ? null : query.read();
-    ReplicatedService instance = service.choiceFor(directory).newService();
+    return ServiceInstances.use(
+        service.choiceFor(directory).newService(), instance -> replay(instance, asked, lines));
+  }
+
+  private int replay(ReplicatedService instance, byte[] asked, Lines lines) {
     JournalReplay.Context context =
         new JournalReplay.Context()
             .directory(directory)

@@ -1,9 +1,11 @@
 package io.hotpair.engine.operator.inspect;
 
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -22,6 +24,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
     private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     private final JournalReplay replay;
+    private final ReplicatedService instance = service.newService();
     private String outcome = "";
     private int answerLength;
     private int operationLength;
@@ -31,10 +34,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
     Side(Path directory) {
       replay =
           JournalReplay.open(
-              new JournalReplay.Context()
-                  .directory(directory)
-                  .service(service.newService())
-                  .listener(this));
+              new JournalReplay.Context().directory(directory).service(instance).listener(this));
     }
 
     boolean step() {
@@ -99,6 +99,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
 
     @Override
     public void close() {
+      ServiceInstances.discard(instance);
       replay.close();
     }
   }

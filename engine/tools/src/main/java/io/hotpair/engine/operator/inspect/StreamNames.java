@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.ReplicatedService;
@@ -10,8 +11,8 @@ public final class StreamNames {
   private StreamNames() {}
 
   /**
-   * Returns the service's stream names, starting with stream 1. Pass a new service instance, and
-   * discard it afterwards.
+   * Returns the service's stream names, starting with stream 1. Pass a new service instance, which
+   * this method discards.
    */
   public static List<String> of(ReplicatedService service) {
     OutputStreams streams = streamsOf(service);
@@ -20,7 +21,7 @@ public final class StreamNames {
 
   /**
    * Returns whether the service can publish outputs, either on streams or to owners. Pass a new
-   * service instance, and discard it afterwards.
+   * service instance, which this method discards.
    */
   public static boolean hasOutputs(ReplicatedService service) {
     return streamsOf(service) != null;
@@ -28,6 +29,6 @@ public final class StreamNames {
 
   private static OutputStreams streamsOf(ReplicatedService service) {
     // The output can be null, because no record is applied.
-    return new ReplicatedState(service, null, 1).outputStreams();
+    return ServiceInstances.use(service, it -> new ReplicatedState(it, null, 1).outputStreams());
   }
 }

@@ -17,7 +17,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Applies a node's committed records to two builds of a service, and compares the results. The
@@ -159,6 +161,7 @@ public final class Shadow implements AutoCloseable {
       scan = JournalScan.open(plan.directory(), sequence + 1);
       if (scan.firstSequence() > sequence + 1) {
         scan.close(); // The next record was pruned before it could be read.
+        discardBuilds();
         begin();
       }
       // Retry once. A truncation removes no committed record, and real corruption fails again.
@@ -279,6 +282,13 @@ public final class Shadow implements AutoCloseable {
 
   @Override
   public void close() {
+    discardBuilds();
     scan.close();
+  }
+
+  private void discardBuilds() {
+    Stream.of(present, next).filter(Objects::nonNull).forEach(ShadowBuild::discard);
+    present = null;
+    next = null;
   }
 }

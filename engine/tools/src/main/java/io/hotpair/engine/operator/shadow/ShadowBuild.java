@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.shadow;
 
 import com.sun.management.ThreadMXBean;
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.RecordPlayer;
@@ -27,6 +28,7 @@ final class ShadowBuild {
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final int newestRules;
   private final int rules;
+  private final ReplicatedService service;
   private final ReplicatedState state;
   private final RecordFlyweight record = new RecordFlyweight();
   private final RecordPlayer player = new RecordPlayer(record);
@@ -35,10 +37,15 @@ final class ShadowBuild {
   private long allocatedBytes;
 
   ShadowBuild(ReplicatedService service, int sessionWindow, int rules, Supplier<SkipTable> skips) {
+    this.service = service;
     this.rules = rules;
     newestRules = service.rulesVersion();
     state = new ReplicatedState(service, effects, sessionWindow);
     state.skipping(skips);
+  }
+
+  void discard() {
+    ServiceInstances.discard(service);
   }
 
   void restore(SnapshotFile snapshot, String cluster) {

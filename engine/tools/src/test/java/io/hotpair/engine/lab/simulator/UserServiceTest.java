@@ -14,9 +14,11 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.engine.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.MutableDirectBuffer;
@@ -36,7 +38,7 @@ class UserServiceTest {
       List.of(new byte[] {1}, new byte[] {2}, new byte[] {4});
 
   /** Adds up its operations and answers with the sum. Now and then a timer adds to the sum. */
-  private static final class Adder implements ReplicatedService {
+  private static class Adder implements ReplicatedService {
     private final boolean isForgetful;
     private ServiceContext context;
     private long sum;
@@ -91,6 +93,24 @@ class UserServiceTest {
   @Test
   void shouldPassWithACorrectService() {
     assertEquals(Set.of(), brokenBy(() -> new Adder(false)));
+  }
+
+  @Test
+  void shouldDiscardEveryInstanceOnce() {
+    List<AtomicInteger> discards = new ArrayList<>();
+    Supplier<ReplicatedService> services =
+        () -> {
+          AtomicInteger own = new AtomicInteger();
+          discards.add(own);
+          return new Adder(false) {
+            @Override
+            public void onInstanceDiscarded() {
+              own.incrementAndGet();
+            }
+          };
+        };
+    Simulation.of(services).operations(OPERATIONS).seeds(1, 3).run();
+    assertEquals(List.of(1), discards.stream().map(AtomicInteger::get).distinct().toList());
   }
 
   @Test

@@ -85,6 +85,11 @@ class ShadowCommandTest {
     }
 
     @Override
+    public int serviceVersion() {
+      return 1;
+    }
+
+    @Override
     public void forceUpTo(long sequence) {
       journal.forceUpTo(sequence);
     }

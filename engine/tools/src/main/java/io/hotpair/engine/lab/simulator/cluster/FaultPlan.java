@@ -153,6 +153,7 @@ public final class FaultPlan {
           TIMER_MOVE,
           LONG_ANSWER,
           SHORT_RETENTION,
+          FAULTY_SNAPSHOTS,
           REJECTED_OPERATION,
           SKIPPED_OPERATION,
           IN_PROCESS_CLIENT,

@@ -95,7 +95,7 @@ public final class SimRun {
     this.seed = seed;
 
     this.limits = limits;
-    userService = options.userService();
+    userService = options.userService().forOneRun();
     int nodeCount = options.nodes();
     SimRandom random = new SimRandom(Mix.of(nodeCount, seed));
     this.injector = injector;

@@ -15,11 +15,14 @@ import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.SnapshotException;
+import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.plan.StorageParameters;
 import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.SimFiles;
+import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeFiles;
 import java.io.UncheckedIOException;
@@ -38,15 +41,21 @@ final class StorageTasks {
   private final SimNode node;
   private final SimStorage port;
   private final StoragePlan plan;
+  private final boolean hasFaultySnapshots;
   private NodeStorage files;
   private NodeOutputs outputs;
   private RepairTrigger trigger;
   private boolean hasUnusableSnapshot;
+  private boolean hasProvenSnapshots;
 
   StorageTasks(SimRun sim, SimNode node, SimPeerSearch search) {
     this.sim = sim;
     this.node = node;
     port = new SimStorage(sim, node, search);
+    hasFaultySnapshots =
+        sim.parameters().has(Fault.FAULTY_SNAPSHOTS)
+            && !sim.userService().isPresent()
+            && Mix.of(node.id(), sim.nowNs()) % 2 == 0;
     StorageParameters drawn = sim.parameters().storage();
     plan =
         new StoragePlan(
@@ -56,8 +65,16 @@ final class StorageTasks {
             drawn.snapshots(),
             drawn.outputs(),
             () -> SimService.NAME,
-            new CheckedServiceFactory(node::newService),
+            new CheckedServiceFactory(this::newService),
             new AdapterLog(this::onEvent, new Notices()));
+  }
+
+  private ReplicatedService newService() {
+    ReplicatedService service = node.newService();
+    if (hasFaultySnapshots) {
+      ((SimService) service).spoilSnapshots();
+    }
+    return service;
   }
 
   NodeStorage open() {
@@ -122,7 +139,7 @@ final class StorageTasks {
                   () -> port.openOutputLog(SimFiles.ROOT.resolve(NodeFiles.OUTPUTS)),
                   store(),
                   plan.cluster(),
-                  plan.factory(),
+                  node::newService,
                   plan.sessionWindow())
               .leaveOut(sequence);
       sim.event(
@@ -159,7 +176,11 @@ final class StorageTasks {
               new Violation(
                   "snapshots-are-history", node.name() + " has a snapshot of unsynced records"));
         }
+        if (hasFaultySnapshots || !hasProvenSnapshots) {
+          fail("snapshots-are-proven", new Object[] {name, keyValues[1]});
+        }
       }
+      case "snapshotProven" -> hasProvenSnapshots = true;
       case "repairing" -> sim.count("repairs from the peer");
       case "historyGivenUp" -> sim.count("journals set aside");
       case "snapshotSkipped" -> hasUnusableSnapshot = true;
@@ -169,7 +190,9 @@ final class StorageTasks {
         }
       }
       case "snapshotFailed", "storageTaskFailed" -> {
-        if (!hasFault()) {
+        if (hasFaultySnapshots && name.equals("snapshotFailed")) {
+          sim.count("failed snapshot proofs");
+        } else if (!hasFault()) {
           fail("storage-tasks-succeed", keyValues);
         }
       }

@@ -127,7 +127,9 @@ public enum Fault {
   STRAY_COMMAND,
 
   /** Clients break the rules of their API, for example with an operation that is too long. */
-  API_MISUSE;
+  API_MISUSE,
+  /** Some launches of a node run a build that does not restore its own snapshots. */
+  FAULTY_SNAPSHOTS;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

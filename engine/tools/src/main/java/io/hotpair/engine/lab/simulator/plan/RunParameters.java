@@ -112,7 +112,7 @@ public final class RunParameters {
     durability = stress == null || stress.durability() == null ? drawn : stress.durability();
     double share = isFocused ? 1 : random.between(0.1, 0.7);
     long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
-    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
+    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE, Fault.FAULTY_SNAPSHOTS))) {
       draw(
           fault,
           allowed,
@@ -161,6 +161,7 @@ public final class RunParameters {
     if (isWireMixed) {
       draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, random);
     }
+    draw(Fault.FAULTY_SNAPSHOTS, allowed, isFocused ? 0 : 0.15, frequencyNs, random);
   }
 
   /** Every real cluster prunes its logs sooner or later, so most runs should. */

@@ -122,7 +122,7 @@ public final class CombinedService implements ReplicatedService {
     this.own = own;
     this.supply = supply;
     this.observer = observer;
-    userService = supply.services().get();
+    userService = supply.create();
     input.watch(mistakes::add);
   }
 
@@ -276,6 +276,11 @@ public final class CombinedService implements ReplicatedService {
     timers.clear();
     readPairs(snapshot, timers::restore);
     userService.readSnapshot(snapshot);
+  }
+
+  @Override
+  public void onInstanceDiscarded() {
+    supply.discard(userService);
   }
 
   private static void readPairs(SnapshotInput input, LongLongConsumer target) {

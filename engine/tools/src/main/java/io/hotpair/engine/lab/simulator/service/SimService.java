@@ -86,6 +86,7 @@ public final class SimService implements ReplicatedService {
   private long timestampNs;
   private int rulesInForce = 1;
   private long flippedBits;
+  private long bitsLostInSnapshots;
 
   /** Is notified of every applied operation. */
   @FunctionalInterface
@@ -318,6 +319,11 @@ public final class SimService implements ReplicatedService {
     flippedBits = 1;
   }
 
+  /** Makes this instance write snapshots that restore to another state. */
+  public void spoilSnapshots() {
+    bitsLostInSnapshots = 1;
+  }
+
   @Override
   public void writeSnapshot(SnapshotOutput output) {
     UnsafeBuffer frame = new UnsafeBuffer(new byte[(2 * KEYS + 3) * Long.BYTES + padding]);
@@ -325,7 +331,7 @@ public final class SimService implements ReplicatedService {
       frame.putLong(i * Long.BYTES, registers[i]);
       frame.putLong((KEYS + i) * Long.BYTES, deadlines[i]);
     }
-    frame.putLong(HASH_AT, hash);
+    frame.putLong(HASH_AT, hash ^ bitsLostInSnapshots);
     frame.putLong(HASH_AT + 8, count);
     frame.putLong(HASH_AT + 16, timestampNs);
     output.frame(frame, 0, frame.capacity());

@@ -1,0 +1,46 @@
+package io.hotpair.engine.internal.snapshot;
+
+import io.hotpair.engine.service.ReplicatedService;
+import java.lang.reflect.Proxy;
+import java.util.function.Function;
+
+/** Ends the life of the service instances that Hotpair has created. */
+public final class ServiceInstances {
+  private ServiceInstances() {}
+
+  /** Lets an instance free its resources. Call this once, as its last callback. Never throws. */
+  public static void discard(ReplicatedService service) {
+    try {
+      service.onInstanceDiscarded();
+    } catch (Throwable e) { // nothing depends on the instance any more
+      System.err.println(
+          "hotpair: " + service.getClass().getName() + ".onInstanceDiscarded threw " + e);
+    }
+  }
+
+  /** Runs a task with a new instance, and then discards the instance. */
+  public static <T> T use(ReplicatedService service, Function<ReplicatedService, T> task) {
+    try {
+      return task.apply(service);
+    } finally {
+      discard(service);
+    }
+  }
+
+  /**
+   * Returns whether a service overrides {@link ReplicatedService#onInstanceDiscarded}. A generated
+   * proxy does not count, because it overrides every method.
+   */
+  public static boolean freesItself(ReplicatedService service) {
+    Class<?> type = service.getClass();
+    while (type.getName().contains("$$")) { // a subclass from Spring or Guice
+      type = type.getSuperclass();
+    }
+    try {
+      return !Proxy.isProxyClass(type)
+          && type.getMethod("onInstanceDiscarded").getDeclaringClass() != ReplicatedService.class;
+    } catch (NoSuchMethodException | LinkageError e) {
+      return false; // another method may refer to an optional library
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.hotpair.engine.internal.snapshot;
+
+/**
+ * Tracks whether this launch has proven that the service restores its snapshots (S3).
+ *
+ * <p>Halfway to a snapshot, the second instance writes a <i>trial snapshot</i> and is discarded. A
+ * fresh instance restores the trial, replays the other half, and must reproduce the live digests.
+ * Only that instance writes the real snapshot. Records therefore follow the trial even in a quiet
+ * cluster, and a faulty snapshot never reaches a restart, a joining replica or a backup.
+ *
+ * <p>{@link Snapshotter} does this work. Not thread-safe.
+ */
+final class SnapshotProof {
+  /** A sequence number that no replay reaches. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  /** Bounds the instances that a nearly idle service leaks. */
+  private static final int MAX_TRIALS = 3;
+
+  private enum State {
+    /** The next snapshot needs a proof. */
+    DUE,
+    /** The instance is on its way to the trial. */
+    PLANNED,
+    /** A fresh instance restores the trial, or replays what follows. */
+    TESTING,
+    /**
+     * The trial was restored, but no operation followed it. That shows little, because any service
+     * restores an empty state. The next operations get another trial.
+     */
+    INCONCLUSIVE,
+    /** The proof has passed, or the heap had no room for it. */
+    DONE
+  }
+
+  private State state = State.DUE;
+
+  /** The service version to which the state refers. */
+  private int version;
+
+  private int trials;
+  private long trialAt;
+  private int triedVersion;
+  private int failedVersion;
+
+  /** The first snapshot that this launch has written under {@link #triedVersion}. */
+  private long firstOwn = NEVER;
+
+  /** Returns the record after which an instance must write the trial, or {@link #NEVER}. */
+  long plan(ShadowState instance, long goal) {
+    if (instance.serviceVersion() > version) {
+      version = instance.serviceVersion();
+      state = State.DUE;
+      trials = 0;
+    }
+    if (instance.serviceVersion() < version || hasFailed(version)) {
+      return NEVER;
+    }
+    if (instance.hasAppliedOperation() && (state == State.DUE || state == State.INCONCLUSIVE)) {
+      state = State.PLANNED;
+      trialAt = instance.sequence() + (goal - instance.sequence()) / 2;
+    }
+    return switch (state) {
+      case DUE -> goal;
+      case PLANNED -> trialAt;
+      case TESTING, INCONCLUSIVE, DONE -> NEVER;
+    };
+  }
+
+  void onTrialWritten() {
+    state = State.TESTING;
+    trials++;
+    if (triedVersion != version) {
+      triedVersion = version;
+      firstOwn = NEVER;
+    }
+  }
+
+  /** Called when an instance has matched the digest at its goal. Returns true if a trial passed. */
+  boolean onGoalReached(ShadowState instance) {
+    if (state != State.TESTING) {
+      return false;
+    }
+    state =
+        instance.hasAppliedOperation() || trials >= MAX_TRIALS ? State.DONE : State.INCONCLUSIVE;
+    return true;
+  }
+
+  /**
+   * Called when the instance is gone. An unfinished proof is repeated, unless the fresh instance
+   * lacked heap. Restoring can need more heap than replaying, so a node that insisted on the proof
+   * might never take a snapshot.
+   */
+  void onInstanceLost(boolean isHeapExhausted) {
+    if (state == State.PLANNED || state == State.TESTING) {
+      state = state == State.TESTING && isHeapExhausted ? State.DONE : State.DUE;
+    }
+  }
+
+  /** Makes the next snapshot repeat a completed proof. */
+  void expire() {
+    state = state == State.DONE ? State.DUE : state;
+  }
+
+  boolean isDone(int serviceVersion) {
+    return state == State.DONE && version == serviceVersion;
+  }
+
+  void onFailed(int serviceVersion) {
+    failedVersion = Math.max(failedVersion, serviceVersion);
+  }
+
+  /** A failure is final for this launch, because a second attempt could pass by chance. */
+  boolean hasFailed(int serviceVersion) {
+    return serviceVersion <= failedVersion;
+  }
+
+  void onSnapshotWritten(long sequence) {
+    firstOwn = Math.min(firstOwn, sequence);
+  }
+
+  /** Called when the live state has been replaced by a snapshot from the primary. */
+  void onInstalled() {
+    firstOwn = NEVER;
+  }
+
+  /** Returns whether a snapshot was written on the strength of this launch's latest proof. */
+  boolean isOwn(long sequence) {
+    return sequence >= firstOwn;
+  }
+}

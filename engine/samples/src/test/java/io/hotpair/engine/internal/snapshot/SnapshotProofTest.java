@@ -1,0 +1,426 @@
+package io.hotpair.engine.internal.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.Journal;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tests S3 on a node that keeps one snapshot. No record follows a snapshot unless a test says so.
+ */
+class SnapshotProofTest implements SnapshotEvents, JournalSource {
+  /** More than a journal segment. */
+  private static final int RECORDS = 1100;
+
+  private enum Mistake {
+    NONE,
+    EMPTY_SNAPSHOT,
+    OMITS_FIELD_OF_DIGEST,
+    OMITS_FIELD_OF_ANSWERS,
+    READ_THROWS,
+    OPERATION_THROWS_AFTER_READ
+  }
+
+  @TempDir private Path directory;
+  private final List<String> events = new ArrayList<>();
+  private final List<WeakReference<Counter>> instances = new ArrayList<>();
+  private SnapshotFixture node;
+  private SnapshotManager manager;
+  private Mistake mistake = Mistake.NONE;
+  private Runnable onRead = () -> {};
+  private int versionOfFix = Integer.MAX_VALUE;
+
+  /** The number of operations from which answers show the field that a snapshot may omit. */
+  private long shownFrom;
+
+  private ShadowState live;
+  private boolean hasLiveDigests = true;
+  private int discarded;
+  private long nowNs;
+
+  @BeforeEach
+  void open() {
+    node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+  }
+
+  private void launch(Mistake build) {
+    launch(build, Counter::new);
+  }
+
+  private void launch(Mistake build, Supplier<Counter> services) {
+    mistake = build;
+    live = new ShadowState(new Counter(), SnapshotFixture.WINDOW);
+    Supplier<ReplicatedService> tracked =
+        () -> {
+          Counter service = services.get();
+          instances.add(new WeakReference<>(service));
+          return service;
+        };
+    node.store.prepare();
+    var subject = new Snapshotter.Subject(tracked, "test", SnapshotFixture.WINDOW);
+    HeapGuard heap = new HeapGuard(JvmHeap.INSTANCE, 0);
+    manager =
+        new SnapshotManager(
+            new Snapshotter(node.store, this, subject, Pacer.none(), heap),
+            new Retention(node.store, node.journal(), 1, () -> Long.MAX_VALUE, Pacer.none(), this),
+            new SnapshotSchedule(RECORDS, 0, 0, 0, 1),
+            () -> 1,
+            this,
+            () -> nowNs);
+  }
+
+  private void appendAndWork() {
+    node.append(RECORDS);
+    work();
+  }
+
+  private void work() {
+    live.replay(journal(), committed());
+    nowNs += TimeUnit.MINUTES.toNanos(20);
+    manager.work();
+  }
+
+  /** Stores a snapshot without a proof, as an earlier release did. */
+  private void storeUnproven(Mistake build) {
+    mistake = build;
+    node.append(RECORDS);
+    ShadowState state = new ShadowState(new Counter(), SnapshotFixture.WINDOW);
+    state.replay(journal(), committed());
+    node.store.write(state.header("test"), state.state(), Pacer.none());
+  }
+
+  private List<String> files() {
+    return Stream.of(node.store.directory().toFile().list()).sorted().toList();
+  }
+
+  @Test
+  void shouldProveOncePerLaunchAndServiceVersion() {
+    launch(Mistake.NONE);
+    for (int i = 0; i < 5; i++) {
+      appendAndWork();
+    }
+    assertEquals(List.of("proven", "taken", "taken", "taken", "taken", "taken"), events);
+    assertEquals(2, instances.size());
+    assertEquals(5001, node.firstSequence());
+    assertEquals(List.of("s" + committed() + "-e1"), files());
+
+    events.clear();
+    node.maker.rules(ReplicatedState.RULES, 2);
+    appendAndWork();
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "taken"), events);
+    assertEquals(3, instances.size());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void shouldStoreAndPruneNothingAfterAFailedProof(Mistake build) {
+    launch(build);
+    appendAndWork();
+    appendAndWork();
+    assertEquals(List.of("proof failed"), events);
+    assertEquals(2, instances.size(), "a retry would leak, and could pass by chance");
+    assertEquals(List.of(), files());
+    assertEquals(1, node.firstSequence());
+    assertFalse(manager.allowsLastSnapshot());
+  }
+
+  @Test
+  void shouldFindAMismatchBeforeTheFirstLiveDigestAndTellTheOperator() throws IOException {
+    hasLiveDigests = false;
+    launch(Mistake.EMPTY_SNAPSHOT);
+    node.append(10);
+    Path failed = node.store.directory().resolve(SnapshotManager.FAILED_REQUEST_NAME);
+    for (int i = 0; i < 2; i++) {
+      Files.createFile(node.store.directory().resolve(SnapshotManager.REQUEST_NAME));
+      work();
+      assertTrue(Files.readString(failed).contains("differed from the live state's by record 13"));
+      Files.delete(failed);
+    }
+    assertEquals(List.of("proof failed"), events);
+  }
+
+  @Test
+  void shouldNotRelyOnTheProofOfAnIdleCluster() {
+    launch(Mistake.EMPTY_SNAPSHOT);
+    request();
+    node.maker.session(3);
+    request();
+    assertEquals(2, instances.size());
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "taken", "proof failed"), events);
+    assertEquals(1, node.firstSequence());
+  }
+
+  @Test
+  void shouldBoundTheTrialsThatNoOperationFollows() {
+    launch(Mistake.NONE);
+    for (int i = 0; i < 5; i++) {
+      node.append(1);
+      request();
+    }
+    assertEquals(4, instances.size());
+    assertEquals(committed(), node.store.newest().sequence());
+  }
+
+  @Test
+  void shouldSetSnapshotsAsideIfAnOmittedFieldShowsOnlyAfterTheProof() {
+    shownFrom = 500;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    node.append(100);
+    request();
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "proof failed"), events);
+    assertEquals(List.of("rejected"), files());
+    assertEquals(1, node.firstSequence());
+  }
+
+  @Test
+  void shouldKeepASuspectSnapshotWithoutWhichTheNodeCannotStart() {
+    shownFrom = RECORDS + 1;
+    launch(Mistake.OMITS_FIELD_OF_ANSWERS);
+    appendAndWork();
+    List<String> before = files();
+    appendAndWork();
+    assertEquals(List.of("proven", "taken", "proof failed"), events);
+    assertEquals(before, files());
+  }
+
+  private void request() {
+    try {
+      Files.createFile(node.store.directory().resolve(SnapshotManager.REQUEST_NAME));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+    work();
+  }
+
+  @Test
+  void shouldProveAgainOnceTheServiceVersionOfAFixIsActive() {
+    versionOfFix = 2;
+    launch(Mistake.READ_THROWS);
+    appendAndWork();
+    node.maker.rules(ReplicatedState.RULES, 2);
+    appendAndWork();
+    assertEquals(List.of("proof failed", "proven", "taken"), events);
+    assertEquals(2001, node.firstSequence());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NONE", "EMPTY_SNAPSHOT"})
+  void shouldPruneBehindASnapshotOfAnEarlierLaunchOnlyAfterAProof(Mistake build) {
+    node.maker.rules(ReplicatedState.RULES, 1);
+    storeUnproven(build);
+    launch(build);
+    work();
+    assertEquals(List.of(build == Mistake.NONE ? "proven" : "proof failed"), events);
+    assertEquals(build == Mistake.NONE ? 1001 : 1, node.firstSequence());
+    assertEquals(List.of("s" + committed() + "-e1"), files(), "the live state came from it");
+  }
+
+  @Test
+  void shouldPruneWithoutAProofIfTheFreshInstanceLacksHeap() {
+    launch(Mistake.NONE);
+    onRead =
+        () -> {
+          throw new OutOfMemoryError("Java heap space");
+        };
+    appendAndWork();
+    assertTrue(manager.allowsLastSnapshot());
+    work();
+    assertEquals(List.of("not taken", "taken"), events);
+    assertEquals(1001, node.firstSequence());
+  }
+
+  @Test
+  void shouldRepeatAnInterruptedProof() {
+    launch(Mistake.NONE);
+    onRead =
+        () -> {
+          Thread.currentThread().interrupt();
+          throw new IllegalStateException("interrupted");
+        };
+    appendAndWork();
+    assertTrue(Thread.interrupted());
+    assertFalse(manager.allowsLastSnapshot());
+    onRead = () -> {};
+    work();
+    assertEquals(List.of("proven", "taken"), events);
+    assertTrue(manager.allowsLastSnapshot());
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldLetGoOfTheFirstInstanceBeforeTheFreshOneRestores() {
+    launch(Mistake.NONE);
+    onRead =
+        () -> {
+          System.gc();
+          events.add("first is collected: " + instances.get(0).refersTo(null));
+        };
+    appendAndWork();
+    assertEquals(List.of("first is collected: true", "proven", "taken"), events);
+  }
+
+  @Test
+  void shouldProveHourlyIfTheServiceFreesItsInstances() {
+    launch(Mistake.NONE, Freeing::new);
+    for (int i = 0; i < 4; i++) {
+      appendAndWork();
+      assertEquals(instances.size() - 1, discarded);
+    }
+    assertEquals(List.of("proven", "taken", "taken", "taken", "proven", "taken"), events);
+    manager.onInstalled(committed());
+    manager.onInstalled(committed());
+    assertEquals(3, discarded);
+  }
+
+  @Override
+  public void onTaken(Snapshotter.Taken taken) {
+    events.add("taken");
+  }
+
+  @Override
+  public void onNotTaken(long sequence, String why) {
+    events.add("not taken");
+  }
+
+  @Override
+  public void onProven(long sequence) {
+    events.add("proven");
+  }
+
+  @Override
+  public void onProofFailed(long sequence, ProofFailedException failure) {
+    events.add("proof failed");
+  }
+
+  @Override
+  public Journal journal() {
+    return node.journal();
+  }
+
+  @Override
+  public long committed() {
+    return node.committed();
+  }
+
+  @Override
+  public long digest(long sequence) {
+    return hasLiveDigests && sequence == live.sequence() ? live.state().digest() : NO_DIGEST;
+  }
+
+  @Override
+  public int serviceVersion() {
+    return live.serviceVersion();
+  }
+
+  @Override
+  public void forceUpTo(long sequence) {}
+
+  /** Counts its operations in two fields. */
+  private class Counter implements ReplicatedService, AutoCloseable {
+    private long first;
+    private long second;
+    private int version = 1;
+    private boolean isRestored;
+
+    private boolean has(Mistake kind) {
+      return mistake == kind && version < versionOfFix;
+    }
+
+    @Override
+    public int rulesVersion() {
+      return 2;
+    }
+
+    @Override
+    public void onRulesVersion(int active) {
+      version = active;
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      if (isRestored && has(Mistake.OPERATION_THROWS_AFTER_READ)) {
+        throw new NullPointerException("an index was not rebuilt");
+      }
+      first++;
+      second++;
+      answer.putLong(0, first >= shownFrom ? second : 0);
+      return Long.BYTES;
+    }
+
+    @Override
+    public long digest() {
+      return has(Mistake.OMITS_FIELD_OF_DIGEST) ? second : 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {
+      boolean omits = has(Mistake.OMITS_FIELD_OF_DIGEST) || has(Mistake.OMITS_FIELD_OF_ANSWERS);
+      UnsafeBuffer frame = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+      frame.putLong(0, first);
+      frame.putLong(Long.BYTES, omits ? 0 : second);
+      if (!has(Mistake.EMPTY_SNAPSHOT)) {
+        output.frame(frame, 0, frame.capacity());
+      }
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      onRead.run();
+      if (has(Mistake.READ_THROWS)) {
+        throw new UnsupportedOperationException("not implemented");
+      }
+      isRestored = true;
+      input.poll(
+          (frame, offset, length) -> {
+            first = frame.getLong(offset);
+            second = frame.getLong(offset + Long.BYTES);
+          });
+    }
+
+    @Override
+    public void close() {
+      events.add("closed");
+    }
+  }
+
+  private final class Freeing extends Counter {
+    @Override
+    public void onInstanceDiscarded() {
+      discarded++;
+      throw new IllegalStateException("this must do no harm");
+    }
+  }
+}
