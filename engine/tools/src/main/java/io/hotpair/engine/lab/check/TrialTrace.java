@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.check;
 
+import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.process.Effects;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
@@ -126,5 +127,8 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   public void close() throws IOException {
     Step.writeEnd(out);
     out.close();
+    if (service != null) {
+      ServiceInstances.discard(service);
+    }
   }
 }
