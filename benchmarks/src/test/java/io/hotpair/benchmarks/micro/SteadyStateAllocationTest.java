@@ -11,6 +11,8 @@ import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -41,6 +43,29 @@ final class SteadyStateAllocationTest {
   @Test
   void shouldAllocateNothingPerOrderOnPrimaryAndStandby() {
     requireNone(Workload.ORDERS, OrderBookService::new);
+  }
+
+  @Test
+  void shouldAllocateNothingPerInProcessOperation() {
+    int length = Workload.of(100, 1).next(operation, 0);
+    long own = Thread.currentThread().getId();
+    try (PipelinePair pair = new PipelinePair(List.of(new NoJournal()), KeyValueService::new)) {
+      AnswerCount answers = new AnswerCount();
+      InProcessIngress ingress = pair.node(0).inProcessIngress(-1, answers, () -> {});
+      double least = Double.MAX_VALUE;
+      for (int window = 1; window <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; window++) {
+        long before = threads.getThreadAllocatedBytes(own);
+        for (int i = 0; i < WINDOW; i++) {
+          assertEquals(InProcessIngress.CLAIMED, ingress.tryClaim(length));
+          ingress.buffer().putBytes(ingress.offset(), operation, 0, length);
+          ingress.commit();
+          pair.duty();
+        }
+        least = Math.min(least, (threads.getThreadAllocatedBytes(own) - before) / (double) WINDOW);
+      }
+      assertTrue(answers.count >= WINDOW - BATCH, "answers: " + answers.count);
+      assertTrue(least < MOST_BYTES_PER_OPERATION, "bytes per operation: " + least);
+    }
   }
 
   @Test
@@ -110,6 +135,20 @@ final class SteadyStateAllocationTest {
     }
     pair.awaitAnswers(expected);
     return (threads.getThreadAllocatedBytes(own) - before) / (double) WINDOW;
+  }
+
+  private static final class AnswerCount implements InProcessAnswers {
+    private long count;
+
+    @Override
+    public void onAnswer(long number, long sequence, DirectBuffer buffer, int offset, int length) {
+      count++;
+    }
+
+    @Override
+    public void onDropped(long number) {
+      throw new IllegalStateException("dropped " + number);
+    }
   }
 
   /** Counts the outputs of an order book that runs without a node. */

@@ -3,8 +3,11 @@ package io.hotpair.engine.pipeline;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Submits operations to a replica in the same process, without blocking or copying. Claim a slot in
- * the replica's ring buffer, write the operation into the slot, and commit the slot.
+ * Submits operations to a replica in the same process, without blocking. Claim space, write the
+ * operation into this ingress's own buffer, and commit the operation.
+ *
+ * <p>A claim may stay open for any time, or forever. It delays no other client, because the replica
+ * sees nothing until {@link #commit} copies the operation.
  *
  * <p>Only the primary accepts operations. On any other node, {@link #tryClaim} returns {@link
  * #NOT_PRIMARY}.
@@ -13,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
  * which lasts until the instance is closed.
  */
 public interface InProcessIngress extends AutoCloseable {
-  /** Returned by {@link #tryClaim} when a slot was claimed. */
+  /** Returned by {@link #tryClaim} when space was claimed. */
   int CLAIMED = 1;
 
   /** Returned by {@link #tryClaim} when there is no space at the moment. Try again later. */
@@ -23,8 +26,8 @@ public interface InProcessIngress extends AutoCloseable {
   int NOT_PRIMARY = -2;
 
   /**
-   * Tries to claim a slot for an operation. After a successful claim, call {@link #commit} or
-   * {@link #abort}.
+   * Tries to claim space for an operation. After a successful claim, call {@link #commit} or {@link
+   * #abort}.
    *
    * @param length the length of the operation in bytes.
    * @return {@link #CLAIMED}, {@link #BACK_PRESSURED} or {@link #NOT_PRIMARY}.
@@ -33,13 +36,14 @@ public interface InProcessIngress extends AutoCloseable {
   int tryClaim(int length);
 
   /**
-   * Returns the buffer that contains the claimed slot. Write the operation at {@link #offset()}.
+   * Returns the buffer for the claimed operation. Write the operation at {@link #offset()}. The
+   * buffer may still contain earlier operations of this ingress.
    *
-   * @throws IllegalStateException if no slot is claimed.
+   * @throws IllegalStateException if there is no claim.
    */
   MutableDirectBuffer buffer();
 
-  /** Returns the index in {@link #buffer()} at which the claimed slot starts. */
+  /** Returns the index in {@link #buffer()} at which the operation starts. */
   int offset();
 
   /**
@@ -56,18 +60,19 @@ public interface InProcessIngress extends AutoCloseable {
   }
 
   /**
-   * Submits the operation in the claimed slot for sequencing. If the replica has stopped since the
-   * claim, this method calls {@link InProcessAnswers#onDropped} on the caller's thread.
+   * Submits a copy of the claimed operation for sequencing. The operation gets exactly one
+   * callback, however old the claim is. If the replica has stopped since the claim, this method
+   * calls {@link InProcessAnswers#onDropped} on the caller's thread.
    *
    * @return the client sequence, which identifies the operation in {@link InProcessAnswers}.
-   * @throws IllegalStateException if no slot is claimed.
+   * @throws IllegalStateException if there is no claim.
    */
   long commit();
 
   /**
-   * Releases the claimed slot without submitting an operation.
+   * Ends the claim without submitting an operation.
    *
-   * @throws IllegalStateException if no slot is claimed.
+   * @throws IllegalStateException if there is no claim.
    */
   void abort();
 

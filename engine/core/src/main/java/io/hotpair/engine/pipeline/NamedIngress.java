@@ -47,8 +47,7 @@ public interface NamedIngress extends InProcessIngress {
    * InProcessAnswers#onNameReleased} or the session ends in another way.
    *
    * @return false if no request is in progress. This is the case if the name is not open, an
-   *     operation is claimed or unanswered, the ring buffer is full, or this node is not the
-   *     primary.
+   *     operation is claimed or unanswered, there is no space, or this node is not the primary.
    * @throws IllegalStateException if this ingress was closed.
    */
   boolean releaseName();

@@ -1,6 +1,6 @@
 /**
  * Submits operations to a replica from within the same process. The application writes each
- * operation directly into the replica's ring buffer, so nothing is copied.
+ * operation into a buffer of the ingress, and the operation takes no network hop.
  *
  * <pre>{@code
  * InProcessIngress ingress = replica.ingress(answers);

@@ -24,6 +24,7 @@ import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.sessions.ClientRelay;
 import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.InProcessClients;
@@ -72,6 +73,7 @@ public final class Node implements AutoCloseable {
   private final SharedRole sharedRole = new SharedRole();
 
   private final OperationRing ring;
+  private final ProducerQueues producers;
   private final Pipeline pipeline;
 
   private final ApplyStage applyStage;
@@ -111,6 +113,7 @@ public final class Node implements AutoCloseable {
     protocol =
         new ReplicaProtocol(nodeSettings.nodeId(), journal.epochs(), nodeSettings.protocol());
     ring = new OperationRing(settings.ringSize(), settings.configuration().operationMaxLength());
+    producers = new ProducerQueues(ring);
 
     ingress = new IngressFeed(ring, protocol, inProcess::isLive, sharedRole, settings, ports);
     links = new LinkFeeds(ingress, ports.events()::onLinkStopped, ring.maxPayloadLength());
@@ -126,7 +129,7 @@ public final class Node implements AutoCloseable {
     egress.sessions(state.sessions());
     applyStage = new ApplyStage(ring, state, egress, sharedRole, settings, ports);
     pipeline = new Pipeline(ring, protocol, applyStage, applicable, settings, ports);
-    timers = new TimerFeed(ring, state, sharedRole, ports.clocks());
+    timers = new TimerFeed(producers.forTimers(), state, sharedRole, ports.clocks());
     comparison = new DigestComparison(applyStage.digests(), protocol, ports.events());
 
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
@@ -247,6 +250,7 @@ public final class Node implements AutoCloseable {
     ingress.onTime(nowNs);
     pipeline.onTime(nowNs);
     int work = views.onDuty(nowNs) + pipeline.replay();
+    work += pipeline.isReplayed() ? producers.poll() : 0;
     pipeline.budget().beginWork(sharedRole.isAnswering());
     work += pipeline.journal();
     if (!isTimeKnown || nowNs - nextTickNs >= 0) {
@@ -473,7 +477,7 @@ public final class Node implements AutoCloseable {
    */
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, sharedRole, inProcess, sessionId, answers, wake);
+    return new RingIngress(ring, producers, sharedRole, inProcess, sessionId, answers, wake);
   }
 
   /**
@@ -482,7 +486,7 @@ public final class Node implements AutoCloseable {
    */
   public NamedIngress namedIngress(
       long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, sharedRole, inProcess, sessionId, answers, wake)
+    return new RingIngress(ring, producers, sharedRole, inProcess, sessionId, answers, wake)
         .named(name, settings.configuration().sessionWindow(), answers);
   }
 

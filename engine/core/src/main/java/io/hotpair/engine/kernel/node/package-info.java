@@ -6,8 +6,8 @@
  * <pre>
  *  feeds (publish slots)                 stages (each follows the previous one)
  *
- *  primary:  IngressFeed, timers, ─┐
- *            RingIngress, LinkFeed │
+ *  primary:  IngressFeed, LinkFeed ┐
+ *            ProducerQueues        │
  *  standby:  RecordFeed            ├─▶ ring ─▶ JournalStage ─▶ ReplicateStage
  *  restart:  ReplayFeed           ─┘                │
  *                                                   └────────▶ CommitStage ─▶ ApplyStage ─▶ Egress
@@ -15,6 +15,7 @@
  *
  * <p>The feeds and the journal, replicate and commit stages run on the sequencing thread. The apply
  * stage may run on its own thread. A slot is reused after it is both replicated and applied.
+ * In-process clients and timers are on other threads, and reach the ring through ProducerQueues.
  *
  * <p>Three classes make the node's local decisions:
  *

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 
 /**
  * Exposes this node's role to other threads. The sequencing thread writes the role. A value may be
- * stale as soon as it is read. If a producer publishes a slot based on a stale role, the journal
- * stage drops that slot.
+ * stale as soon as it is read. If a producer queues a record based on a stale role, the journal
+ * stage drops that record.
  */
 public final class SharedRole {
   private volatile NodeRole role = NodeRole.RECOVERING;

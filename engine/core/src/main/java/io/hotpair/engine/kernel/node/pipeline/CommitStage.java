@@ -59,7 +59,7 @@ final class CommitStage {
    * records may never commit. The caller must replay the uncommitted records that remain in the
    * journal.
    *
-   * <p>Every slot that this thread has published must be journaled before the call.
+   * <p>Every published slot must be journaled before the call.
    *
    * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
    * @throws IllegalStateException if this node would lose a committed record.

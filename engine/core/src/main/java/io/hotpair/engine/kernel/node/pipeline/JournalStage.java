@@ -14,6 +14,7 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.BatchWriter;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.AdmitDecoder;
+import io.hotpair.journal.sbe.EpochStartDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
@@ -33,6 +34,7 @@ final class JournalStage {
   private final RecordWriter writer = new RecordWriter();
   private final BatchWriter batch = new BatchWriter();
   private final AdmitDecoder admit = new AdmitDecoder();
+  private final EpochStartDecoder epochStart = new EpochStartDecoder();
   private long position;
   private boolean isBehind;
   private boolean areAllRepeats;
@@ -74,8 +76,9 @@ final class JournalStage {
 
   private int poll(boolean isUnlimited) {
     long first = position;
+    long end = ring.lastPublished();
     isBehind = false;
-    while (!isBehind && ring.isPublished(position + 1)) {
+    while (!isBehind && position < end) {
       if (isUnlimited || position == first || !turn.isOver()) {
         onSlot(ring.slot(position + 1));
         position++;
@@ -137,12 +140,26 @@ final class JournalStage {
       return;
     }
     Invariants.check(protocol.role() == NodeRole.PRIMARY, "only the primary sequences");
+    Invariants.check(
+        slot.kind() != RecordKind.EPOCH_START
+            || previousEpoch(slot) == journal.epochs().lastEpoch(),
+        "an EpochStart record names the epoch before it");
     long sequence = journal.lastSequence() + batch.count() + 1;
     long timestampNs = Math.max(sequenced.clock().time(), slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
     append(slot);
     protocol.onTaken(slot.epoch(), sequence);
+  }
+
+  private long previousEpoch(RingSlot slot) {
+    return epochStart
+        .wrap(
+            slot.buffer(),
+            slot.offset(),
+            EpochStartDecoder.BLOCK_LENGTH,
+            EpochStartDecoder.SCHEMA_VERSION)
+        .previousEpoch();
   }
 
   private void append(RingSlot slot) {

@@ -202,8 +202,7 @@ public final class Pipeline {
       return false; // its slot would restore this snapshot instead
     }
     journalAll();
-    long position = publisher.claimAfterJournaled();
-    if (position == OperationRing.FULL) {
+    if (ring.isFull()) {
       return false;
     }
     long sequence = snapshot.header().sequence();
@@ -214,7 +213,7 @@ public final class Pipeline {
     continueAfter(snapshot);
     applyStage.install(snapshot);
     installedSequence = sequence;
-    publisher.snapshot(position, sequence);
+    publisher.snapshot(sequence);
     acks.onJournalTruncated();
     return true;
   }

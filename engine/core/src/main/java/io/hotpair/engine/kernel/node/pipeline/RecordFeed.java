@@ -109,9 +109,7 @@ final class RecordFeed {
         .previousEpoch();
   }
 
-  /**
-   * Returns false if the ring is full. An in-process client can claim the last slot at any time.
-   */
+  /** Returns false if the ring is full. */
   private boolean take(RecordFields next) {
     if (!publisher.record(next, false)) {
       return false;

@@ -2,13 +2,14 @@ package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
-import io.hotpair.engine.kernel.node.ring.OperationRing;
-import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.ProducerQueue;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.TimerTable;
+import io.hotpair.journal.sbe.RecordKind;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Publishes the service's expired timers for sequencing on the primary. Expiry is measured in
+ * Queues the service's expired timers for sequencing on the primary. Expiry is measured in
  * replicated time. Runs on the apply thread.
  */
 public final class TimerFeed {
@@ -23,15 +24,20 @@ public final class TimerFeed {
   private long applied;
 
   public TimerFeed(
-      OperationRing ring, ReplicatedState state, SharedRole sharedRole, NodeClocks clocks) {
+      ProducerQueue queue, ReplicatedState state, SharedRole sharedRole, NodeClocks clocks) {
     this.state = state;
     this.sharedRole = sharedRole;
     this.clocks = clocks;
     clock = new ReplicatedClock(clocks.wall(), clocks.monotonic().nanoTime());
-    due = new SlotPublisher(ring)::timer;
+    UnsafeBuffer deadline = new UnsafeBuffer(new byte[Long.BYTES]);
+    due =
+        (correlationId, deadlineNs) -> {
+          deadline.putLong(0, deadlineNs);
+          return queue.offer(RecordKind.TIMER, correlationId, deadline, Long.BYTES);
+        };
   }
 
-  /** Publishes expired timers, given the sequence and timestamp of the last applied record. */
+  /** Queues expired timers, given the sequence and timestamp of the last applied record. */
   public int poll(long sequence, long timestampNs) {
     long epoch = sharedRole.sequencingEpoch();
     if (epoch == 0) {

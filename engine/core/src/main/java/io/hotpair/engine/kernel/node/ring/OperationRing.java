@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.node.ring;
 
 import com.lmax.disruptor.InsufficientCapacityException;
-import com.lmax.disruptor.MultiProducerSequencer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.Sequencer;
+import com.lmax.disruptor.SingleProducerSequencer;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.journal.record.RecordLayout;
@@ -13,15 +13,18 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A node's Disruptor ring, together with the positions of its stages. Any thread may claim and
- * publish slots. A claim never blocks: it fails if the ring is full. Every claimed slot must be
- * published, or the ring stalls.
+ * A node's Disruptor ring, together with the positions of its stages. A claim never blocks: it
+ * fails if the ring is full.
+ *
+ * <p>Only the sequencing thread claims and publishes slots. The ring therefore has no gap that
+ * could hide records from a view change or a truncation, and no race can take a reserved slot.
+ * Other threads use a {@link ProducerQueue}.
  *
  * <p>A position identifies a slot in the ring. It is not the sequence of the record in that slot.
  */
 public final class OperationRing {
   /** Returned instead of a position if the ring is full. */
-  public static final long FULL = -1;
+  static final long FULL = -1;
 
   /**
    * The initial size of a slot, which is small so that the ring stays in the CPU cache. Slots grow
@@ -29,9 +32,7 @@ public final class OperationRing {
    */
   private static final int USUAL_RECORD_LENGTH = 256;
 
-  /** Not a RingBuffer, because Disruptor 3 and 4 give its availability check different names. */
   private final Sequencer ring;
-
   private final RingSlot[] slots;
   private final Sequence journaled = new Sequence();
   private final Sequence replicated = new Sequence();
@@ -40,6 +41,7 @@ public final class OperationRing {
   private final ClientSequences clientSequences = new ClientSequences();
   private final int maxPayloadLength;
   private final int maxRecordLength;
+  private final int clientSlots;
   private final int keptFree;
   private final int keptFreeOfRequests;
   private final int keptFreeOfRecords;
@@ -48,6 +50,7 @@ public final class OperationRing {
   public OperationRing(int size, int maxPayloadLength) {
     this.maxPayloadLength = maxPayloadLength;
     keptFree = size / 4;
+    clientSlots = size - keptFree;
     keptFreeOfRequests = size - size / 8;
     keptFreeOfRecords = size / 32 + 1;
     maxRecordLength = align(RecordLayout.recordLength(maxPayloadLength));
@@ -58,7 +61,7 @@ public final class OperationRing {
       slots[i] = new RingSlot(new UnsafeBuffer(memory, i * slotLength, slotLength));
     }
     // Every consumer polls, so the wait strategy is never used.
-    ring = new MultiProducerSequencer(size, new YieldingWaitStrategy());
+    ring = new SingleProducerSequencer(size, new YieldingWaitStrategy());
     ring.addGatingSequences(replicated, applied);
   }
 
@@ -78,8 +81,13 @@ public final class OperationRing {
    * append an Admit or EpochStart record, nothing commits and no slot is freed. The record that
    * ends the wait must still fit in the ring, both on this node and on the standbys.
    */
-  public long tryClaimForClient() {
+  long tryClaimForClient() {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
+  }
+
+  /** Returns how many slots the clients may fill together. Thread-safe. */
+  public int clientSlots() {
+    return clientSlots;
   }
 
   /** Returns how many calls to {@link #tryClaimForClient} would succeed now. */
@@ -115,8 +123,13 @@ public final class OperationRing {
     return Math.max(0, ring.remainingCapacity() - keptFreeOfRecords);
   }
 
+  /** Returns whether even the reserved slots are in use. */
+  public boolean isFull() {
+    return !ring.hasAvailableCapacity(1);
+  }
+
   /** Claims any free slot, including a reserved one. Returns its position, or {@link #FULL}. */
-  public long tryClaim() {
+  long tryClaim() {
     try {
       return ring.tryNext();
     } catch (InsufficientCapacityException e) {
@@ -132,7 +145,7 @@ public final class OperationRing {
    * Returns a claimed slot, after growing the slot's buffer to fit a record of the given length.
    * The buffer never shrinks.
    */
-  public RingSlot slot(long position, int recordLength) {
+  RingSlot slot(long position, int recordLength) {
     RingSlot slot = slot(position);
     if (slot.buffer().capacity() < recordLength) {
       int length = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
@@ -151,17 +164,13 @@ public final class OperationRing {
     }
   }
 
-  public void publish(long position) {
+  void publish(long position) {
     ring.publish(position);
   }
 
-  /** Returns the highest claimed position, which may not be published yet. */
-  public long lastClaimed() {
+  /** Returns the position of the last published slot. Thread-safe. */
+  public long lastPublished() {
     return ring.getCursor();
-  }
-
-  public boolean isPublished(long position) {
-    return ring.isAvailable(position);
   }
 
   /** Returns the maximum payload length of a record. */

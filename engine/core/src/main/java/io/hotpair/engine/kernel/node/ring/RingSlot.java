@@ -9,9 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * One slot of the ring. A slot holds a record's fields and payload. Its header is encoded only if
- * the record cannot be part of a batch. The producer owns the slot until publishing it. The
- * sequencing thread then owns the slot until the record is committed. After that, the slot is
- * read-only.
+ * the record cannot be part of a batch. The sequencing thread owns the slot until the record is
+ * committed. After that, the slot is read-only.
  */
 public final class RingSlot implements Operation, RecordFields {
   private final UnsafeBuffer buffer;
@@ -83,12 +82,6 @@ public final class RingSlot implements Operation, RecordFields {
     epoch = recordEpoch;
     sequence = recordSequence;
     timestampNs = recordTimestampNs;
-  }
-
-  /** Marks the slot as empty. */
-  public void drop() {
-    state = SlotState.DROPPED;
-    kind = RecordKind.NULL_VAL;
   }
 
   public void state(SlotState next) {

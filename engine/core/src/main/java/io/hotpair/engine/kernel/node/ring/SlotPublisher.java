@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Encodes records and requests into ring slots. A method that returns false has done nothing,
- * because the ring is full. Not thread-safe.
+ * because the ring is full. Used on the sequencing thread.
  */
 public final class SlotPublisher {
   private final OperationRing ring;
@@ -43,7 +43,8 @@ public final class SlotPublisher {
         RecordKind.SESSION_NAME, sessionId, request.lastApplied(), bytes, 0, bytes.capacity());
   }
 
-  private boolean copy(
+  /** Publishes a client's record whose payload is already encoded. */
+  boolean copy(
       RecordKind kind,
       long sessionId,
       long clientSequence,
@@ -116,7 +117,7 @@ public final class SlotPublisher {
    * Publishes an expired timer for sequencing. The record's timestamp will not be earlier than the
    * deadline.
    */
-  public boolean timer(long correlationId, long deadlineNs) {
+  boolean timer(long correlationId, long deadlineNs) {
     return plain(RecordKind.TIMER, 0, correlationId, deadlineNs);
   }
 
@@ -203,24 +204,10 @@ public final class SlotPublisher {
     return true;
   }
 
-  /**
-   * Claims the slot directly after the last journaled slot. Returns its position, or {@link
-   * OperationRing#FULL} if that is not possible now.
-   */
-  public long claimAfterJournaled() {
-    long journaled = ring.journaled().get();
+  /** Publishes the marker at which a snapshot replaces the state. The ring must not be full. */
+  public void snapshot(long lastSequence) {
     long position = ring.tryClaim();
-    if (position == OperationRing.FULL || position == journaled + 1) {
-      return position;
-    }
-    // An in-process client has claimed an earlier slot. Release this one, and let the caller retry.
-    ring.slot(position).repeatRequest(0, 0);
-    ring.publish(position);
-    return OperationRing.FULL;
-  }
-
-  /** Publishes a previously claimed slot as the marker at which a snapshot replaces the state. */
-  public void snapshot(long position, long lastSequence) {
+    assert position != OperationRing.FULL : "the caller has checked for room";
     ring.slot(position).snapshot(lastSequence);
     ring.publish(position);
   }
@@ -271,7 +258,7 @@ public final class SlotPublisher {
   /**
    * Writes the fields of an unsequenced record into a claimed slot. The payload is left untouched.
    */
-  public RingSlot claimed(
+  private RingSlot claimed(
       long position, RecordKind kind, long sessionId, long clientSequence, int payloadLength) {
     RingSlot slot = ring.slot(position, RecordLayout.recordLength(payloadLength));
     slot.unsequenced(kind, sessionId, clientSequence, payloadLength);

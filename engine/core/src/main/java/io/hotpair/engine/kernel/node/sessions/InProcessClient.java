@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.node.ring.ProducerQueue;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.pipeline.InProcessAnswers;
@@ -18,6 +19,7 @@ import org.agrona.collections.LongArrayList;
 final class InProcessClient {
   private static final long ENDED = -1;
 
+  private final ProducerQueue queue;
   private final InProcessAnswers answers;
 
   /** The last client sequence that was accepted, or {@link #ENDED}. */
@@ -37,7 +39,8 @@ final class InProcessClient {
   /** The state of the session's name, or null if the session is anonymous. */
   private volatile InProcessName name;
 
-  InProcessClient(InProcessAnswers answers) {
+  InProcessClient(ProducerQueue queue, InProcessAnswers answers) {
+    this.queue = queue;
     this.answers = answers;
   }
 
@@ -124,9 +127,15 @@ final class InProcessClient {
     loseName("This node has replaced its state with a snapshot.");
   }
 
-  /** Stops accepting operations, and returns the client sequence of the last accepted operation. */
-  long end() {
-    return accepted.getAndSet(ENDED);
+  /**
+   * Stops accepting operations, and settles the pending ones. Call this after the node has stopped.
+   *
+   * @param isUnsequenced selects the operations that reached the ring, but were never sequenced.
+   */
+  void end(LongPredicate isUnsequenced) {
+    long lastInRing = queue.lastOperationInRing();
+    settleRest(accepted.getAndSet(ENDED), each -> each > lastInRing || isUnsequenced.test(each));
+    loseName("The replica has stopped.");
   }
 
   /**
@@ -135,7 +144,7 @@ final class InProcessClient {
    * @param isWithoutEffect selects the operations to report as dropped. The outcome of all other
    *     operations is reported as unknown.
    */
-  void settleRest(long last, LongPredicate isWithoutEffect) {
+  private void settleRest(long last, LongPredicate isWithoutEffect) {
     while (!overtaken.isEmpty() || highestSettled < last) {
       long next = overtaken.isEmpty() ? highestSettled + 1 : overtaken.getLong(0);
       settle(next);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.ring.OperationRing;
+import io.hotpair.engine.kernel.node.ring.ProducerQueue;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
@@ -39,8 +40,9 @@ public final class InProcessClients {
 
   private record Truncated(InProcessClient client, long clientSequence, long epoch) {}
 
-  InProcessClient register(long sessionId, InProcessIngress ingress, InProcessAnswers answers) {
-    InProcessClient client = new InProcessClient(answers);
+  InProcessClient register(
+      long sessionId, InProcessIngress ingress, ProducerQueue queue, InProcessAnswers answers) {
+    InProcessClient client = new InProcessClient(queue, answers);
     ingresses.put(sessionId, new WeakReference<>(ingress));
     registered.put(sessionId, client);
     return client;
@@ -157,11 +159,7 @@ public final class InProcessClients {
   public void end(OperationRing ring) {
     if (isEnded.compareAndSet(false, true)) {
       registered.forEach(
-          (sessionId, client) -> {
-            long last = client.end();
-            client.settleRest(last, withoutEffect(ring, sessionId)::contains);
-            client.loseName("The replica has stopped.");
-          });
+          (sessionId, client) -> client.end(withoutEffect(ring, sessionId)::contains));
     }
   }
 
@@ -171,11 +169,10 @@ public final class InProcessClients {
    */
   private static LongHashSet withoutEffect(OperationRing ring, long sessionId) {
     LongHashSet found = new LongHashSet();
-    long last = ring.lastClaimed();
+    long last = ring.lastPublished();
     for (long position = ring.applied().get() + 1; position <= last; position++) {
       RingSlot slot = ring.slot(position);
-      if (ring.isPublished(position)
-          && slot.kind() == RecordKind.OPERATION
+      if (slot.kind() == RecordKind.OPERATION
           && slot.sessionId() == sessionId
           && slot.sequence() == 0) {
         found.add(slot.clientSequence());

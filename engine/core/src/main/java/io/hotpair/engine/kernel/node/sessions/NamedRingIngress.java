@@ -41,7 +41,7 @@ final class NamedRingIngress implements NamedIngress {
     return OPEN;
   }
 
-  /** Publishes the next name request, if one is due. Returns false if the ring is full. */
+  /** Publishes the next name request, if one is due. Returns false if the queue is full. */
   private boolean sendRequest() {
     NameRequest request = name.takeRequest();
     if (request != null && !ingress.publish(request)) {

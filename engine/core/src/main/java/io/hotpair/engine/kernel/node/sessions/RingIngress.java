@@ -2,31 +2,42 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
-import io.hotpair.engine.kernel.node.ring.SlotPublisher;
+import io.hotpair.engine.kernel.node.ring.ProducerQueue;
+import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.session.SessionName;
-import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
-/** Publishes an in-process client's operations directly to the ring. */
+/**
+ * Submits an in-process client's operations to the ring, through the client's own queue. The client
+ * writes into a private buffer, and {@link #commit} copies the operation. A claim therefore holds
+ * nothing that the node or another client needs, and a late write changes no record.
+ */
 public final class RingIngress implements InProcessIngress {
-  private static final long NOTHING = OperationRing.FULL;
+  private static final int NO_CLAIM = -1;
+  private static final int MIN_BUFFER_LENGTH = 256;
 
   private final OperationRing ring;
   private final SharedRole sharedRole;
   private final InProcessClients clients;
   private final InProcessClient client;
   private final long sessionId;
-  private final SlotPublisher publisher;
+  private final ProducerQueue queue;
+  private final UnsafeBuffer buffer =
+      new UnsafeBuffer(ByteBuffer.allocateDirect(MIN_BUFFER_LENGTH));
   private long openedInEpoch;
   private final Runnable wake;
-  private long position = NOTHING;
-  private int claimedLength;
+  private int claimedLength = NO_CLAIM;
   private long clientSequence;
+  private long windowEnd;
   private boolean isClosed;
   private boolean isNameOpen;
 
@@ -38,6 +49,7 @@ public final class RingIngress implements InProcessIngress {
    */
   public RingIngress(
       OperationRing ring,
+      ProducerQueues producers,
       SharedRole sharedRole,
       InProcessClients clients,
       long sessionId,
@@ -47,9 +59,9 @@ public final class RingIngress implements InProcessIngress {
     this.ring = ring;
     this.sharedRole = sharedRole;
     this.sessionId = sessionId;
-    publisher = new SlotPublisher(ring);
+    queue = producers.forSession(sessionId);
     this.clients = clients;
-    client = clients.register(sessionId, this, answers);
+    client = clients.register(sessionId, this, queue, answers);
   }
 
   /**
@@ -69,16 +81,18 @@ public final class RingIngress implements InProcessIngress {
     isNameOpen = true;
   }
 
-  /** Publishes a name request. Returns false if the ring is full. */
+  /** Publishes a name request. Returns false if the queue is full. */
   boolean publish(NameRequest request) {
-    boolean isPublished = publisher.sessionName(sessionId, request);
+    DirectBuffer bytes = request.encode();
+    boolean isPublished =
+        queue.offer(RecordKind.SESSION_NAME, request.lastApplied(), bytes, bytes.capacity());
     wake.run();
     return isPublished;
   }
 
   /** Returns whether this node is the primary, and no operation is claimed or unanswered. */
   boolean isIdlePrimary() {
-    return position == NOTHING
+    return claimedLength == NO_CLAIM
         && !client.hasPending()
         && sharedRole.sequencingEpoch() != 0
         && !sharedRole.isStopped();
@@ -89,7 +103,7 @@ public final class RingIngress implements InProcessIngress {
       throw new IllegalArgumentException(
           "the operation has " + length + " bytes, but must have 0 to " + ring.maxPayloadLength());
     }
-    if (position != NOTHING) {
+    if (claimedLength != NO_CLAIM) {
       throw new IllegalStateException("the previous claim was neither committed nor aborted");
     }
     requireNotClosed();
@@ -117,7 +131,7 @@ public final class RingIngress implements InProcessIngress {
     // truncated. Skip this for an open name: its record is committed, and the session must not come
     // back as anonymous.
     if (openedInEpoch != epoch) {
-      if (!isNameOpen && !publisher.sessionOpen(sessionId, 0, "")) {
+      if (!isNameOpen && !queue.offer(RecordKind.SESSION_OPEN, 0, buffer, 0)) {
         return BACK_PRESSURED;
       }
       openedInEpoch = epoch;
@@ -132,29 +146,36 @@ public final class RingIngress implements InProcessIngress {
     if (readiness != CLAIMED) {
       return readiness;
     }
-    position = ring.tryClaimForClient();
-    if (position == NOTHING) {
+    if (isWindowFull() || !queue.tryReserve(length)) {
       return BACK_PRESSURED;
     }
-    claimedLength = length;
-    try {
-      ring.slot(position, RecordLayout.recordLength(length));
-    } catch (OutOfMemoryError e) {
-      abort(); // a claim that is never published stalls the ring
-      throw e;
+    if (buffer.capacity() < length) {
+      buffer.wrap(ByteBuffer.allocateDirect(BitUtil.findNextPositivePowerOfTwo(length)));
     }
+    claimedLength = length;
     return CLAIMED;
+  }
+
+  /**
+   * Limits the operations in flight to what the ring takes, so that the queue adds no latency. The
+   * apply thread's count is read only at the limit, because the read is a cache miss.
+   */
+  private boolean isWindowFull() {
+    if (clientSequence >= windowEnd) {
+      windowEnd = clientSequence - client.pending() + ring.clientSlots();
+    }
+    return clientSequence >= windowEnd;
   }
 
   @Override
   public MutableDirectBuffer buffer() {
     requireClaim("buffer");
-    return ring.slot(position).buffer();
+    return buffer;
   }
 
   @Override
   public int offset() {
-    return RecordLayout.PAYLOAD_OFFSET;
+    return 0;
   }
 
   @Override
@@ -165,24 +186,22 @@ public final class RingIngress implements InProcessIngress {
   @Override
   public long commit() {
     requireClaim("commit");
-    clientSequence++;
-    if (!client.accept(clientSequence)) {
-      // The node stopped after the claim, and no thread will look at the slot.
-      long refused = clientSequence;
-      abort();
-      client.onRefused(refused);
-      return refused;
+    int length = claimedLength;
+    claimedLength = NO_CLAIM;
+    long number = ++clientSequence;
+    if (client.accept(number)) {
+      queue.add(RecordKind.OPERATION, number, buffer, length);
+      wake.run();
+    } else {
+      client.onRefused(number); // the node has stopped since the claim
     }
-    publisher.claimed(position, RecordKind.OPERATION, sessionId, clientSequence, claimedLength);
-    publish();
-    return clientSequence;
+    return number;
   }
 
   @Override
   public void abort() {
     requireClaim("abort");
-    ring.slot(position).drop();
-    publish();
+    claimedLength = NO_CLAIM;
   }
 
   @Override
@@ -190,34 +209,21 @@ public final class RingIngress implements InProcessIngress {
     if (isClosed) {
       return;
     }
-    if (position != NOTHING) {
-      abort();
-    }
+    claimedLength = NO_CLAIM;
     isClosed = true;
     clients.onDone(sessionId);
     if (openedInEpoch != 0 && openedInEpoch == sharedRole.sequencingEpoch()) {
-      // If the ring is full, the primary closes the session later, when it times out.
-      publisher.sessionClose(sessionId, clientSequence);
+      // If the queue is full, the primary closes the session later, when it times out.
+      queue.offer(RecordKind.SESSION_CLOSE, clientSequence, buffer, 0);
     }
   }
 
-  /**
-   * Throws if this ingress has not claimed a slot. Without the check, the caller could access a
-   * slot that another producer or stage owns.
-   */
   private void requireClaim(String method) {
-    if (position == NOTHING) {
+    if (claimedLength == NO_CLAIM) {
       throw new IllegalStateException(
           method
               + "() was called without a claim, and had no effect. Call it only after tryClaim has"
               + " returned CLAIMED, and end each claim with one commit() or abort().");
     }
-  }
-
-  private void publish() {
-    long claimed = position;
-    position = NOTHING;
-    ring.publish(claimed);
-    wake.run();
   }
 }

@@ -12,10 +12,12 @@ import io.hotpair.engine.kernel.node.ScriptedService;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,11 +27,13 @@ class InProcessClientsTest {
 
   @TempDir private Path directory;
   private final List<String> calls = new ArrayList<>();
+  private int answerLength;
   private final InProcessAnswers answers =
       new InProcessAnswers() {
         @Override
         public void onAnswer(long number, long sequence, DirectBuffer in, int at, int length) {
           calls.add("answer " + number);
+          answerLength = length;
         }
 
         @Override
@@ -77,6 +81,77 @@ class InProcessClientsTest {
   }
 
   @Test
+  void shouldServeOthersWhileMoreClaimsAreOpenThanTheRingHasSlots() {
+    ScriptedService service = new ScriptedService();
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      for (int i = 1; i <= LonePrimary.RING_SIZE; i++) {
+        claim(primary.node.inProcessIngress(-100 - i, answers, () -> {}));
+        primary.pass(0);
+      }
+      primary.open(5);
+      primary.offer(5, 1, OPERATION);
+      offer(primary.node.inProcessIngress(-7, answers, () -> {}));
+      primary.pass(LonePrimary.TURN_NS);
+      assertTrue(primary.sent.contains("OK 5.1"), primary.sent::toString);
+      assertEquals(List.of("answer 1"), calls);
+    }
+  }
+
+  @Test
+  void shouldAnswerACommitThatComesAfterTwoChangesOfPrimary() {
+    Member other = new Member(1, 3);
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+      claim(ingress);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.adoptWith(other);
+      primary.follow(other);
+      primary.hearEpochStart();
+      primary.leadAlone();
+      assertEquals(3, primary.kinds().stream().filter(RecordKind.EPOCH_START::equals).count());
+
+      ingress.commit();
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("answer 1"), calls);
+    }
+  }
+
+  @Test
+  void shouldAnswerACommitThatFindsTheRingFull() {
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      InProcessIngress late = primary.node.inProcessIngress(-7, answers, () -> {});
+      claim(late);
+      InProcessIngress busy = primary.node.inProcessIngress(-8, answers, () -> {});
+      int accepted = 0;
+      for (; busy.tryClaim(OPERATION.capacity()) == InProcessIngress.CLAIMED; accepted++) {
+        busy.buffer().putBytes(busy.offset(), OPERATION, 0, OPERATION.capacity());
+        busy.commit();
+        primary.node.onDuty(primary.nowNs); // nothing is applied, so no slot is freed
+      }
+      assertEquals(LonePrimary.RING_SIZE * 3 / 4, accepted);
+
+      late.commit();
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(accepted + 1, calls.size());
+      assertEquals(
+          List.of("answer " + accepted, "answer 1"), calls.subList(accepted - 1, accepted + 1));
+    }
+  }
+
+  @Test
+  void shouldIgnoreAWriteAfterTheCommit() {
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
+      claim(ingress);
+      MutableDirectBuffer kept = ingress.buffer();
+      ingress.commit();
+      kept.putLong(ingress.offset(), 99); // would change the length of the answer
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(8, answerLength);
+    }
+  }
+
+  @Test
   void shouldRefuseCommitAndAbortWithoutAClaimAndDamageNothing() {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
       InProcessIngress ingress = primary.node.inProcessIngress(-7, answers, () -> {});
@@ -96,13 +171,13 @@ class InProcessClientsTest {
     try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
       InProcessIngress live = primary.node.inProcessIngress(-7, answers, () -> {});
       InProcessClients clients = new InProcessClients();
-      clients.register(-7, live, answers);
+      clients.register(-7, live, null, answers);
       clients.onClosed(-7);
       clients.onDone(-7);
       assertNull(clients.client(-7));
 
       // A snapshot can skip the record that ends the session.
-      assertSame(clients.register(-8, live, answers), clients.client(-8));
+      assertSame(clients.register(-8, live, null, answers), clients.client(-8));
       clients.onStateReplaced();
       clients.onDone(-8);
       assertNull(clients.client(-8));
@@ -113,7 +188,7 @@ class InProcessClientsTest {
   @Test
   void shouldSettleOperationsThatATruncationOvertookAndASnapshotReplaced() {
     InProcessClients clients = new InProcessClients();
-    InProcessClient client = clients.register(-7, null, answers);
+    InProcessClient client = clients.register(-7, null, null, answers);
     for (long number = 1; number <= 4; number++) {
       assertTrue(client.accept(number));
     }
