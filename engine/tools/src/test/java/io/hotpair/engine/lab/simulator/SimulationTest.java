@@ -16,6 +16,7 @@ import io.hotpair.engine.lab.simulator.scripts.Scenarios;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,21 @@ class SimulationTest {
     SimulationReport report = run(RunKind.RECOVERY, 20, 2);
     assertTrue(report.count("forced promotions") >= 10, report::summary);
     assertTrue(report.count("journals set aside") >= 10, report::summary);
+  }
+
+  /** With few faults, because a restart would hide a node that a claim has stalled. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("slow")
+  @Tag("optimized")
+  void shouldNotBeHeldUpByInProcessClaims(int nodes) {
+    Set<Fault> faults = Set.of(Fault.IN_PROCESS_CLIENT, Fault.MOVE, Fault.STALL);
+    SimulationReport report =
+        run(
+            new SeedRange(FIRST_SEED, QUICK_SEEDS, THREADS, false),
+            new SimulationOptions(RunKind.TRANSIENT, nodes, 1, faults, UserService.NONE));
+    assertTrue(report.count("abandoned claims") > 0, report::summary);
+    assertTrue(report.count("view changes during a claim") > 0, report::summary);
   }
 
   @Test

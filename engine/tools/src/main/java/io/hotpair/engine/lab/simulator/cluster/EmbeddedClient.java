@@ -13,6 +13,7 @@ import io.hotpair.engine.session.SessionName;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * A client inside one node process. Each of its operations must get exactly one callback, and that
  * callback must be true (C1). Its named sessions use the same name on every node, so they fence
  * each other.
+ *
+ * <p>The client holds some claims across view changes, abandons others, and writes to its buffer
+ * after a claim has ended. None of this may delay another client or change a record.
  */
 final class EmbeddedClient {
   private static final String NAME = "embedded";
   private static final int MAX_BURST = 40;
+  private static final int MAX_VIEWS_PER_CLAIM = 4;
 
   private final SimRun sim;
   private final SimNode node;
@@ -31,6 +36,9 @@ final class EmbeddedClient {
 
   /** Keeps every ingress reachable, because a node notices when one is garbage-collected. */
   private final List<Connection> connections = new ArrayList<>();
+
+  /** The connections whose threads have paused between a claim and its commit. */
+  private final List<Connection> paused = new ArrayList<>();
 
   private @Nullable Connection current;
   private @Nullable NamedSession previous;
@@ -43,8 +51,9 @@ final class EmbeddedClient {
   }
 
   void step() {
-    if (current != null && current.hasClaim) {
-      current.commit();
+    paused.removeIf(Connection::resumeIfDue);
+    if (current != null) {
+      current.writeWithoutClaim();
     }
     if (sim.nowNs() < nextNs
         || !sim.parameters().has(Fault.IN_PROCESS_CLIENT)
@@ -68,19 +77,36 @@ final class EmbeddedClient {
           left--) {
         current.offer();
       }
+      if (current.hasClaim) {
+        pause(current);
+      }
+    }
+  }
+
+  /** Holds a claim for one duty cycle, across view changes, or forever. */
+  private void pause(Connection connection) {
+    if (random.happens(0.1)) {
+      sim.count("abandoned claims");
+      current = null;
+      return;
+    }
+    paused.add(connection);
+    if (random.happens(0.3)) {
+      connection.viewsToWait = 1 + random.below(MAX_VIEWS_PER_CLAIM);
+      current = null;
     }
   }
 
   boolean isIdle() {
-    return connections.stream().allMatch(connection -> connection.pending.isEmpty());
+    return paused.isEmpty()
+        && connections.stream().allMatch(connection -> connection.pending.isEmpty());
   }
 
   /** Ends the sessions as a replica does that is closed. */
   void onStop() {
     node.pipeline().endInProcess();
-    if (current != null && current.hasClaim) {
-      current.commit();
-    }
+    paused.forEach(Connection::commit);
+    paused.clear();
     if (!isIdle()) {
       throw violation("has stopped without a callback for an operation");
     }
@@ -94,6 +120,10 @@ final class EmbeddedClient {
     private final long id = random.between(LinkSession.END_OF_IDS, -1);
     private final LongHashSet pending = new LongHashSet();
     private final InProcessIngress ingress;
+    private @Nullable MutableDirectBuffer buffer;
+    private int offset;
+    private long seenVersion;
+    private int viewsToWait;
     private long redeliveredUpTo;
     private boolean isReleasing;
     private boolean hasClaim;
@@ -115,7 +145,7 @@ final class EmbeddedClient {
     void close() {
       boolean isMisusing = isMisusing();
       if (isMisusing) {
-        ingress.tryClaim(0); // closing must abort the claim, or the ring would stall
+        ingress.tryClaim(0); // closing must abort the claim
       }
       ingress.close();
       if (isMisusing) {
@@ -131,6 +161,9 @@ final class EmbeddedClient {
       if (ingress.tryClaim(SimService.OPERATION_LENGTH) != InProcessIngress.CLAIMED) {
         return;
       }
+      buffer = ingress.buffer();
+      offset = ingress.offset();
+      seenVersion = node.protocol().view().version();
       if (isMisusing()) {
         ApiMisuse.claim(ingress);
       }
@@ -139,23 +172,46 @@ final class EmbeddedClient {
         return;
       }
       hasClaim = true;
-      if (random.happens(0.9)) { // otherwise, the client's thread pauses for a duty cycle
+      if (random.happens(0.9)) {
         commit();
+      }
+    }
+
+    /** Commits the claim if the pause is over. A connection that was replaced is then closed. */
+    boolean resumeIfDue() {
+      long version = node.protocol().view().version();
+      if (version != seenVersion) {
+        seenVersion = version;
+        viewsToWait--;
+        sim.count("view changes during a claim");
+      }
+      if (viewsToWait > 0 && sim.faults().isInjecting()) {
+        return false;
+      }
+      commit();
+      if (this != current) {
+        close();
+      }
+      return true;
+    }
+
+    /** Overwrites the buffer of a claim that has ended. */
+    void writeWithoutClaim() {
+      if (buffer != null && !hasClaim) {
+        buffer.putLong(offset + SimService.NUMBER_OFFSET, 0);
       }
     }
 
     void commit() {
       hasClaim = false;
       long number = ingress.nextClientSequence();
-      ingress
-          .buffer()
-          .putBytes(
-              ingress.offset(),
-              SimService.operation(0, number, random.below(SimService.KEYS), random.anyLong()));
+      buffer.putBytes(
+          offset, SimService.operation(0, number, random.below(SimService.KEYS), random.anyLong()));
       pending.add(number);
       if (ingress.commit() != number) {
         throw violation("has announced a wrong client sequence");
       }
+      writeWithoutClaim();
     }
 
     private void settle(long clientSequence) {

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.OutputRecord;
@@ -136,9 +137,14 @@ public final class History {
     }
     SessionHistory session = session(operation.sessionId());
     long clientSequence = operation.clientSequence();
+    boolean isInProcess = operation.sessionId() < 0 && !LinkSession.isLink(operation.sessionId());
+    int numberAt = operation.offset() + SimService.NUMBER_OFFSET;
+    if (isInProcess && operation.buffer().getLong(numberAt) != clientSequence) {
+      throw new Violation(
+          "applied-as-submitted", node + " applied a changed operation at sequence " + sequence);
+    }
     // An in-process session continues after a dropped operation, or after an earlier session.
-    boolean mayHaveGaps = operation.sessionId() < 0 && !LinkSession.isLink(operation.sessionId());
-    if (!mayHaveGaps && clientSequence > 1 && session.sequences.at(clientSequence - 1) == NONE) {
+    if (!isInProcess && clientSequence > 1 && session.sequences.at(clientSequence - 1) == NONE) {
       throw new Violation(
           "in-the-senders-order",
           node + " applied operation " + clientSequence + " and never the one before it");

@@ -27,6 +27,9 @@ public final class SimService implements ReplicatedService {
    */
   public static final int OPERATION_LENGTH = 4 * Long.BYTES;
 
+  /** The offset of an operation's number, which the service does not interpret. */
+  public static final int NUMBER_OFFSET = Long.BYTES;
+
   /**
    * The number of values that the service stores. Each value also has a timer that can be
    * rescheduled and reused.
