@@ -142,8 +142,15 @@ final class OperatorQueue {
       fail(new IllegalStateException("the watchdog was closed, and " + INCOMPLETE));
     }
     isClosed = true;
-    for (Request request; (request = requests.poll()) != null; ) {
-      request.answer().completeExceptionally(new IllegalStateException("the watchdog was closed"));
+    while (!requests.isEmpty()) {
+      Request request = requests.poll();
+      if (request == null) {
+        Thread.onSpinWait(); // an unfinished offer hides the requests behind it
+      } else {
+        request
+            .answer()
+            .completeExceptionally(new IllegalStateException("the watchdog was closed"));
+      }
     }
   }
 }
