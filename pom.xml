@@ -39,6 +39,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.4.2</archunit.version>
+    <lincheck.version>3.7</lincheck.version>
     <jacoco.version>0.8.14</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <philadelphia.version>2.0.0</philadelphia.version>
@@ -506,7 +507,7 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <excludedGroups>optimized</excludedGroups>
+                  <excludedGroups>optimized,lincheck</excludedGroups>
                 </configuration>
               </execution>
               <!-- Tests that need the optimizing compiler share one JVM, so that it compiles only once. -->

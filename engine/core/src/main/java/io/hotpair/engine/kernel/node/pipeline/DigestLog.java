@@ -13,7 +13,7 @@ public final class DigestLog {
   /** Returned if there is no digest for a sequence. */
   public static final long NONE = 0;
 
-  private static final int KEPT = 64;
+  static final int KEPT = 64;
 
   private final AtomicLongArray sequences = new AtomicLongArray(KEPT + 1);
   private final AtomicLongArray digests = new AtomicLongArray(KEPT + 1);
