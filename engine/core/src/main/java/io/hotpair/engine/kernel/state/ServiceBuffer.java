@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.state;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.AbstractMutableDirectBuffer;
 import org.agrona.DirectBuffer;
@@ -25,17 +24,18 @@ public final class ServiceBuffer extends AbstractMutableDirectBuffer {
   /** All allocated memory, which may exceed the capacity that the service sees. */
   private final UnsafeBuffer memory;
 
-  private final int initialCapacity;
+  /** The content after a reset. Copying it is faster than filling, which is a native call. */
+  private final byte[] initial;
+
   private final Consumer<Throwable> onHostFailure;
-  private byte[] template = {};
   private int writtenEnd;
   private boolean isMemoryExposed;
 
   private ServiceBuffer(UnsafeBuffer memory, Consumer<Throwable> onHostFailure) {
     this.memory = memory;
     this.onHostFailure = onHostFailure;
-    initialCapacity = memory.capacity();
-    capacity = initialCapacity;
+    initial = new byte[memory.capacity()];
+    capacity = initial.length;
     byteArray = memory.byteArray();
     addressOffset = memory.addressOffset();
   }
@@ -60,33 +60,20 @@ public final class ServiceBuffer extends AbstractMutableDirectBuffer {
    * it starts, such as a constant header, is the same on every node.
    */
   public void keepAsTemplate() {
-    int end = dirtyEnd();
-    while (end > 0 && memory.getByte(end - 1) == 0) {
-      end--;
-    }
-    template = new byte[end];
-    memory.getBytes(0, template);
+    memory.getBytes(0, initial);
   }
 
   /** Restores the initial content and capacity. */
   public void reset() {
-    int end = dirtyEnd();
+    int end = isMemoryExposed ? capacity : writtenEnd;
     if (end > 0) {
-      if (byteArray != null) {
-        Arrays.fill(byteArray, 0, end, (byte) 0);
-      } else {
-        memory.setMemory(0, end, (byte) 0);
-      }
-      if (template.length > 0) {
-        memory.putBytes(0, template);
+      memory.putBytes(0, initial, 0, Math.min(end, initial.length));
+      if (end > initial.length) {
+        memory.setMemory(initial.length, end - initial.length, (byte) 0);
       }
     }
     writtenEnd = 0;
-    capacity = initialCapacity;
-  }
-
-  private int dirtyEnd() {
-    return isMemoryExposed ? capacity : writtenEnd;
+    capacity = initial.length;
   }
 
   /**
