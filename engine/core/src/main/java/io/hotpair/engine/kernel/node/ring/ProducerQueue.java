@@ -42,6 +42,14 @@ public final class ProducerQueue {
   /** The producer's copy of {@link #read}, which saves a cache miss for most records. */
   private long knownRead;
 
+  private long lastTicket;
+
+  /** The producer's copy of {@link ProducerQueues#backlogEnd}. */
+  private long knownBacklogEnd;
+
+  /** The {@link #firstTicket} by which the owner has sorted this queue. */
+  long mergedTicket;
+
   /** Whether the owner polls this queue, or is about to. */
   final AtomicBoolean isScheduled = new AtomicBoolean();
 
@@ -67,6 +75,18 @@ public final class ProducerQueue {
 
   private static int indexOf(long position, UnsafeBuffer buffer) {
     return (int) position & (buffer.capacity() - 1);
+  }
+
+  /**
+   * Returns whether as many records wait ahead of this producer's last one as the ring takes from
+   * clients. That bounds all queues together, and still gives each producer its turn. Call this on
+   * the producer's thread.
+   */
+  public boolean isBehindBacklog() {
+    if (lastTicket >= knownBacklogEnd) {
+      knownBacklogEnd = owner.backlogEnd();
+    }
+    return lastTicket >= knownBacklogEnd;
   }
 
   /**
@@ -128,6 +148,7 @@ public final class ProducerQueue {
     long end = written.get();
     long start = startFor(length);
     long ticket = owner.nextTicket();
+    lastTicket = ticket;
     if (start != end) {
       putHeader(buffer, indexOf(end, buffer), PADDING, ticket, (int) (start - end) - HEADER_LENGTH);
     }
@@ -146,11 +167,6 @@ public final class ProducerQueue {
     buffer.putLong(index + TICKET_OFFSET, ticket);
   }
 
-  /** Returns the position after the last record. Thread-safe. */
-  long end() {
-    return written.get();
-  }
-
   /**
    * Returns the first record's ticket, or {@link #NO_TICKET}. Call this on the sequencing thread.
    */
@@ -166,11 +182,11 @@ public final class ProducerQueue {
   /**
    * Moves records into the ring, and returns how many. Call this on the sequencing thread.
    *
-   * @param end an earlier result of {@link #end}.
    * @param ticket the records with later tickets stay in the queue.
    * @param limit the maximum number of records. The ring must have room for them.
    */
-  int drain(SlotPublisher publisher, long end, long ticket, int limit) {
+  int drain(SlotPublisher publisher, long ticket, int limit) {
+    long end = written.get();
     UnsafeBuffer buffer = entries;
     long position = read.get();
     int count = 0;
@@ -187,7 +203,9 @@ public final class ProducerQueue {
       }
       position += entryLength(length);
     }
-    read.set(position);
+    if (count > 0) {
+      read.set(position);
+    }
     return count;
   }
 

@@ -1,7 +1,10 @@
 package io.hotpair.engine.kernel.node.ring;
 
 import com.lmax.disruptor.Sequence;
+import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.PriorityQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.collections.ArrayListUtil;
 
@@ -12,7 +15,8 @@ import org.agrona.collections.ArrayListUtil;
  *
  * <p>Each record gets a ticket, and the queues are merged in ticket order. If one record was added
  * before another, it therefore reaches the ring first, even across producers. The merge never waits
- * for a missing ticket.
+ * for a missing ticket. Timers bypass the merge, so that a backlog of operations does not delay
+ * them.
  */
 public final class ProducerQueues {
   private static final int INITIAL_CAPACITY = 1 << 14;
@@ -29,13 +33,20 @@ public final class ProducerQueues {
   private final int initialCapacity;
   private final int maxCapacity;
   private final int idleQueues;
-  private final Sequence tickets = new Sequence();
+  private final ProducerQueue timers;
+  private final Sequence tickets = new Sequence(0);
+
+  /** The number of records that have reached the ring. */
+  private final Sequence moved = new Sequence(0);
 
   /** The top of a stack of the queues that were scheduled since the last poll, or null. */
   private final AtomicReference<ProducerQueue> scheduled = new AtomicReference<>();
 
   /** The queues that may have records. Used on the sequencing thread. */
   private final ArrayList<ProducerQueue> polled = new ArrayList<>();
+
+  private final PriorityQueue<ProducerQueue> oldestFirst =
+      new PriorityQueue<>(Comparator.comparingLong(queue -> queue.mergedTicket));
 
   public ProducerQueues(OperationRing ring) {
     this(ring, INITIAL_CAPACITY, MAX_CAPACITY, IDLE_QUEUES);
@@ -47,6 +58,8 @@ public final class ProducerQueues {
     this.maxCapacity = Math.max(maxCapacity, ProducerQueue.capacityFor(ring.maxPayloadLength()));
     this.idleQueues = idleQueues;
     publisher = new SlotPublisher(ring);
+    timers = new ProducerQueue(this, 0, initialCapacity, initialCapacity);
+    timers.isScheduled.set(true); // every poll reads it
   }
 
   /** Creates the queue of an in-process session. Thread-safe. */
@@ -54,9 +67,14 @@ public final class ProducerQueues {
     return new ProducerQueue(this, sessionId, initialCapacity, maxCapacity);
   }
 
-  /** Creates the queue for expired timers. It never grows, because timers wait in their table. */
+  /** Returns the queue for expired timers. It never grows, because timers wait in their table. */
   public ProducerQueue forTimers() {
-    return new ProducerQueue(this, 0, initialCapacity, initialCapacity);
+    return timers;
+  }
+
+  /** Returns the first ticket that is too far from the ring for its producer to add more. */
+  long backlogEnd() {
+    return moved.get() + ring.clientSlots();
   }
 
   long nextTicket() {
@@ -74,40 +92,48 @@ public final class ProducerQueues {
 
   /**
    * Moves queued records into the ring, and returns how many. Half of the free slots is left for
-   * remote clients. Call this on the sequencing thread.
+   * remote clients. Timers go first, but get at most half of the rest. Call this on the sequencing
+   * thread.
    */
   public int poll() {
-    ProducerQueue queue = oldestExcept(null);
-    int limit = queue == null ? 0 : (int) Math.min((ring.freeForClients() + 1) / 2, MAX_PER_CYCLE);
-    int count = 0;
-    while (queue != null && count < limit) {
-      // Read the end first. The search then sees all that was added before the records up to it.
-      long end = queue.end();
-      ProducerQueue next = oldestExcept(queue);
-      long ticket = next == null ? ProducerQueue.NO_TICKET : next.firstTicket();
-      count += queue.drain(publisher, end, ticket, limit - count);
-      queue = next;
+    // Read this first. Whatever was added before a record with such a ticket is then visible too.
+    long lastTicket = tickets.get();
+    if (lastTicket == moved.get()) {
+      return 0;
     }
+    int limit = (int) Math.min((ring.freeForClients() + 1) / 2, MAX_PER_CYCLE);
+    int count = timers.drain(publisher, lastTicket, (limit + 1) / 2);
+    if (count < limit) {
+      count += merge(lastTicket, limit - count);
+    }
+    moved.set(moved.get() + count);
+    return count;
+  }
+
+  private int merge(long lastTicket, int limit) {
+    takeScheduled();
+    for (int i = 0; i < polled.size(); i++) {
+      enqueue(polled.get(i), lastTicket);
+    }
+    int count = 0;
+    while (count < limit && !oldestFirst.isEmpty()) {
+      ProducerQueue queue = oldestFirst.remove();
+      long ticket = oldestFirst.isEmpty() ? lastTicket : oldestFirst.element().mergedTicket;
+      count += queue.drain(publisher, ticket, limit - count);
+      enqueue(queue, lastTicket);
+    }
+    oldestFirst.clear();
     if (polled.size() > idleQueues) {
       unscheduleEmpty();
     }
     return count;
   }
 
-  /** Returns the queue with the lowest first ticket, or null if the other queues are empty. */
-  private ProducerQueue oldestExcept(ProducerQueue excluded) {
-    takeScheduled();
-    ProducerQueue oldest = null;
-    long lowest = ProducerQueue.NO_TICKET;
-    for (int i = 0; i < polled.size(); i++) {
-      ProducerQueue queue = polled.get(i);
-      long ticket = queue == excluded ? ProducerQueue.NO_TICKET : queue.firstTicket();
-      if (ticket < lowest) {
-        lowest = ticket;
-        oldest = queue;
-      }
+  private void enqueue(ProducerQueue queue, long lastTicket) {
+    queue.mergedTicket = queue.firstTicket();
+    if (queue.mergedTicket <= lastTicket) {
+      oldestFirst.add(queue);
     }
-    return oldest;
   }
 
   private void takeScheduled() {
@@ -128,6 +154,7 @@ public final class ProducerQueues {
         // The producer writes its record and then reads the flag. This thread does the reverse, so
         // at least one of the two schedules a record that arrives now.
         queue.isScheduled.set(false);
+        VarHandle.fullFence(); // Sequence.get is not a volatile read
         if (queue.firstTicket() != ProducerQueue.NO_TICKET) {
           schedule(queue);
         }

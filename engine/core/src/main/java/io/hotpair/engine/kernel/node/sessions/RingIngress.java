@@ -146,7 +146,7 @@ public final class RingIngress implements InProcessIngress {
     if (readiness != CLAIMED) {
       return readiness;
     }
-    if (isWindowFull() || !queue.tryReserve(length)) {
+    if (isWindowFull() || queue.isBehindBacklog() || !queue.tryReserve(length)) {
       return BACK_PRESSURED;
     }
     if (buffer.capacity() < length) {

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,37 @@ class ProducerQueuesTest {
       assertEquals(1, queues.poll());
       applyAll();
     }
+  }
+
+  @Test
+  void shouldBoundAllQueuesTogetherAndServeEachInTurn() {
+    List<ProducerQueue> all = LongStream.range(0, 100).mapToObj(queues::forSession).toList();
+    int[] added = new int[all.size()];
+    int waiting = 0;
+    for (int round = 0; round < 200; round++) {
+      for (int id = 0; id < all.size(); id++) {
+        while (!all.get(id).isBehindBacklog()) {
+          assertTrue(all.get(id).offer(RecordKind.OPERATION, ++added[id], bytes, 0));
+          waiting++;
+        }
+      }
+      assertTrue(waiting <= ring.clientSlots() + all.size(), waiting + " records wait");
+      waiting -= queues.poll();
+      applyAll();
+    }
+    assertTrue(IntStream.of(added).allMatch(count -> count > 20), Arrays.toString(added));
+  }
+
+  @Test
+  void shouldLetATimerPassABacklogOfOperations() {
+    ProducerQueue queue = queues.forSession(-1);
+    for (int i = 0; i < 60; i++) {
+      assertTrue(queue.offer(RecordKind.OPERATION, i, bytes, 0));
+    }
+    assertTrue(queues.forTimers().offer(RecordKind.TIMER, 7, bytes, Long.BYTES));
+    queues.poll();
+    assertEquals(RecordKind.TIMER, ring.slot(0).kind());
+    assertEquals(RecordKind.OPERATION, ring.slot(1).kind());
   }
 
   @Test
