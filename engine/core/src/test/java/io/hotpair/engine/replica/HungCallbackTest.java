@@ -14,6 +14,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.testing.LongStateService;
 import java.io.IOException;
@@ -146,6 +147,20 @@ class HungCallbackTest {
     }
   }
 
+  @Test
+  void shouldReportARestoreThatPollsForAMissingFrame() throws IOException {
+    createPair("shared");
+    hang = new Hang(List.of("readSnapshot"));
+    pair.startAll();
+    try (AsyncClient client = pair.replica(1).client()) {
+      client.submit(OPERATION, TIMEOUT).join();
+      await("the node has a state", () -> pair.replica(1).applied() > 0);
+      Files.writeString(pair.journal(1).resolve("snapshots/REQUEST"), "");
+      await(
+          "the proof is reported", () -> reports(1, NoticeCode.TASK_STALLED, "hotpair-snapshots"));
+    }
+  }
+
   private void onNotice(Notice notice, boolean isOver) {
     enter("onNotice");
   }
@@ -209,6 +224,14 @@ class HungCallbackTest {
     public void writeSnapshot(SnapshotOutput output) {
       enter("writeSnapshot");
       super.writeSnapshot(output);
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      super.readSnapshot(input);
+      while (hang.callbacks.contains("readSnapshot") && !hang.end.isDone()) {
+        input.poll((buffer, offset, length) -> {});
+      }
     }
   }
 }

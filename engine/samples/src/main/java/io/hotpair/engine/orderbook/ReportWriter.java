@@ -11,8 +11,8 @@ import io.hotpair.engine.orderbook.sbe.TopOfBookEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Writes the answer to one operation. Every field is written every time, because the buffer still
- * holds an earlier answer.
+ * Writes the answer to one operation. Every field is written every time, because before Hotpair's
+ * rules version 8 the buffer holds an earlier answer.
  */
 final class ReportWriter {
   /** The symbol id that means "unknown". */

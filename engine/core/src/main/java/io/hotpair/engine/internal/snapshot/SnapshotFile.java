@@ -182,10 +182,10 @@ public final class SnapshotFile implements StateSnapshot {
     return handler -> {
       failure.rethrow();
       try {
-        pacer.onWork();
         if (next(reader) != FrameKind.STATE) {
-          return false;
+          return false; // no progress: a service may poll for ever for a missing end marker
         }
+        pacer.onWork();
       } catch (RuntimeException | Error e) {
         failure.record(e);
         throw e;

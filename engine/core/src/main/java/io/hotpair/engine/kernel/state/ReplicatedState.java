@@ -476,8 +476,9 @@ public final class ReplicatedState implements ServiceContext {
     SnapshotInput frames = input.of(snapshot);
     service.readSnapshot(
         handler -> {
-          restoredFrames.lazySet(restoredFrames.get() + 1);
-          return frames.poll(handler);
+          boolean hasFrame = frames.poll(handler);
+          restoredFrames.lazySet(restoredFrames.get() + (hasFrame ? 1 : 0));
+          return hasFrame;
         });
   }
 
