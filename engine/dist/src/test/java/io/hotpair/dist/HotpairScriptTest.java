@@ -224,6 +224,7 @@ class HotpairScriptTest {
     "HOTPAIR_JAVA_OPTIONS, -XX:VMOptionsFile=FILES/selecting, false",
     "HOTPAIR_JAVA_OPTIONS, @FILES/commenting, true",
     "JAVA_TOOL_OPTIONS, -Da=b -XX:+UseG1GC, false",
+    "HOTPAIR_JAVA_OPTIONS, -XX:+UseG1GC -XX:-UseG1GC, true",
     "JDK_JAVA_OPTIONS, -XX:+UseShenandoahGC, false"
   })
   void shouldSelectTheSerialCollectorUnlessTheUserSelectsAnother(

@@ -4,6 +4,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DefaultDenyTerminationValidator;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.WildcardPortManager;
 import io.aeron.exceptions.AeronEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ final class ApplicationProperties {
           // Both drivers would bind these ports. Without an interface, no resolver runs.
           Configuration.RESOLVER_INTERFACE_PROP_NAME,
           Configuration.SENDER_WILDCARD_PORT_RANGE_PROP_NAME,
-          Configuration.RECEIVER_WILDCARD_PORT_RANGE_PROP_NAME,
           // All clients send on one stream, so a node would ignore those beyond the limit.
           Configuration.STREAM_SESSION_LIMIT_PROP_NAME,
           // A request that may end the application's driver could end a node's too.
@@ -32,10 +32,11 @@ final class ApplicationProperties {
 
   /** Restores Aeron's defaults for the colliding properties, and returns the context. */
   static MediaDriver.Context shield(MediaDriver.Context driver) {
+    int[] range = WildcardPortManager.parsePortRange(driver.receiverWildcardPortRange());
     return driver
         .resolverInterface(null)
         .senderWildcardPortRange(null)
-        .receiverWildcardPortRange(null)
+        .receiverPortManager(new SharedPortRange(range[0], range[1]))
         .streamSessionLimit(Configuration.STREAM_SESSION_LIMIT_DEFAULT)
         .terminationValidator(new DefaultDenyTerminationValidator());
   }

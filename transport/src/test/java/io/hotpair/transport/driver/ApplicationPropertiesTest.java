@@ -12,6 +12,7 @@ import io.aeron.driver.DefaultAllowTerminationValidator;
 import io.aeron.driver.DefaultDenyTerminationValidator;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronEvent;
+import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -52,7 +53,6 @@ class ApplicationPropertiesTest {
       String range = taken.getLocalPort() + " " + taken.getLocalPort();
       set("aeron.driver.resolver.interface", "127.0.0.1:" + taken.getLocalPort());
       set("aeron.sender.wildcard.port.range", range);
-      set("aeron.receiver.wildcard.port.range", range);
       set("aeron.driver.stream.session.limit", 1);
       set("aeron.driver.termination.validator", DefaultAllowTerminationValidator.class.getName());
       set("aeron.dir", Files.createFile(directory.resolve("file")).resolve("aeron"));
@@ -72,6 +72,22 @@ class ApplicationPropertiesTest {
     String warning = assertInstanceOf(AeronEvent.class, warnings.get(0)).getMessage();
     assertContains(warning, properties.keySet().toArray(String[]::new));
     properties.forEach((name, value) -> assertEquals(value, System.getProperty(name)));
+  }
+
+  @Test
+  void shouldShareTheRangeOfReceivingPorts() throws IOException {
+    try (var taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+      int highest = taken.getLocalPort();
+      set("aeron.receiver.wildcard.port.range", (highest - 20) + " " + highest);
+
+      try (MediaDriverLauncher launcher = launch(new MediaDriverContext());
+          var answers = launcher.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1)) {
+        Await.await("a port", () -> answers.resolvedEndpoint() != null);
+        int port = Integer.parseInt(answers.resolvedEndpoint().replace("127.0.0.1:", ""));
+        assertTrue(port >= highest - 20 && port < highest, port + " below " + highest);
+      }
+    }
+    assertEquals(List.of(), warnings);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLoggerFactory;
 import org.slf4j.spi.SLF4JServiceProvider;
@@ -18,12 +19,14 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * that the user named.
  *
  * <p>SLF4J looks for a backend only in its own class loader. The service therefore gets its own
- * copy of SLF4J, which also keeps Chronicle's many log lines out of the service's log.
+ * copy of the classes that hold the backend, which also keeps Chronicle's many log lines out of the
+ * service's log. SLF4J's interfaces stay shared, because a service may pass a logger to Chronicle.
  */
 final class ServiceJarLoader extends URLClassLoader {
   private static final String API = ReplicatedService.class.getPackageName() + ".";
   private static final String PROVIDERS = "META-INF/services/";
-  private static final String SLF4J = "org.slf4j.";
+  private static final Pattern LOG_HOLDERS =
+      Pattern.compile("org\\.slf4j\\.(LoggerFactory|MarkerFactory|MDC)(\\$.*)?");
   private static final String LOG_PROVIDERS = PROVIDERS + SLF4JServiceProvider.class.getName();
 
   /** The class that every backend for SLF4J 1.7 has. */
@@ -50,7 +53,8 @@ final class ServiceJarLoader extends URLClassLoader {
           "net.openhft.",
           "com.sun.jna.",
           "jnr.",
-          "com.kenai.jffi.");
+          "com.kenai.jffi.",
+          "org.slf4j.");
 
   private final LogBackend log;
 
@@ -71,7 +75,7 @@ final class ServiceJarLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    boolean isLogging = name.startsWith(SLF4J) || name.startsWith(StandardErrorLog.class.getName());
+    boolean isLogging = LOG_HOLDERS.matcher(name).matches();
     if (isLogging ? log == LogBackend.CLASS_PATH : SHARED.stream().anyMatch(name::startsWith)) {
       return super.loadClass(name, resolve);
     }

@@ -31,13 +31,14 @@ class ServiceLogTest {
       log.info("all is well");
       log.warn("{} is near", "the limit");
       log.error("breached by {}", 7, new IllegalStateException("too much"));
-      new Installed().log();
+      new Installed().log(log);
     }
   }
 
   /** Stands for Chronicle, which is loaded from Hotpair's class path. */
   public static final class Installed {
-    public void log() {
+    public void log(Logger ofService) {
+      ofService.debug("a logger can cross the boundary");
       LoggerFactory.getLogger("net.openhft").warn("chatter");
     }
   }

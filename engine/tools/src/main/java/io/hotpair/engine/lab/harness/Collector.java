@@ -22,8 +22,9 @@ public final class Collector {
     if (VARIABLES.stream().allMatch(name -> System.getenv().getOrDefault(name, "").isBlank())) {
       return Optional.empty();
     }
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches(OTHERS))
+    List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    return options.stream()
+        .filter(option -> option.matches(OTHERS) && !options.contains(option.replace('+', '-')))
         .findFirst();
   }
 
