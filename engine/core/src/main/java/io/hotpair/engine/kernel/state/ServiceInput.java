@@ -5,6 +5,7 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.journal.record.RecordLayout;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,12 +25,24 @@ public final class ServiceInput implements Operation {
   /** The least number of zeros after the input. An exception there would stop both nodes. */
   private static final int MIN_SLACK = 1024;
 
-  private ByteBuffer memory = ByteBuffer.allocateDirect(MIN_CAPACITY);
-  private final UnsafeBuffer copy = new UnsafeBuffer(memory);
+  private final IntFunction<ByteBuffer> allocator;
+  private final UnsafeBuffer copy = new UnsafeBuffer();
+  private ByteBuffer memory;
   private volatile @Nullable Consumer<String> onOutsideRead;
   private DirectBuffer exposed = copy;
   private Operation record = new BytesOperation();
   private int length;
+
+  /** Creates an input for operations and queries, which lie in direct memory as in the ring. */
+  public ServiceInput() {
+    this(ByteBuffer::allocateDirect);
+  }
+
+  private ServiceInput(IntFunction<ByteBuffer> allocator) {
+    this.allocator = allocator;
+    memory = allocator.apply(MIN_CAPACITY);
+    copy.wrap(memory);
+  }
 
   /**
    * Reports each later read outside the input to a listener, as a phrase that starts with "reads".
@@ -46,9 +59,9 @@ public final class ServiceInput implements Operation {
     return this;
   }
 
-  /** Returns an input that supplies copies of a snapshot's frames. */
+  /** Returns copies of a snapshot's frames, on the heap: services pass their array to libraries. */
   SnapshotInput of(SnapshotInput snapshot) {
-    ServiceInput frames = new ServiceInput();
+    ServiceInput frames = new ServiceInput(ByteBuffer::allocate);
     frames.onOutsideRead = onOutsideRead;
     return handler ->
         snapshot.poll(
@@ -66,7 +79,7 @@ public final class ServiceInput implements Operation {
     int capacity =
         Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(OFFSET + nextLength + MIN_SLACK));
     if (capacity != copy.capacity()) {
-      memory = capacity > memory.capacity() ? ByteBuffer.allocateDirect(capacity) : memory;
+      memory = capacity > memory.capacity() ? allocator.apply(capacity) : memory;
       copy.wrap(memory, 0, capacity);
     }
     length = nextLength;

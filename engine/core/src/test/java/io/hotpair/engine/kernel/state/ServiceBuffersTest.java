@@ -77,7 +77,12 @@ class ServiceBuffersTest {
 
     @Override
     public void readSnapshot(SnapshotInput input) {
-      while (input.poll((buffer, offset, length) -> restored.add(buffer.getLong(offset)))) {}
+      while (input.poll(this::readFrame)) {}
+    }
+
+    private void readFrame(DirectBuffer buffer, int offset, int length) {
+      assertEquals(buffer.getByte(offset), buffer.byteArray()[offset], "a frame has an array");
+      restored.add(buffer.getLong(offset));
     }
   }
 
