@@ -300,6 +300,14 @@ public enum NoticeCode {
           + " not restore the state, fix `writeSnapshot` and `readSnapshot`, and restart one node"
           + " at a time with the fixed build. Each node replays the journal that it has kept, and"
           + " prunes it after its next snapshot."),
+  SNAPSHOT_UNPROVEN(
+      "The heap had no room to prove that the service restores its snapshots. Either something"
+          + " refers to the previous instance, or the restore ran out of memory.",
+      "The node takes snapshots and prunes its journal. If the snapshots are faulty, it cannot"
+          + " start again.",
+      "If a gauge, listener or thread refers to the service, release it in"
+          + " `onInstanceDiscarded`. Otherwise set `-Xmx` to 4 times the size of the state. Then"
+          + " restart one node at a time."),
   SNAPSHOT_UNUSABLE(
       "A snapshot file is corrupt, or does not match the journal.",
       "The node uses an older snapshot or replays the journal, so it starts more slowly.",

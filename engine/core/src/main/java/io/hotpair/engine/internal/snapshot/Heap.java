@@ -8,6 +8,11 @@ public interface Heap {
   /** Returns the bytes in use, including garbage. This is cheap enough to call for every record. */
   long usedBytes();
 
+  /** Returns the bytes in use outside the young generation, including garbage. */
+  default long oldBytes() {
+    return usedBytes();
+  }
+
   /** Returns the bytes that survived the last old-generation collection, or 0 if there was none. */
   long retainedBytes();
 }

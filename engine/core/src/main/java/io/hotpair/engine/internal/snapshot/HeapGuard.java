@@ -82,6 +82,17 @@ public final class HeapGuard {
   }
 
   /**
+   * Returns whether a third instance is expected to fit beside the two that exist, with room for
+   * the serving instance to grow by half.
+   */
+  boolean hasRoomForThird(long snapshotBytes) {
+    long used = heap.oldBytes();
+    long growth = Math.min(Math.max(0, used - baselineBytes) / 2, MAX_EXPANSION * snapshotBytes);
+    long needed = initialBytes + growth;
+    return needed < reserveBytes || used + needed + needed / 2 + reserveBytes <= heap.maxBytes();
+  }
+
+  /**
    * Checks the heap while the second instance is in use. Call this for each record or frame.
    *
    * @throws SnapshotException if the heap is exhausted; the caller must drop the instance

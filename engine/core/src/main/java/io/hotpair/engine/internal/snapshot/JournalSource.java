@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.journal.Journal;
 
 /**
@@ -24,8 +25,8 @@ public interface JournalSource {
    */
   long digest(long sequence);
 
-  /** Returns the service version that is active in the live state. */
-  int serviceVersion();
+  /** Returns the rules version that is active in the live state. */
+  RuleVersions rules();
 
   /** Fsyncs the journal up to the given record. */
   void forceUpTo(long sequence);

@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.function.Function;
 
 /** The heap of this JVM. */
 public enum JvmHeap implements Heap {
@@ -21,13 +22,22 @@ public enum JvmHeap implements Heap {
   }
 
   @Override
+  public long oldBytes() {
+    return sumOfOldPools(MemoryPoolMXBean::getUsage);
+  }
+
+  @Override
   public long retainedBytes() {
+    return sumOfOldPools(MemoryPoolMXBean::getCollectionUsage);
+  }
+
+  private static long sumOfOldPools(Function<MemoryPoolMXBean, MemoryUsage> usageOf) {
     long bytes = 0;
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       // Eden and survivor spaces have no usage threshold, whatever the collector calls them.
       if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
-        MemoryUsage afterCollection = pool.getCollectionUsage();
-        bytes += afterCollection == null ? 0 : afterCollection.getUsed();
+        MemoryUsage usage = usageOf.apply(pool);
+        bytes += usage == null ? 0 : usage.getUsed();
       }
     }
     return bytes;

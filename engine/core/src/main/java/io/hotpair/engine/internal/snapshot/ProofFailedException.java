@@ -6,14 +6,18 @@ import io.hotpair.engine.kernel.state.SnapshotException;
 public final class ProofFailedException extends SnapshotException {
   private static final long serialVersionUID = 1L;
 
+  /** Whether the instance could not even restore a snapshot that another launch had written. */
+  final boolean isOfInheritedFile;
+
   /** {@code restored} is the last record of the snapshot. */
-  ProofFailedException(long restored, Throwable cause) {
+  ProofFailedException(long restored, boolean isOfInheritedFile, Throwable cause) {
     super(
         "a new instance of the service was given the snapshot of record "
             + restored
             + ", and "
             + findingOf(cause),
         cause);
+    this.isOfInheritedFile = isOfInheritedFile;
   }
 
   private static String findingOf(Throwable cause) {

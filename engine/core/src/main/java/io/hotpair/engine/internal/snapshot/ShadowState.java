@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -18,7 +19,6 @@ import java.util.function.LongConsumer;
  * thread-safe.
  */
 final class ShadowState implements AutoCloseable {
-  private final ReplicatedService service;
   private final ReplicatedState state;
 
   private final RecordPlayer player = new RecordPlayer();
@@ -34,7 +34,6 @@ final class ShadowState implements AutoCloseable {
 
   /** Starts a new service instance, which this object discards in the end. */
   ShadowState(ReplicatedService service, AnswerOutput output, int sessionWindow) {
-    this.service = service;
     try {
       state = new ReplicatedState(service, output, sessionWindow);
     } catch (Throwable e) {
@@ -55,7 +54,7 @@ final class ShadowState implements AutoCloseable {
   /**
    * Applies the records up to {@code toSequence}, all of which must be in the journal. Returns
    * early where a {@link SnapshotProof} may begin: after this instance's first operation, and after
-   * a change of the service version.
+   * a change of the rules version.
    *
    * @param check a callback that receives the sequence of each applied record, and throws if the
    *     live state had a different digest at that record
@@ -65,11 +64,11 @@ final class ShadowState implements AutoCloseable {
       return;
     }
     state.skipping(journal::skips);
-    int version = serviceVersion();
+    RuleVersions rules = state.rules();
     boolean hadOperation = hasAppliedOperation;
     try (JournalCursor cursor = journal.cursor(sequence + 1)) {
       while (sequence < toSequence
-          && serviceVersion() == version
+          && state.rules().equals(rules)
           && hasAppliedOperation == hadOperation) {
         if (!cursor.next()) {
           throw new SnapshotException(
@@ -110,8 +109,13 @@ final class ShadowState implements AutoCloseable {
     return !(failure instanceof InternalError) && (isRestoring || state.isInDoubt());
   }
 
+  /** Returns whether a restore has begun, and has not completed. */
+  boolean isRestoring() {
+    return isRestoring;
+  }
+
   ReplicatedService service() {
-    return service;
+    return state.service();
   }
 
   boolean hasAppliedOperation() {
@@ -143,6 +147,8 @@ final class ShadowState implements AutoCloseable {
 
   @Override
   public void close() {
-    ServiceInstances.discard(service);
+    if (state.service() != null) {
+      ServiceInstances.discard(state.service());
+    }
   }
 }

@@ -24,6 +24,9 @@ public interface SnapshotEvents {
   /** Called when an instance has failed to do so on its way to a record. Pruning stops. */
   default void onProofFailed(long sequence, ProofFailedException failure) {}
 
+  /** Called when the heap had no room for the proof. Pruning continues. */
+  default void onProofWaived() {}
+
   /** Called when a snapshot is skipped because it cannot be used. */
   default void onSkipped(Path path, String why) {}
 

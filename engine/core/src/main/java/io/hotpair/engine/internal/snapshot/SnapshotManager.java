@@ -131,7 +131,11 @@ public final class SnapshotManager {
       beginProof();
     }
     if (goal != null) {
+      boolean wasWaived = proof.isWaived();
       approach();
+      if (proof.isWaived() && !wasWaived) {
+        events.onProofWaived();
+      }
       count++;
     }
     if (isRetentionDue
@@ -192,7 +196,7 @@ public final class SnapshotManager {
   private void begin() {
     boolean isRequested = !isRequestStuck && store.disk().exists(request);
     long sequence = target();
-    if (proof.hasFailed(source.serviceVersion())) {
+    if (proof.hasFailed(source.rules().service())) {
       if (isRequested) {
         refuseRequest(proofFailure + ". Deploy a build that restores its snapshots");
       }
@@ -283,6 +287,11 @@ public final class SnapshotManager {
 
   private void onProofFailed(Goal failed, ProofFailedException failure) {
     pruning = Pruning.STOPPED;
+    if (failed.purpose() == Purpose.PROOF && failure.isOfInheritedFile) {
+      // This build may no longer read an older snapshot's format. The next snapshot decides.
+      goal = null;
+      return;
+    }
     proofFailure = failure.getMessage();
     try {
       retention.reject(proof::isOwn);
@@ -300,7 +309,7 @@ public final class SnapshotManager {
    * Call this after the background thread has ended.
    */
   public boolean allowsLastSnapshot() {
-    return pruning != Pruning.STOPPED && (goal == null || proof.isDone(source.serviceVersion()));
+    return pruning != Pruning.STOPPED && (goal == null || proof.isDone(source.rules().service()));
   }
 
   /** A replay that kept to its share could fall behind for good, until the disk is full (L3). */

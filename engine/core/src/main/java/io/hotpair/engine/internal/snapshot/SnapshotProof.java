@@ -1,5 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.kernel.model.RuleVersions;
+import java.util.function.LongSupplier;
+
 /**
  * Tracks whether this launch has proven that the service restores its snapshots (S3).
  *
@@ -29,7 +32,8 @@ final class SnapshotProof {
      * restores an empty state. The next operations get another trial.
      */
     INCONCLUSIVE,
-    /** The proof has passed, or the heap had no room for it. */
+    /** The heap had no room for the proof. */
+    WAIVED,
     DONE
   }
 
@@ -46,8 +50,12 @@ final class SnapshotProof {
   /** The first snapshot that this launch has written under {@link #triedVersion}. */
   private long firstOwn = NEVER;
 
-  /** Returns the record after which an instance must write the trial, or {@link #NEVER}. */
-  long plan(ShadowState instance, long goal) {
+  /**
+   * Returns the record after which an instance must write the trial, or {@link #NEVER}.
+   *
+   * @param halfway finds the place for a trial between the instance's record and the goal.
+   */
+  long plan(ShadowState instance, long goal, RuleVersions live, LongSupplier halfway) {
     if (instance.serviceVersion() > version) {
       version = instance.serviceVersion();
       state = State.DUE;
@@ -56,14 +64,18 @@ final class SnapshotProof {
     if (instance.serviceVersion() < version || hasFailed(version)) {
       return NEVER;
     }
-    if (instance.hasAppliedOperation() && (state == State.DUE || state == State.INCONCLUSIVE)) {
+    // Under earlier rules, a correct snapshot can lack what is left in the service's buffers (S1).
+    boolean isCurrent = instance.state().rules().hotpair() >= live.hotpair();
+    if (isCurrent
+        && instance.hasAppliedOperation()
+        && (state == State.DUE || state == State.INCONCLUSIVE)) {
       state = State.PLANNED;
-      trialAt = instance.sequence() + (goal - instance.sequence()) / 2;
+      trialAt = halfway.getAsLong();
     }
     return switch (state) {
       case DUE -> goal;
       case PLANNED -> trialAt;
-      case TESTING, INCONCLUSIVE, DONE -> NEVER;
+      case TESTING, INCONCLUSIVE, WAIVED, DONE -> NEVER;
     };
   }
 
@@ -93,17 +105,26 @@ final class SnapshotProof {
    */
   void onInstanceLost(boolean isHeapExhausted) {
     if (state == State.PLANNED || state == State.TESTING) {
-      state = state == State.TESTING && isHeapExhausted ? State.DONE : State.DUE;
+      state = state == State.TESTING && isHeapExhausted ? State.WAIVED : State.DUE;
     }
+  }
+
+  /** Called instead of {@link #onTrialWritten} if a fresh instance would not fit in the heap. */
+  void waive() {
+    state = State.WAIVED;
+  }
+
+  boolean isWaived() {
+    return state == State.WAIVED;
   }
 
   /** Makes the next snapshot repeat a completed proof. */
   void expire() {
-    state = state == State.DONE ? State.DUE : state;
+    state = state == State.DONE || isWaived() ? State.DUE : state;
   }
 
   boolean isDone(int serviceVersion) {
-    return state == State.DONE && version == serviceVersion;
+    return (state == State.DONE || isWaived()) && version == serviceVersion;
   }
 
   void onFailed(int serviceVersion) {

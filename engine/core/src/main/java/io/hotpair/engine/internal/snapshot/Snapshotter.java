@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +34,10 @@ public final class Snapshotter {
   private long goal;
 
   private long goalDigest;
+
+  /** Whether a trial is being restored in a heap that has ample room for that. */
+  private boolean isRestoringWithRoom;
+
   private volatile CorruptSnapshotException corruption;
   private long replayed;
   private long replayNs;
@@ -141,10 +146,11 @@ public final class Snapshotter {
     ensureInstance();
     long from = position();
     long to = from + Math.min(sequence - from, most);
+    LongSupplier halfway = () -> TrialPoint.between(position(), goal, source.journal(), pace);
     while (true) {
-      long trialAt = proof.plan(instance.get(), goal);
+      long trialAt = proof.plan(instance.get(), goal, source.rules(), halfway);
       if (position() == trialAt) {
-        restoreTrial(writeTrial(pace), pace);
+        runTrial(pace);
       } else if (position() < to) {
         replay(Math.min(to, trialAt), pace);
       } else {
@@ -169,8 +175,8 @@ public final class Snapshotter {
         at -> check(shadow, at == goal ? goalDigest : source.digest(at)));
   }
 
-  /** Writes the trial snapshot, and discards the instance. */
-  private Path writeTrial(Pacer pace) {
+  /** Writes the trial snapshot, and replaces the instance with one that has restored the trial. */
+  private void runTrial(Pacer pace) {
     SnapshotHeader header = instance.get().header(subject.cluster());
     Path trial = store.writeDraft(header, instance.get().state(), pace);
     try {
@@ -181,19 +187,18 @@ public final class Snapshotter {
         }
         goalDigest = asLive(instance.get().state().digest());
       }
-    } catch (Throwable e) {
-      store.deleteQuietly(trial);
-      throw e;
-    }
-    instance.discard();
-    proof.onTrialWritten();
-    return trial;
-  }
-
-  private void restoreTrial(Path trial, Pacer pace) {
-    try {
+      boolean hasRoom = heap.hasRoomForThird(store.disk().length(trial));
+      // A tight heap needs this collection anyway. With a leak, both nodes could run out of memory.
+      if (!hasRoom && instance.wouldLeak()) {
+        proof.waive();
+        return;
+      }
+      instance.discard();
+      proof.onTrialWritten();
       createInstance();
+      isRestoringWithRoom = hasRoom;
       restore(store.verify(trial, pace), true, pace);
+      isRestoringWithRoom = false;
     } finally {
       store.deleteQuietly(trial);
     }
@@ -336,7 +341,11 @@ public final class Snapshotter {
    * @throws ProofFailedException if the failure speaks against the instance's snapshot
    */
   private void onFailure(Throwable cause) {
-    heap.onFailure(cause);
+    // A misread length typically ends in an allocation that no heap could satisfy.
+    if (!isRestoringWithRoom) {
+      heap.onFailure(cause);
+    }
+    isRestoringWithRoom = false;
     boolean isOfSnapshot =
         origin != null
             && instance.get() != null
@@ -344,6 +353,7 @@ public final class Snapshotter {
             && !Thread.currentThread().isInterrupted()
             && (cause instanceof SnapshotDivergenceException
                 || instance.get().isFailureOfService(cause));
+    boolean isInRestore = isOfSnapshot && instance.get().isRestoring();
     proof.onInstanceLost(heap.wasExhausted());
     forget();
     if (isOfSnapshot) {
@@ -351,7 +361,7 @@ public final class Snapshotter {
       if (origin.isOwn()) {
         proof.onFailed(origin.serviceVersion());
       }
-      throw new ProofFailedException(origin.sequence(), cause);
+      throw new ProofFailedException(origin.sequence(), isInRestore && !origin.isOwn(), cause);
     }
   }
 

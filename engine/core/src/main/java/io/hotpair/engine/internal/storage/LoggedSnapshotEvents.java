@@ -45,6 +45,12 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   @Override
   public void onProven(long sequence) {
     log.event("snapshotProven", "sequence", sequence);
+    health.onProven();
+  }
+
+  @Override
+  public void onProofWaived() {
+    health.onProofWaived();
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.engine.internal.threads.Pulse;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -267,8 +268,8 @@ public final class NodeSnapshots implements AutoCloseable {
     }
 
     @Override
-    public int serviceVersion() {
-      return node.replicated().rules().service();
+    public RuleVersions rules() {
+      return node.replicated().rules();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class StorageHealth {
   static final String SNAPSHOT_NOTICE = "snapshot";
+  private static final String UNPROVEN_NOTICE = "snapshotUnproven";
   private static final String CORRUPTION_NOTICE = "corrupt";
 
   /** Background work other than snapshots. */
@@ -67,6 +68,22 @@ final class StorageHealth {
     this.log = log;
     // An earlier launch may have raised the notice in the same log.
     log.notices().clear(ProcessState.FAILED_PROOF_NOTICE);
+    log.notices().clear(UNPROVEN_NOTICE);
+  }
+
+  void onProven() {
+    log.notices().clear(UNPROVEN_NOTICE);
+  }
+
+  void onProofWaived() {
+    log.notices()
+        .raise(
+            NoticeCode.SNAPSHOT_UNPROVEN,
+            UNPROVEN_NOTICE,
+            "The heap had no room to prove that the service restores its snapshots. The node"
+                + " prunes its journal anyway, so a faulty snapshot would keep it from starting."
+                + " If a gauge, listener or thread refers to the service, release it in"
+                + " onInstanceDiscarded. Otherwise raise -Xmx. Then restart one node at a time.");
   }
 
   void onSnapshotFailed(String why) {

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.replay.JournalMaker;
@@ -102,8 +103,8 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   }
 
   @Override
-  public int serviceVersion() {
-    return 1;
+  public RuleVersions rules() {
+    return RuleVersions.FIRST;
   }
 
   @Override

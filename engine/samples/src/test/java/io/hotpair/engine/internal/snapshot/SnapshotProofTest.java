@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests S3 on a node that keeps one snapshot. No record follows a snapshot unless a test says so.
@@ -36,6 +38,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SnapshotProofTest implements SnapshotEvents, JournalSource {
   /** More than a journal segment. */
   private static final int RECORDS = 1100;
+
+  private static final long MIB = 1 << 20;
+
+  private record FixedHeap(long maxBytes, long usedBytes, long retainedBytes) implements Heap {}
 
   private enum Mistake {
     NONE,
@@ -58,6 +64,9 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   /** The number of operations from which answers show the field that a snapshot may omit. */
   private long shownFrom;
 
+  private long instanceBytes;
+  private long usedBytes;
+  private boolean leavesBytesUnwritten;
   private ShadowState live;
   private boolean hasLiveDigests = true;
   private int discarded;
@@ -88,7 +97,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
         };
     node.store.prepare();
     var subject = new Snapshotter.Subject(tracked, "test", SnapshotFixture.WINDOW);
-    HeapGuard heap = new HeapGuard(JvmHeap.INSTANCE, 0);
+    HeapGuard heap = new HeapGuard(new FixedHeap(100 * MIB, usedBytes, 0), instanceBytes);
     manager =
         new SnapshotManager(
             new Snapshotter(node.store, this, subject, Pacer.none(), heap),
@@ -250,7 +259,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
 
   @Test
   void shouldPruneWithoutAProofIfTheFreshInstanceLacksHeap() {
-    launch(Mistake.NONE);
+    launch(Mistake.NONE, inATightHeap(Freeing::new));
     onRead =
         () -> {
           throw new OutOfMemoryError("Java heap space");
@@ -258,8 +267,86 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     appendAndWork();
     assertTrue(manager.allowsLastSnapshot());
     work();
-    assertEquals(List.of("not taken", "taken"), events);
+    assertEquals(List.of("not taken", "waived", "taken"), events);
     assertEquals(1001, node.firstSequence());
+  }
+
+  /** Makes the heap too small for a third instance. */
+  private Supplier<Counter> inATightHeap(Supplier<Counter> services) {
+    instanceBytes = 40 * MIB;
+    usedBytes = 45 * MIB;
+    return services;
+  }
+
+  @Test
+  void shouldFailTheProofIfARestoreExhaustsAnAmpleHeap() {
+    launch(Mistake.NONE);
+    onRead =
+        () -> {
+          throw new OutOfMemoryError("Java heap space");
+        };
+    appendAndWork();
+    appendAndWork();
+    assertEquals(List.of("proof failed"), events);
+    assertEquals(1, node.firstSequence());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void shouldReplaceTheInstanceInATightHeapOnlyIfThatFreesIt(boolean isReferenced) {
+    List<Counter> gauges = new ArrayList<>();
+    Supplier<Counter> services =
+        () -> {
+          Counter service = new Counter();
+          gauges.add(isReferenced ? service : null);
+          return service;
+        };
+    launch(Mistake.NONE, inATightHeap(services));
+    appendAndWork();
+    appendAndWork();
+    assertEquals(isReferenced ? 1 : 2, gauges.size());
+    assertEquals(!isReferenced, events.contains("proven"));
+    assertEquals(isReferenced, events.contains("waived"));
+    assertEquals(2001, node.firstSequence());
+  }
+
+  @Test
+  void shouldPlaceTheTrialBeforeTheLastOperations() {
+    launch(Mistake.EMPTY_SNAPSHOT);
+    node.append(10);
+    for (int id = 3; id < RECORDS; id++) {
+      node.maker.session(id);
+    }
+    work();
+    assertEquals(List.of("proof failed"), events);
+  }
+
+  @Test
+  void shouldPlaceTheTrialAfterRulesThatLeftBytesInTheBuffers() {
+    leavesBytesUnwritten = true;
+    launch(Mistake.NONE);
+    node.append(RECORDS);
+    node.maker.rules(ReplicatedState.RULES, 1);
+    node.append(10);
+    work();
+    assertEquals(List.of("proven", "taken"), events);
+  }
+
+  @Test
+  void shouldWaitForTheNextSnapshotIfAnOlderOneIsUnreadable() {
+    node.maker.rules(ReplicatedState.RULES, 1);
+    storeUnproven(Mistake.NONE);
+    storeUnproven(Mistake.NONE);
+    launch(Mistake.READ_THROWS);
+    work();
+    assertEquals(List.of(), events);
+    assertEquals(1, node.firstSequence());
+
+    mistake = Mistake.NONE;
+    appendAndWork();
+    assertEquals(List.of("proven", "taken"), events);
+    assertEquals(3001, node.firstSequence());
   }
 
   @Test
@@ -321,6 +408,11 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Override
+  public void onProofWaived() {
+    events.add("waived");
+  }
+
+  @Override
   public void onProofFailed(long sequence, ProofFailedException failure) {
     events.add("proof failed");
   }
@@ -341,8 +433,8 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Override
-  public int serviceVersion() {
-    return live.serviceVersion();
+  public RuleVersions rules() {
+    return live.state().rules();
   }
 
   @Override
@@ -377,7 +469,10 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
       first++;
       second++;
       answer.putLong(0, first >= shownFrom ? second : 0);
-      return Long.BYTES;
+      if (leavesBytesUnwritten && first == 1) {
+        answer.putLong(Long.BYTES, 1);
+      }
+      return leavesBytesUnwritten ? 2 * Long.BYTES : Long.BYTES;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
+import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.process.ServiceJar;
@@ -85,8 +86,8 @@ class ShadowCommandTest {
     }
 
     @Override
-    public int serviceVersion() {
-      return 1;
+    public RuleVersions rules() {
+      return RuleVersions.FIRST;
     }
 
     @Override
