@@ -193,7 +193,12 @@ public final class JournalReplay implements AutoCloseable {
    */
   public byte[] query(byte[] query) {
     ServiceBuffer response = ServiceBuffer.forAnswers(error -> {});
-    byte[] bytes = new byte[state.onQuery(new UnsafeBuffer(query), 0, query.length, response)];
+    int length = state.onQuery(new UnsafeBuffer(query), 0, query.length, response);
+    if (length > response.capacity()) {
+      throw new IllegalStateException(
+          "onQuery returned " + length + ", which is not the length of what it wrote");
+    }
+    byte[] bytes = new byte[length];
     response.getBytes(0, bytes);
     return bytes;
   }

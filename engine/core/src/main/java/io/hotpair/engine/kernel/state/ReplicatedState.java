@@ -283,15 +283,15 @@ public final class ReplicatedState implements ServiceContext {
 
   /**
    * Passes a query to the service, which writes its answer to {@code to}, and returns the answer's
-   * length.
+   * length. A length above the maximum may exceed the buffer.
    *
-   * @throws IllegalStateException if the service returns an impossible length.
+   * @throws IllegalStateException if the service returns a negative length.
    */
   public int onQuery(DirectBuffer query, int offset, int length, ServiceBuffer to) {
     input.load("query", query, offset, length);
     to.reset();
     int answerLength = service.onQuery(input.buffer(), input.offset(), length, to);
-    if (!to.acceptLength(answerLength)) {
+    if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH && !to.acceptLength(answerLength)) {
       throw new IllegalStateException(
           "onQuery returned " + answerLength + ", which is not the length of what it wrote");
     }

@@ -241,7 +241,7 @@ public final class SimService implements ReplicatedService {
       case 0 -> Long.BYTES;
       case 1 -> -1;
       case 2 -> MAX_ANSWER_LENGTH + 1;
-      case 3 -> Integer.MAX_VALUE;
+      case 3 -> Integer.MIN_VALUE;
       default -> throw new IllegalArgumentException("a query must be empty");
     };
   }
