@@ -299,7 +299,7 @@ public enum NoticeCode {
           + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB. If snapshots do"
           + " not restore the state, fix `writeSnapshot` and `readSnapshot`, and restart one node"
           + " at a time with the fixed build. Each node replays the journal that it has kept, and"
-          + " prunes it after its next snapshot."),
+          + " prunes it after its next snapshot. If the journal is already pruned and the fixed standby diverges, do not restart the primary: state that the snapshots lack would be LOST."),
   SNAPSHOT_UNPROVEN(
       "The heap had no room to prove that the service restores its snapshots. Either something"
           + " refers to the previous instance, or the restore ran out of memory.",

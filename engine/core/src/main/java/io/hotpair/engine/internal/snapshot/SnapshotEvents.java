@@ -21,8 +21,12 @@ public interface SnapshotEvents {
   /** Called when an instance has restored a snapshot, and matched the live state at a record. */
   default void onProven(long sequence) {}
 
-  /** Called when an instance has failed to do so on its way to a record. Pruning stops. */
-  default void onProofFailed(long sequence, ProofFailedException failure) {}
+  /**
+   * Called when an instance has failed to do so on its way to a record. Pruning stops.
+   *
+   * @param isPruned whether the node can start only from a snapshot.
+   */
+  default void onProofFailed(long sequence, ProofFailedException failure, boolean isPruned) {}
 
   /** Called when the heap had no room for the proof. Pruning continues. */
   default void onProofWaived() {}

@@ -299,7 +299,7 @@ public final class SnapshotManager {
       events.onRetentionFailed(SnapshotException.describe(e));
       retentionBackoff.onFailure(clock.nanoTime());
     }
-    events.onProofFailed(failed.sequence(), failure);
+    events.onProofFailed(failed.sequence(), failure, source.journal().firstSequence() > 1);
     onFailure(failed, proofFailure);
   }
 

@@ -54,13 +54,13 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   }
 
   @Override
-  public void onProofFailed(long sequence, ProofFailedException failure) {
+  public void onProofFailed(long sequence, ProofFailedException failure, boolean isPruned) {
     if (failure.getCause() instanceof SnapshotDivergenceException divergence) {
       logDivergence(divergence, failure.getMessage());
     } else {
       log.event("snapshotFailed", "sequence", sequence, "message", failure.getMessage());
     }
-    health.onProofFailed(failure.getMessage());
+    health.onProofFailed(failure.getMessage(), isPruned);
   }
 
   @Override

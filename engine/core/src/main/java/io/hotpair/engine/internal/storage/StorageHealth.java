@@ -99,7 +99,13 @@ final class StorageHealth {
                 + " snapshot succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
   }
 
-  void onProofFailed(String why) {
+  void onProofFailed(String why, boolean isPruned) {
+    String remedy =
+        isPruned
+            ? "Restart only the standby with the fixed build. If it diverges, do NOT restart the"
+                + " primary: the journal is already pruned, and state that the snapshots lack would"
+                + " be LOST. See 'When the service cannot restore its snapshots' in docs/storage.md."
+            : "Then restart one node at a time with the fixed build.";
     snapshotFailures.incrementAndGet();
     isSnapshotFailing = true;
     log.notices().clear(SNAPSHOT_NOTICE);
@@ -111,8 +117,8 @@ final class StorageHealth {
                 + why
                 + ". The node keeps serving, but no longer prunes its journal, so its disk WILL"
                 + " FILL. Make writeSnapshot and readSnapshot cover the whole state, and check"
-                + " that the service is deterministic ('hotpair check'). Then restart one node at"
-                + " a time with the fixed build.");
+                + " that the service is deterministic ('hotpair check'). "
+                + remedy);
   }
 
   void onSnapshotTaken() {

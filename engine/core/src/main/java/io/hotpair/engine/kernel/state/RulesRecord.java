@@ -42,7 +42,9 @@ public final class RulesRecord {
               + "', but this node runs '"
               + new String(ownName, UTF_8)
               + "', so it has stopped. Nothing is lost. "
-              + SnapshotHeader.OTHER_SERVICE_REMEDY);
+              + SnapshotHeader.OTHER_SERVICE_REMEDY
+              + ". If a new cluster was created with the wrong service, create it again in empty"
+              + " directories");
     }
   }
 

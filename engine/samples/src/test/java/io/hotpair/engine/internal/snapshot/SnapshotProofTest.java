@@ -221,7 +221,7 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     appendAndWork();
     List<String> before = files();
     appendAndWork();
-    assertEquals(List.of("proven", "taken", "proof failed"), events);
+    assertEquals(List.of("proven", "taken", "proof failed after pruning"), events);
     assertEquals(before, files());
   }
 
@@ -413,8 +413,8 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Override
-  public void onProofFailed(long sequence, ProofFailedException failure) {
-    events.add("proof failed");
+  public void onProofFailed(long sequence, ProofFailedException failure, boolean isPruned) {
+    events.add(isPruned ? "proof failed after pruning" : "proof failed");
   }
 
   @Override

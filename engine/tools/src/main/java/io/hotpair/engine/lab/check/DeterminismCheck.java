@@ -128,6 +128,10 @@ public final class DeterminismCheck {
     if (mistakes == 0) {
       tryShortOperations();
     }
+    if (TrialTrace.find(first, step -> step.digest() != 0).isEmpty()) {
+      out.println(
+          "without a digest(), state that no answer, output or snapshot shows is not compared");
+    }
     if (different > 0) {
       out.println(different + " of " + tried + " runs differed: two nodes would diverge");
     } else {

@@ -195,6 +195,9 @@ public final class RestoreCommand extends Subcommand {
         start == 0 ? "no snapshot" : "the snapshot of record " + start,
         cluster.sequence() - start,
         cluster.outputs());
+    if (start == 1 && cluster.backupSequence() == 1) {
+      return; // an import has no original cluster
+    }
     long omitted = cluster.backupSequence() - cluster.sequence();
     printf(
         "%s: LEFT OUT: %severything that the original cluster committed after %s%n",

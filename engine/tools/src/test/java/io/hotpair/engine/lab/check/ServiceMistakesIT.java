@@ -63,6 +63,7 @@ class ServiceMistakesIT {
         check(Mistake.NEGATIVE_LENGTH, 1, false),
         "MISTAKE\n  at operation 2 ",
         "returns -1 as the length of an answer",
-        "or 0 for an empty answer");
+        "or 0 for an empty answer",
+        "without a digest()");
   }
 }
