@@ -78,13 +78,13 @@ class ApplicationPropertiesTest {
   void shouldShareTheRangeOfReceivingPorts() throws IOException {
     try (var taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       int highest = taken.getLocalPort();
-      set("aeron.receiver.wildcard.port.range", (highest - 20) + " " + highest);
+      set("aeron.receiver.wildcard.port.range", (highest - 1) + " " + highest);
 
       try (MediaDriverLauncher launcher = launch(new MediaDriverContext());
           var answers = launcher.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1)) {
         Await.await("a port", () -> answers.resolvedEndpoint() != null);
         int port = Integer.parseInt(answers.resolvedEndpoint().replace("127.0.0.1:", ""));
-        assertTrue(port >= highest - 20 && port < highest, port + " below " + highest);
+        assertEquals(highest - 1, port);
       }
     }
     assertEquals(List.of(), warnings);

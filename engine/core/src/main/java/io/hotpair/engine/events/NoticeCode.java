@@ -301,13 +301,9 @@ public enum NoticeCode {
           + " at a time with the fixed build. Each node replays the journal that it has kept, and"
           + " prunes it after its next snapshot. If the journal is already pruned and the fixed standby diverges, do not restart the primary: state that the snapshots lack would be LOST."),
   SNAPSHOT_UNPROVEN(
-      "The heap had no room to prove that the service restores its snapshots. Either something"
-          + " refers to the previous instance, or the restore ran out of memory.",
-      "The node takes snapshots and prunes its journal. If the snapshots are faulty, it cannot"
-          + " start again.",
-      "If a gauge, listener or thread refers to the service, release it in"
-          + " `onInstanceDiscarded`. Otherwise set `-Xmx` to 4 times the size of the state. Then"
-          + " restart one node at a time."),
+      "The node lacks the memory to prove that the service restores its snapshots. Either the restore ran out of memory, or a third instance would not fit and the service does not free the second one.",
+      "The node takes snapshots and prunes its journal. If the snapshots are faulty, it cannot start again.",
+      "Override `onInstanceDiscarded`, and release in it any gauge, listener or thread that refers to the instance's state. The method may be empty. Or give the JVM 4 times the size of the state. Then restart one node at a time."),
   SNAPSHOT_UNUSABLE(
       "A snapshot file is corrupt, or does not match the journal.",
       "The node uses an older snapshot or replays the journal, so it starts more slowly.",

@@ -40,7 +40,7 @@ class JoinTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"shared, Its duty thread is blocked", "dedicated, Its service hangs"})
+  @CsvSource({"shared, NODE_STALLED", "dedicated, Its service hangs"})
   void shouldReportAHungServiceAndAdmitItsNodeOnlyAfterwards(String threads, String cause) {
     CompletableFuture<Void> release = new CompletableFuture<>();
     AtomicBoolean isHanging = new AtomicBoolean();

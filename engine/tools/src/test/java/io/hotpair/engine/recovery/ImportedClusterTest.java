@@ -102,7 +102,9 @@ class ImportedClusterTest {
   void shouldReplaceNodesAndRestoreABackupBeforeTheFirstOperation() throws IOException {
     importCsv("1,100,\n");
     // One command for each host. Node 1 starts with an empty directory.
-    String id = Operator.read("restore id: (\\S+)", run(node(0), "restore", "--from", imported));
+    String report = run(node(0), "restore", "--from", imported);
+    assertFalse(report.contains("LEFT OUT"), report);
+    String id = Operator.read("restore id: (\\S+)", report);
     run(in("watchdog"), "restore", "--watchdog", "--restore-id", id);
     start();
 

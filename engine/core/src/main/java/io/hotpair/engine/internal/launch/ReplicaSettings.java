@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.launch;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
@@ -8,12 +7,12 @@ import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
+import io.hotpair.engine.internal.snapshot.JvmHeap;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.Probation;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.journal.writer.ChronicleJournal;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
@@ -92,7 +91,7 @@ public final class ReplicaSettings {
     all = settings;
     this.host = host;
     pipeline = readPipeline();
-    if (ringBytes() > maxDirectMemory()) {
+    if (ringBytes() > JvmHeap.maxDirectBytes()) {
       throw refuseRing();
     }
     snapshots = SnapshotSettings.of(settings);
@@ -157,7 +156,7 @@ public final class ReplicaSettings {
   private int readRingSize(int maxLength) {
     int slots = all.getInt(Setting.RING_SIZE);
     if (!all.isGiven(Setting.RING_SIZE)) {
-      while (slots > LEAST_SLOTS && (long) slots * maxLength > maxDirectMemory() / 2) {
+      while (slots > LEAST_SLOTS && (long) slots * maxLength > JvmHeap.maxDirectBytes() / 2) {
         slots /= 2;
       }
     }
@@ -188,7 +187,7 @@ public final class ReplicaSettings {
             + " slots of this length need "
             + needed
             + " MiB off the heap, but this JVM may use only "
-            + (maxDirectMemory() >> 20)
+            + (JvmHeap.maxDirectBytes() >> 20)
             + " MiB. Lower one of the two settings, or start Java with -XX:MaxDirectMemorySize="
             + (needed + REST_MIB)
             + "m");
@@ -215,14 +214,6 @@ public final class ReplicaSettings {
 
   private long ringBytes() {
     return (long) pipeline.ringSize() * pipeline.configuration().operationMaxLength();
-  }
-
-  private static long maxDirectMemory() {
-    HotSpotDiagnosticMXBean options =
-        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    long given =
-        options == null ? 0 : Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
-    return given > 0 ? given : Runtime.getRuntime().maxMemory();
   }
 
   /** Returns the options for a journal of this node in the given directory. */

@@ -13,6 +13,11 @@ public interface Heap {
     return usedBytes();
   }
 
+  /** Returns the share of {@code -XX:MaxDirectMemorySize} that is in use, from 0 to 1. */
+  default double directShare() {
+    return 0;
+  }
+
   /** Returns the bytes that survived the last old-generation collection, or 0 if there was none. */
   long retainedBytes();
 }

@@ -83,13 +83,14 @@ public final class HeapGuard {
 
   /**
    * Returns whether a third instance is expected to fit beside the two that exist, with room for
-   * the serving instance to grow by half.
+   * the serving instance to grow by half. That counts for the heap and for direct memory.
    */
   boolean hasRoomForThird(long snapshotBytes) {
     long used = heap.oldBytes();
     long growth = Math.min(Math.max(0, used - baselineBytes) / 2, MAX_EXPANSION * snapshotBytes);
     long needed = initialBytes + growth;
-    return needed < reserveBytes || used + needed + needed / 2 + reserveBytes <= heap.maxBytes();
+    return heap.directShare() <= 2 / 3.5
+        && (needed < reserveBytes || used + needed + needed / 2 + reserveBytes <= heap.maxBytes());
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -24,6 +26,25 @@ public enum JvmHeap implements Heap {
   @Override
   public long oldBytes() {
     return sumOfOldPools(MemoryPoolMXBean::getUsage);
+  }
+
+  @Override
+  public double directShare() {
+    long used =
+        ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+            .filter(pool -> pool.getName().equals("direct"))
+            .mapToLong(BufferPoolMXBean::getTotalCapacity)
+            .sum();
+    return (double) used / maxDirectBytes();
+  }
+
+  /** Returns the limit on direct buffers. */
+  public static long maxDirectBytes() {
+    HotSpotDiagnosticMXBean options =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    long given =
+        options == null ? 0 : Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
+    return given > 0 ? given : Runtime.getRuntime().maxMemory();
   }
 
   @Override

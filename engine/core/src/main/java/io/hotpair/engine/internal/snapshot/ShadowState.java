@@ -19,6 +19,7 @@ import java.util.function.LongConsumer;
  * thread-safe.
  */
 final class ShadowState implements AutoCloseable {
+  private final ReplicatedService service;
   private final ReplicatedState state;
 
   private final RecordPlayer player = new RecordPlayer();
@@ -34,6 +35,7 @@ final class ShadowState implements AutoCloseable {
 
   /** Starts a new service instance, which this object discards in the end. */
   ShadowState(ReplicatedService service, AnswerOutput output, int sessionWindow) {
+    this.service = service;
     try {
       state = new ReplicatedState(service, output, sessionWindow);
     } catch (Throwable e) {
@@ -115,7 +117,7 @@ final class ShadowState implements AutoCloseable {
   }
 
   ReplicatedService service() {
-    return state.service();
+    return service;
   }
 
   boolean hasAppliedOperation() {
@@ -147,8 +149,6 @@ final class ShadowState implements AutoCloseable {
 
   @Override
   public void close() {
-    if (state.service() != null) {
-      ServiceInstances.discard(state.service());
-    }
+    ServiceInstances.discard(service);
   }
 }

@@ -28,6 +28,9 @@ public interface SnapshotEvents {
    */
   default void onProofFailed(long sequence, ProofFailedException failure, boolean isPruned) {}
 
+  /** Called when an older snapshot cannot be read, so that pruning waits for the next one. */
+  default void onProofPostponed(ProofFailedException cause) {}
+
   /** Called when the heap had no room for the proof. Pruning continues. */
   default void onProofWaived() {}
 

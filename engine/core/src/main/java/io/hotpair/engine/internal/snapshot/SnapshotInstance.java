@@ -61,15 +61,6 @@ final class SnapshotInstance {
     release();
   }
 
-  /**
-   * Returns whether discarding the instance would free nothing, because something like a gauge or a
-   * thread refers to it. This runs a full garbage collection. If it returns false, discard the
-   * instance.
-   */
-  boolean wouldLeak() {
-    return !freesItself && !get().state().dropServiceIfUnreferenced(System::gc);
-  }
-
   void discard() {
     if (get() != null) {
       pinned.close();

@@ -289,6 +289,7 @@ public final class SnapshotManager {
     pruning = Pruning.STOPPED;
     if (failed.purpose() == Purpose.PROOF && failure.isOfInheritedFile) {
       // This build may no longer read an older snapshot's format. The next snapshot decides.
+      events.onProofPostponed(failure);
       goal = null;
       return;
     }

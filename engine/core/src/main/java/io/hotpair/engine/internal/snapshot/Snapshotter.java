@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.kernel.state.CorruptSnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.kernel.state.SnapshotHeader;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Takes snapshots in the background. Replays the node's own journal into a second service instance,
@@ -180,18 +182,19 @@ public final class Snapshotter {
     SnapshotHeader header = instance.get().header(subject.cluster());
     Path trial = store.writeDraft(header, instance.get().state(), pace);
     try {
+      boolean hasRoom = heap.hasRoomForThird(store.disk().length(trial));
+      // A gauge or a thread may keep the old instance's state in memory. Both nodes would then run
+      // out of it, and only a full garbage collection could tell beforehand.
+      if (!hasRoom && !instance.freesItself()) {
+        proof.waive();
+        return;
+      }
       // A young cluster has no live digest yet, so this instance stands in for the live state.
       if (goalDigest == JournalSource.NO_DIGEST) {
         while (position() < goal) {
           replay(goal, pace);
         }
         goalDigest = asLive(instance.get().state().digest());
-      }
-      boolean hasRoom = heap.hasRoomForThird(store.disk().length(trial));
-      // A tight heap needs this collection anyway. With a leak, both nodes could run out of memory.
-      if (!hasRoom && instance.wouldLeak()) {
-        proof.waive();
-        return;
       }
       instance.discard();
       proof.onTrialWritten();
@@ -342,7 +345,7 @@ public final class Snapshotter {
    */
   private void onFailure(Throwable cause) {
     // A misread length typically ends in an allocation that no heap could satisfy.
-    if (!isRestoringWithRoom) {
+    if (!isRestoringWithRoom || isOutOfOtherMemory(cause)) {
       heap.onFailure(cause);
     }
     isRestoringWithRoom = false;
@@ -363,6 +366,15 @@ public final class Snapshotter {
       }
       throw new ProofFailedException(origin.sequence(), isInRestore && !origin.isOwn(), cause);
     }
+  }
+
+  private static boolean isOutOfOtherMemory(Throwable cause) {
+    return Stream.of(cause, cause.getCause())
+        .anyMatch(
+            each ->
+                each instanceof OutOfMemoryError error
+                    && OutOfMemory.of(error) != OutOfMemory.HEAP
+                    && !String.valueOf(error.getMessage()).startsWith("Requested array size"));
   }
 
   /** See {@link SnapshotInstance#keepAlive}. */

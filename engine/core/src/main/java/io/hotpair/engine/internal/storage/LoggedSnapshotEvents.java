@@ -49,6 +49,11 @@ record LoggedSnapshotEvents(AdapterLog log, StorageHealth health) implements Sna
   }
 
   @Override
+  public void onProofPostponed(ProofFailedException cause) {
+    log.event("snapshotProofPostponed", "message", cause.getMessage());
+  }
+
+  @Override
   public void onProofWaived() {
     health.onProofWaived();
   }

@@ -10,7 +10,6 @@ import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
-import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -67,6 +66,7 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version in which a service's buffers hold nothing of earlier operations. */
   private static final int BUFFERS_ARE_CLEAN = 8;
 
+  private final ReplicatedService service;
   private final AtomicLong restoredFrames = new AtomicLong();
   private final AnswerOutput output;
   private final int window;
@@ -80,7 +80,6 @@ public final class ReplicatedState implements ServiceContext {
   private final ServiceInput input = new ServiceInput();
   private final ServiceBuffer answer = ServiceBuffer.forAnswers(hostFailure::record);
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
-  private ReplicatedService service;
   private Supplier<SkipTable> skips = () -> SkipTable.NONE;
   private Consumer<String> onInvalidLength = mistake -> {};
   private boolean areBuffersClean;
@@ -486,23 +485,6 @@ public final class ReplicatedState implements ServiceContext {
   /** Returns a count that rises while the service reads a snapshot. Thread-safe. */
   public long restoredFrames() {
     return restoredFrames.get();
-  }
-
-  /** Returns the service, or null if {@link #dropServiceIfUnreferenced} has dropped it. */
-  public ReplicatedService service() {
-    return service;
-  }
-
-  /**
-   * Runs a garbage collection without this object's reference to the service. Returns true if the
-   * service was collected, which makes this state unusable.
-   */
-  public boolean dropServiceIfUnreferenced(Runnable collection) {
-    WeakReference<ReplicatedService> survivor = new WeakReference<>(service);
-    service = null;
-    collection.run();
-    service = survivor.get();
-    return service == null;
   }
 
   /** Returns the service's name, which reveals a node or a snapshot of a different service. */

@@ -291,23 +291,27 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
     assertEquals(1, node.firstSequence());
   }
 
+  @Test
+  void shouldNotBlameTheServiceForALackOfDirectMemory() {
+    launch(Mistake.NONE);
+    onRead =
+        () -> {
+          throw new OutOfMemoryError("Cannot reserve 9 bytes of direct buffer memory");
+        };
+    appendAndWork();
+    work();
+    assertEquals(List.of("not taken", "waived", "taken"), events);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
-  void shouldReplaceTheInstanceInATightHeapOnlyIfThatFreesIt(boolean isReferenced) {
-    List<Counter> gauges = new ArrayList<>();
-    Supplier<Counter> services =
-        () -> {
-          Counter service = new Counter();
-          gauges.add(isReferenced ? service : null);
-          return service;
-        };
-    launch(Mistake.NONE, inATightHeap(services));
+  void shouldReplaceTheInstanceInATightHeapOnlyIfTheServiceFreesIt(boolean isFreeing) {
+    launch(Mistake.NONE, inATightHeap(isFreeing ? Freeing::new : Counter::new));
     appendAndWork();
     appendAndWork();
-    assertEquals(isReferenced ? 1 : 2, gauges.size());
-    assertEquals(!isReferenced, events.contains("proven"));
-    assertEquals(isReferenced, events.contains("waived"));
+    assertEquals(isFreeing ? 2 : 1, instances.size());
+    assertEquals(isFreeing, events.contains("proven"));
+    assertEquals(!isFreeing, events.contains("waived"));
     assertEquals(2001, node.firstSequence());
   }
 
