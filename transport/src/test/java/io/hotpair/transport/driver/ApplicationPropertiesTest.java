@@ -14,6 +14,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronEvent;
 import io.hotpair.testing.Await;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -74,9 +75,21 @@ class ApplicationPropertiesTest {
     properties.forEach((name, value) -> assertEquals(value, System.getProperty(name)));
   }
 
+  private static DatagramSocket bindAboveAFreePort() throws IOException {
+    while (true) {
+      var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+      try {
+        new DatagramSocket(socket.getLocalPort() - 1, socket.getLocalAddress()).close();
+        return socket;
+      } catch (BindException e) {
+        socket.close();
+      }
+    }
+  }
+
   @Test
   void shouldShareTheRangeOfReceivingPorts() throws IOException {
-    try (var taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+    try (var taken = bindAboveAFreePort()) {
       int highest = taken.getLocalPort();
       set("aeron.receiver.wildcard.port.range", (highest - 1) + " " + highest);
 
