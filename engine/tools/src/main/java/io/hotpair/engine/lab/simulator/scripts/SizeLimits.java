@@ -16,6 +16,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import io.hotpair.engine.lab.simulator.network.SimSink;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.PackLayout;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -64,6 +65,8 @@ final class SizeLimits {
           // Instances of these classes have arrays of different lengths.
           "ReplyCache.shortAnswers",
           RunParameters.SESSION_WINDOW * ReplyCache.SHORT,
+          "ServiceBuffer.initial",
+          Outputs.MAX_LENGTH,
           "PackWriter.bytes",
           2 * PackLayout.MAX_LENGTH,
           "PackReader.bytes",
