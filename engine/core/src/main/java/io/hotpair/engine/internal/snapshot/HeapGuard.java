@@ -85,10 +85,10 @@ public final class HeapGuard {
    * Returns whether a third instance is expected to fit beside the two that exist, with room for
    * the serving instance to grow by half. That counts for the heap and for direct memory.
    */
-  boolean hasRoomForThird(long snapshotBytes) {
+  boolean hasRoomForThird() {
     long used = heap.oldBytes();
-    long growth = Math.min(Math.max(0, used - baselineBytes) / 2, MAX_EXPANSION * snapshotBytes);
-    long needed = initialBytes + growth;
+    // The snapshot's length says nothing here, because a service may preallocate its pools.
+    long needed = initialBytes + Math.max(0, used - baselineBytes) / 2;
     return heap.directShare() <= 2 / 3.5
         && (needed < reserveBytes || used + needed + needed / 2 + reserveBytes <= heap.maxBytes());
   }

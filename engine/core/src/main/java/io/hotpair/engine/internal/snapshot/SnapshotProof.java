@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.function.LongSupplier;
 
 /**
@@ -61,11 +62,15 @@ final class SnapshotProof {
       state = State.DUE;
       trials = 0;
     }
-    if (instance.serviceVersion() < version || hasFailed(version)) {
+    int rules = instance.state().rules().hotpair();
+    // An upgraded cluster is proven from rules version 8 on. Before, a correct snapshot can lack
+    // what is left in the service's buffers (S1). A new cluster goes straight from version 1 to 8.
+    boolean isUpgrading =
+        rules > RuleVersions.FIRST.hotpair() && rules < ReplicatedState.BUFFERS_ARE_CLEAN;
+    if (isUpgrading || instance.serviceVersion() < version || hasFailed(version)) {
       return NEVER;
     }
-    // Under earlier rules, a correct snapshot can lack what is left in the service's buffers (S1).
-    boolean isCurrent = instance.state().rules().hotpair() >= live.hotpair();
+    boolean isCurrent = rules >= live.hotpair();
     if (isCurrent
         && instance.hasAppliedOperation()
         && (state == State.DUE || state == State.INCONCLUSIVE)) {

@@ -179,16 +179,16 @@ public final class Snapshotter {
 
   /** Writes the trial snapshot, and replaces the instance with one that has restored the trial. */
   private void runTrial(Pacer pace) {
+    boolean hasRoom = heap.hasRoomForThird();
+    // A gauge or a thread may keep the old instance's state in memory. Both nodes would then run
+    // out of it, and only a full garbage collection could tell beforehand.
+    if (!hasRoom && !instance.freesItself()) {
+      proof.waive();
+      return;
+    }
     SnapshotHeader header = instance.get().header(subject.cluster());
     Path trial = store.writeDraft(header, instance.get().state(), pace);
     try {
-      boolean hasRoom = heap.hasRoomForThird(store.disk().length(trial));
-      // A gauge or a thread may keep the old instance's state in memory. Both nodes would then run
-      // out of it, and only a full garbage collection could tell beforehand.
-      if (!hasRoom && !instance.freesItself()) {
-        proof.waive();
-        return;
-      }
       // A young cluster has no live digest yet, so this instance stands in for the live state.
       if (goalDigest == JournalSource.NO_DIGEST) {
         while (position() < goal) {

@@ -64,7 +64,7 @@ public final class ReplicatedState implements ServiceContext {
   private static final int OUTPUTS_ARE_CARRIED = 3;
 
   /** The first rules version in which a service's buffers hold nothing of earlier operations. */
-  private static final int BUFFERS_ARE_CLEAN = 8;
+  public static final int BUFFERS_ARE_CLEAN = 8;
 
   private final ReplicatedService service;
   private final AtomicLong restoredFrames = new AtomicLong();

@@ -2,8 +2,10 @@ package io.hotpair.engine.internal.snapshot;
 
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.state.SnapshotException;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,14 @@ class HeapGuardTest {
   @Test
   void shouldCountWhatAnEmptyInstancePreallocates() {
     assertThrows(SnapshotException.class, () -> new HeapGuard(heap, 65 * MIB).requireRoom(100));
+  }
+
+  @Test
+  void shouldCountAllGrowthAsStateBeforeAThirdInstance() {
+    used = 70 * MIB;
+    assertTrue(guard.hasRoomForThird());
+    used = 80 * MIB;
+    assertFalse(guard.hasRoomForThird());
   }
 
   @Test

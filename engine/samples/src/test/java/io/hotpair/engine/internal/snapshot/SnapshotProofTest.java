@@ -338,6 +338,17 @@ class SnapshotProofTest implements SnapshotEvents, JournalSource {
   }
 
   @Test
+  void shouldProveAnUpgradedClusterOnlyUnderTheNewRules() {
+    leavesBytesUnwritten = true;
+    node.maker.rules(7, 1);
+    launch(Mistake.NONE);
+    appendAndWork();
+    node.maker.rules(ReplicatedState.RULES, 1);
+    appendAndWork();
+    assertEquals(List.of("taken", "proven", "taken"), events);
+  }
+
+  @Test
   void shouldWaitForTheNextSnapshotIfAnOlderOneIsUnreadable() {
     node.maker.rules(ReplicatedState.RULES, 1);
     storeUnproven(Mistake.NONE);
