@@ -4,6 +4,7 @@ import com.lmax.disruptor.Sequence;
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,7 +35,10 @@ public final class ProducerQueue {
   private final ProducerQueues owner;
   private final long sessionId;
   private final int maxCapacity;
-  private final Sequence written = new Sequence(0);
+
+  /** Not a Sequence, whose reads are not volatile: the owner unschedules, and then reads this. */
+  private final AtomicLong written = new AtomicLong();
+
   private final Sequence read = new Sequence(0);
   private final Sequence lastOperation = new Sequence(0);
   private volatile UnsafeBuffer entries;
@@ -156,7 +160,7 @@ public final class ProducerQueue {
     putHeader(buffer, index, kind, ticket, length);
     buffer.putLong(index + NUMBER_OFFSET, number);
     buffer.putBytes(index + HEADER_LENGTH, payload, 0, length);
-    written.setVolatile(start + entryLength(length));
+    written.set(start + entryLength(length));
     owner.schedule(this);
   }
 

@@ -1,7 +1,6 @@
 package io.hotpair.engine.kernel.node.ring;
 
 import com.lmax.disruptor.Sequence;
-import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -154,7 +153,6 @@ public final class ProducerQueues {
         // The producer writes its record and then reads the flag. This thread does the reverse, so
         // at least one of the two schedules a record that arrives now.
         queue.isScheduled.set(false);
-        VarHandle.fullFence(); // Sequence.get is not a volatile read
         if (queue.firstTicket() != ProducerQueue.NO_TICKET) {
           schedule(queue);
         }
