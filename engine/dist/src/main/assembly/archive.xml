@@ -66,6 +66,7 @@
         <include>transport/src/main/sbe/*.xml</include>
         <include>journal/src/main/sbe/*.xml</include>
         <include>engine/core/src/main/sbe/*.xml</include>
+        <include>engine/core/src/**/BalanceService.java</include>
         <include>engine/core/src/**/JournalReplay.java</include>
         <include>engine/core/src/**/PlacementPolicy.java</include>
         <include>engine/core/src/**/QuotesService.java</include>
