@@ -411,8 +411,8 @@ public final class JournalReplay implements AutoCloseable {
 
     /**
      * Sets a snapshot from which to start. By default, the replay starts at record 1, or from the
-     * state that was imported in its place. The records that the snapshot covers are not replayed
-     * or reported to the listener, so they may have been pruned.
+     * snapshot of an imported cluster. The records that the snapshot covers are not replayed or
+     * reported to the listener, so they may have been pruned.
      *
      * @param value a snapshot of the same cluster and service. Use {@link ReplayStart#newest} to
      *     find one.
