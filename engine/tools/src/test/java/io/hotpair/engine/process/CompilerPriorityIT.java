@@ -35,7 +35,7 @@ class CompilerPriorityIT {
 
     int own = niceOf(Path.of("/proc/self"));
     int lowered = Math.min(19, own + CompilerPriority.NICE_INCREMENT);
-    assertEquals(0, result.exitCode());
+    assertEquals(0, result.exitCode(), result.err());
     assertEquals(
         "{C2=[" + (isLowered ? lowered : own) + "], others=[" + own + "]}", result.out().strip());
   }
@@ -46,8 +46,13 @@ class CompilerPriorityIT {
     Map<String, Set<Integer>> values = new TreeMap<>();
     try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
       for (Path thread : threads.toList()) {
-        String kind = Files.readString(thread.resolve("comm")).startsWith("C2") ? "C2" : "others";
-        values.computeIfAbsent(kind, key -> new TreeSet<>()).add(niceOf(thread));
+        try {
+          String kind = Files.readString(thread.resolve("comm")).startsWith("C2") ? "C2" : "others";
+          int nice = niceOf(thread);
+          values.computeIfAbsent(kind, key -> new TreeSet<>()).add(nice);
+        } catch (IOException e) {
+          // The JVM ends the compiler threads that it no longer needs, at any moment.
+        }
       }
     }
     System.out.println(values);
