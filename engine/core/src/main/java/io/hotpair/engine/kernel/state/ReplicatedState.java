@@ -10,7 +10,6 @@ import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -67,7 +66,7 @@ public final class ReplicatedState implements ServiceContext {
   public static final int BUFFERS_ARE_CLEAN = 8;
 
   private final ReplicatedService service;
-  private final AtomicLong restoredFrames = new AtomicLong();
+  private final ServiceCalls calls;
   private final AnswerOutput output;
   private final int window;
   private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
@@ -77,22 +76,12 @@ public final class ReplicatedState implements ServiceContext {
   private final HostFailure hostFailure = new HostFailure();
   private final SessionNames names;
   private final ReplyBudget replies;
-  private final ServiceInput input = new ServiceInput();
-  private final ServiceBuffer answer = ServiceBuffer.forAnswers(hostFailure::record);
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private Supplier<SkipTable> skips = () -> SkipTable.NONE;
-  private Consumer<String> onInvalidLength = mistake -> {};
   private boolean areBuffersClean;
   private OutputStreams outputs;
   private volatile RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
-  private long failedAt;
-
-  /**
-   * True while a service callback that may change the state is running. The flag stays set if the
-   * callback throws.
-   */
-  private boolean isServiceRunning;
 
   /**
    * Creates an empty state and starts the service.
@@ -106,6 +95,7 @@ public final class ReplicatedState implements ServiceContext {
 
   ReplicatedState(ReplicatedService service, AnswerOutput output, int window, long replyBytes) {
     this.service = service;
+    calls = new ServiceCalls(service, hostFailure);
     this.output = output;
     this.window = window;
     names = new SessionNames(output, window);
@@ -121,12 +111,12 @@ public final class ReplicatedState implements ServiceContext {
    * that starts with "returns".
    */
   public void onInvalidLength(Consumer<String> listener) {
-    onInvalidLength = listener;
+    calls.onInvalidLength(listener);
   }
 
   /** Reports the service's reads outside its input, as {@link ServiceInput#watch} does. */
   public void watchReads(Consumer<String> listener) {
-    input.watch(listener);
+    calls.watchReads(listener);
   }
 
   /**
@@ -187,7 +177,7 @@ public final class ReplicatedState implements ServiceContext {
   public void onOperation(Operation operation) {
     Session session = toApply(operation);
     if (session != null) {
-      onAnswered(session, operation, answerTo(operation));
+      onAnswered(session, operation, calls.onOperation(operation, areBuffersClean));
     }
   }
 
@@ -230,41 +220,12 @@ public final class ReplicatedState implements ServiceContext {
         : session.hasLostName();
   }
 
-  private int answerTo(Operation operation) {
-    Operation seen = operation;
-    if (areBuffersClean) {
-      seen = input.of(operation);
-      answer.reset();
-    }
-    // This stays set if the service throws anything, including an Error.
-    failedAt = operation.sequence();
-    int length;
-    try {
-      length = service.onOperation(seen, answer);
-    } catch (RuntimeException e) {
-      hostFailure.rethrow();
-      length = service.onFailedOperation(seen, e, answer);
-    } finally {
-      hostFailure.rethrow();
-    }
-    int accepted = answer.acceptLength(length) ? length : reportInvalid(operation, length);
-    failedAt = 0;
-    return accepted;
-  }
-
-  /** Returns a negative length. Earlier releases have added the service's own to their digests. */
-  private int reportInvalid(Operation operation, int length) {
-    onInvalidLength.accept(
-        "returns " + length + " as the length of an answer (record " + operation.sequence() + ")");
-    return Math.min(length, -1);
-  }
-
   /**
    * Completes an operation. If the length is negative, the operation has no answer. The service has
    * returned normally, so its state is intact, and the node keeps serving.
    */
   private void onAnswered(Session session, Operation operation, int length) {
-    DirectBuffer bytes = answer.content();
+    DirectBuffer bytes = calls.answer();
     long clientSequence = operation.clientSequence();
     long sequence = operation.sequence();
     assert clientSequence > session.lastClientSequence() : "an operation is applied once";
@@ -287,14 +248,7 @@ public final class ReplicatedState implements ServiceContext {
    * @throws IllegalStateException if the service returns a negative length.
    */
   public int onQuery(DirectBuffer query, int offset, int length, ServiceBuffer to) {
-    input.load("query", query, offset, length);
-    to.reset();
-    int answerLength = service.onQuery(input.buffer(), input.offset(), length, to);
-    if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH && !to.acceptLength(answerLength)) {
-      throw new IllegalStateException(
-          "onQuery returned " + answerLength + ", which is not the length of what it wrote");
-    }
-    return answerLength;
+    return calls.onQuery(query, offset, length, to);
   }
 
   /**
@@ -303,7 +257,7 @@ public final class ReplicatedState implements ServiceContext {
    * inconsistent.
    */
   public long failedAt() {
-    return hostFailure.hasOccurred() ? 0 : failedAt;
+    return calls.failedAt();
   }
 
   /**
@@ -311,7 +265,7 @@ public final class ReplicatedState implements ServiceContext {
    * state has not returned normally.
    */
   public boolean isInDoubt() {
-    return failedAt != 0 || isServiceRunning;
+    return calls.isInDoubt();
   }
 
   /** Opens a session. An existing session is left unchanged. */
@@ -322,13 +276,7 @@ public final class ReplicatedState implements ServiceContext {
       session = new Session(sessionId, responseStreamId, responseChannel, window);
       sessions.put(sessionId, session);
       replies.onCachesChanged();
-      isServiceRunning = true;
-      try {
-        service.onSessionOpen(sessionId, timestampNs);
-      } finally {
-        hostFailure.rethrow();
-      }
-      isServiceRunning = false;
+      calls.onSessionOpen(sessionId, timestampNs);
     }
     output.onOpened(session);
   }
@@ -359,13 +307,7 @@ public final class ReplicatedState implements ServiceContext {
     if (session != null) {
       closed.add(sessionId);
       replies.onCachesChanged();
-      isServiceRunning = true;
-      try {
-        service.onSessionClose(sessionId, timestampNs);
-      } finally {
-        hostFailure.rethrow();
-      }
-      isServiceRunning = false;
+      calls.onSessionClose(sessionId, timestampNs);
       output.onClosed(session);
     }
   }
@@ -386,13 +328,7 @@ public final class ReplicatedState implements ServiceContext {
               + "; run the newer build on this node");
     }
     if (next.service() != rules.service()) {
-      isServiceRunning = true;
-      try {
-        service.onRulesVersion(next.service());
-      } finally {
-        hostFailure.rethrow();
-      }
-      isServiceRunning = false;
+      calls.onRulesVersion(next.service());
     }
     rules = next;
     areBuffersClean = next.hotpair() >= BUFFERS_ARE_CLEAN;
@@ -418,13 +354,7 @@ public final class ReplicatedState implements ServiceContext {
             ? timers.fire(correlationId, timestampNs)
             : timers.cancel(correlationId);
     if (isFiring) {
-      isServiceRunning = true;
-      try {
-        service.onTimer(correlationId, timestampNs);
-      } finally {
-        hostFailure.rethrow();
-      }
-      isServiceRunning = false;
+      calls.onTimer(correlationId, timestampNs);
     }
   }
 
@@ -441,7 +371,7 @@ public final class ReplicatedState implements ServiceContext {
     OutputDigest next = new OutputDigest();
     next.onRules(rules.hotpair());
     next.restore(digest.value());
-    next.add(sequence, answer.content(), 0);
+    next.add(sequence, calls.answer(), 0);
     return next.with(service.digest());
   }
 
@@ -473,18 +403,12 @@ public final class ReplicatedState implements ServiceContext {
     StateSnapshotReader reader =
         new StateSnapshotReader(sessions, names, timers, digest, closed, outputs);
     onRules(reader.read(snapshot));
-    SnapshotInput frames = input.of(snapshot);
-    service.readSnapshot(
-        handler -> {
-          boolean hasFrame = frames.poll(handler);
-          restoredFrames.lazySet(restoredFrames.get() + (hasFrame ? 1 : 0));
-          return hasFrame;
-        });
+    calls.readSnapshot(snapshot);
   }
 
   /** Returns a count that rises while the service reads a snapshot. Thread-safe. */
   public long restoredFrames() {
-    return restoredFrames.get();
+    return calls.restoredFrames();
   }
 
   /** Returns the service's name, which reveals a node or a snapshot of a different service. */
