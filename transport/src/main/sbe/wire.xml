@@ -50,7 +50,7 @@
       <validValue name="OK" description="The service's response to an operation.">1</validValue>
       <validValue name="REPEAT" description="The original response, sent again for a retried operation.">2</validValue>
       <validValue name="SESSION_OPENED" description="The session exists on this node.">3</validValue>
-      <validValue name="SESSION_CLOSED" description="The session was closed or has timed out.">4</validValue>
+      <validValue name="SESSION_CLOSED" description="The session was closed or has timed out. If the service has closed it, the payload says so in UTF-8.">4</validValue>
       <validValue name="SESSION_UNKNOWN" description="The primary has no such session.">5</validValue>
       <validValue name="SESSION_REFUSED" description="There are too many sessions, or the id is in use with another channel.">6</validValue>
       <validValue name="NO_ANSWER" description="The operation was applied, but its response is not available. The payload is the reason in UTF-8.">7</validValue>
@@ -63,6 +63,7 @@
       <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml). clientSequence is the name's first generation, or 0 if that is unknown.">15</validValue>
       <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/formats.md).">16</validValue>
+      <validValue name="CHECKSUMS" sinceVersion="7" description="The response to an Offer with the number -1. The payload is the CRC-32 (uint32) of each of the name's latest operations, from clientSequence on.">17</validValue>
     </enum>
   </types>
 
@@ -326,7 +327,7 @@
 
   <sbe:message name="Offer" id="5397" description="Client to all nodes: submits an operation.">
     <field name="sessionId" id="1" type="int64"/>
-    <field name="clientSequence" id="2" type="int64" description="The operation's number within the session, starting at 1."/>
+    <field name="clientSequence" id="2" type="int64" description="The operation's number within the session, starting at 1. 0 is a probe, whose payload may be the number (int64) of the client's last answer. From rules version 8, -1 asks for CHECKSUMS."/>
     <data name="operation" id="3" type="bytes"/>
   </sbe:message>
 

@@ -6,8 +6,8 @@
   There are three kinds of frame:
     1  SnapshotHeader, the first frame.
     2  The state, in this order: each SessionState with its ReplyStates, TimerStates,
-       ClosedSessions, each NameState with its ReplyStates, LostNames, OutputStreams, StateEnd,
-       and then the frames that the service wrote.
+       ClosedSessions, each NameState with its ReplyStates, LostNames, EndingSessions, OutputStreams,
+       StateEnd, and then the frames that the service wrote.
     3  SnapshotEnd, the last frame. Nothing may follow it.
 
   Equal states produce equal bytes, because nothing in the file depends on the node or the clock.
@@ -129,5 +129,16 @@
 
   <sbe:message name="FirstGeneration" id="13" description="follows the replies of a name that was created under Hotpair's rules 7 or later">
     <field name="generation" id="1" type="int64" description="the generation with which the name was created"/>
+  </sbe:message>
+
+  <sbe:message name="NameChecksums" id="14" description="follows the replies of a name that has applied operations under Hotpair's rules 8 or later">
+    <field name="firstClientSequence" id="1" type="int64"/>
+    <data name="checksums" id="10" type="bytes" description="the CRC-32 (uint32) of each operation from that client sequence on"/>
+  </sbe:message>
+
+  <sbe:message name="EndingSession" id="15" description="an open session that has lost its name or that the service has closed; only under Hotpair's rules 8 or later; in ascending order of ids">
+    <field name="sessionId" id="1" type="int64"/>
+    <field name="isClosedByService" id="2" type="uint8"/>
+    <data name="name" id="10" type="text" description="the name that the session has or had"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.trace;
 
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.ports.StageObserver.Stage;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
@@ -114,6 +115,16 @@ final class StampingService implements ReplicatedService, StageObserver {
   @Override
   public void onSessionClose(long sessionId, long timestampNs) {
     service.onSessionClose(sessionId, timestampNs);
+  }
+
+  @Override
+  public void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
+    service.onSessionClose(sessionId, timestampNs, reason);
+  }
+
+  @Override
+  public void onSessionNamed(long sessionId, String name, long timestampNs) {
+    service.onSessionNamed(sessionId, name, timestampNs);
   }
 
   @Override

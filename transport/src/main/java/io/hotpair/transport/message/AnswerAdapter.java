@@ -105,7 +105,7 @@ public final class AnswerAdapter extends MessageAdapter {
     short status = answer.statusRaw();
     if (!check.node(answer.nodeId())
         || !check.field(
-            status >= AnswerStatus.OK.value() && status <= AnswerStatus.OUTPUT_PACK.value())) {
+            status >= AnswerStatus.OK.value() && status <= AnswerStatus.CHECKSUMS.value())) {
       return;
     }
     handler.onAnswer(

@@ -10,8 +10,9 @@ import org.agrona.DirectBuffer;
  */
 public interface IngressHandler {
   /**
-   * The client sequence of an empty offer with which an idle client checks the cluster. Nodes of
-   * every release treat it as a repeat, and respond with {@code SESSION_OPENED}.
+   * The client sequence of an offer with which a client checks the cluster. Nodes of every release
+   * treat it as a repeat, and respond with {@code SESSION_OPENED}. The payload is empty, or the
+   * client sequence of the client's last answer.
    */
   long PROBE = 0;
 

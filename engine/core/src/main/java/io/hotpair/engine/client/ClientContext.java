@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.session.NameGate;
 import io.hotpair.engine.session.SessionName;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
@@ -23,6 +24,8 @@ public final class ClientContext {
   OwnerClaim claim;
   AnswerListener listener;
   SessionName sessionName;
+  private NameGate nameGate;
+  private boolean keepsChecksums;
   long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
   private long owner = NO_OWNER;
   private OutputListener outputListener;
@@ -96,6 +99,28 @@ public final class ClientContext {
    */
   public ClientContext sessionName(SessionName value) {
     sessionName = value;
+    return this;
+  }
+
+  /**
+   * Sets a gate that decides whether this client opens its name if that name exists. The gate
+   * replaces the check of {@link io.hotpair.engine.session.NamedSession#resume}.
+   *
+   * @param value the gate. With null, the default, the client opens its name at once.
+   */
+  public ClientContext nameGate(NameGate value) {
+    nameGate = value;
+    return this;
+  }
+
+  /**
+   * Makes the client keep the checksums of its latest operations, including those that earlier
+   * sessions applied under its name. See {@link HotpairClient#checksumOf(long)}.
+   *
+   * @param value the default is false.
+   */
+  public ClientContext keepChecksums(boolean value) {
+    keepsChecksums = value;
     return this;
   }
 
@@ -197,6 +222,8 @@ public final class ClientContext {
   SessionOptions sessionOptions() {
     return new SessionOptions(
         sessionName,
+        nameGate,
+        keepsChecksums,
         observerId,
         settings.getLong(Setting.SECOND_ANSWER_US) > 0,
         TimeUnit.MILLISECONDS.toNanos(settings.getLong(Setting.SESSION_TIMEOUT_MS)),

@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Silence;
+import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
@@ -49,6 +50,9 @@ public final class HotpairClient implements AutoCloseable {
 
   /** Returned by {@link #offer} when the session has ended. */
   public static final long CLOSED = ClientSession.CLOSED;
+
+  /** Returned by {@link #checksumOf(long)} when the checksum is not known. */
+  public static final long NO_CHECKSUM = OperationChecksums.NONE;
 
   /**
    * The maximum number of answers to read in one poll, from all nodes together. The limit must be
@@ -364,6 +368,27 @@ public final class HotpairClient implements AutoCloseable {
    */
   public @Nullable NamedSession namedSession() {
     return session.namedSession();
+  }
+
+  /**
+   * Returns the checksum of the operation that has a client sequence. It shows whether a request
+   * that someone repeats is really that operation. This needs {@link ClientContext#keepChecksums}.
+   *
+   * @return the CRC-32 of the operation, or {@link #NO_CHECKSUM}. The cluster keeps one session
+   *     window of a name's checksums, at most 65,536, from Hotpair's rules version 8 on.
+   */
+  public long checksumOf(long clientSequence) {
+    return session.requests().checksumOf(clientSequence);
+  }
+
+  /** Returns the checksum that these bytes would have as an operation. Does not allocate. */
+  public long checksumOf(DirectBuffer buffer, int offset, int length) {
+    return session.requests().checksumOf(buffer, offset, length);
+  }
+
+  /** Returns whether the session was lost because the service has closed it. */
+  public boolean isClosedByService() {
+    return session.isClosedByService();
   }
 
   /**

@@ -21,7 +21,10 @@ public interface Operation {
    */
   long timestampNs();
 
-  /** Returns the id of the client session that sent this operation. */
+  /**
+   * Returns the id of the client session that sent this operation. {@link
+   * ServiceContext#sessionName} and {@link ServiceContext#clientKey} identify the sender.
+   */
   long sessionId();
 
   /**

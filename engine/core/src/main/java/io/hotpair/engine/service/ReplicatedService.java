@@ -145,6 +145,28 @@ public interface ReplicatedService {
   default void onSessionClose(long sessionId, long timestampNs) {}
 
   /**
+   * Called once when a client session ends, with the reason. The session's name and key are still
+   * available from the {@link ServiceContext}. The default implementation calls {@link
+   * #onSessionClose(long, long)}. Before Hotpair's rules version 8, only that method is called.
+   *
+   * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
+   */
+  default void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
+    onSessionClose(sessionId, timestampNs);
+  }
+
+  /**
+   * Called when a session has opened its durable name, after {@link #onSessionOpen} and before its
+   * first operation. An earlier session with that name may still be open, but none of its
+   * operations is applied any more. The call needs Hotpair's rules version 8. The default
+   * implementation does nothing.
+   *
+   * @param name the same as {@link ServiceContext#sessionName}.
+   * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
+   */
+  default void onSessionNamed(long sessionId, String name, long timestampNs) {}
+
+  /**
    * Returns a checksum of the whole state, which the nodes compare to detect divergence. Equal
    * states must have equal digests. Different states should almost always have different digests.
    * Hotpair calls this method often, so it must be cheap and must not allocate. Update the digest

@@ -1,8 +1,8 @@
 package io.hotpair.engine.service;
 
 /**
- * Gives a service access to timers, outputs and links. Call these methods only from the service's
- * callbacks.
+ * Gives a service access to timers, outputs and sessions. Call these methods only from the
+ * service's callbacks.
  */
 public interface ServiceContext {
   /**
@@ -47,5 +47,47 @@ public interface ServiceContext {
    */
   default String link(long sessionId) {
     return "";
+  }
+
+  /**
+   * Returns a session's durable name. It is fixed before the session's first operation, and is the
+   * same on every node and in every replay. Does not allocate.
+   *
+   * <p>A client chooses its name. Trust a name only together with {@link #clientKey}, because any
+   * client may open a name that nobody has used yet.
+   *
+   * @param sessionId the {@link Operation#sessionId()} of an operation, or the id in a callback.
+   * @return the name, or an empty string if the session is anonymous or has ended.
+   */
+  default String sessionName(long sessionId) {
+    return "";
+  }
+
+  /**
+   * Returns the name of the client key that a session uses. It is the same on every node and in
+   * every replay. It is authenticated only if the cluster has a key. Does not allocate.
+   *
+   * @param sessionId the {@link Operation#sessionId()} of an operation, or the id in a callback.
+   * @return the name, or an empty string for the cluster's own key, an in-process client, a link, a
+   *     cluster without keys, or a session that has ended.
+   */
+  default String clientKey(long sessionId) {
+    return "";
+  }
+
+  /**
+   * Ends a remote client's session when the current callback returns. The client still gets the
+   * answer to the current operation, and none of the session's later operations is applied. Hotpair
+   * then calls {@link ReplicatedService#onSessionClose(long, long, CloseReason)}.
+   *
+   * <p>The client may open another session. To keep it out, also reject its operations.
+   *
+   * @return false if nothing has changed. The session has ended already, or belongs to an
+   *     in-process client or a link, or the cluster does not use Hotpair's rules version 8 yet.
+   * @throws IllegalStateException unless the current callback is for an operation, a timer or a
+   *     session.
+   */
+  default boolean closeSession(long sessionId) {
+    return false;
   }
 }

@@ -220,6 +220,7 @@ public final class TransportPeerOutput implements PeerOutput {
         case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;
         case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;
         case SESSION_NAME -> AnswerStatus.SESSION_NAME;
+        case CHECKSUMS -> AnswerStatus.CHECKSUMS;
         case OUTPUT -> AnswerStatus.OUTPUT;
         case OUTPUT_PACK -> AnswerStatus.OUTPUT_PACK;
         case OUTPUTS_UP_TO -> AnswerStatus.OUTPUTS_UP_TO;

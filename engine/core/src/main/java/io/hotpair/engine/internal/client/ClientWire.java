@@ -7,6 +7,7 @@ import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerHandler;
@@ -14,6 +15,7 @@ import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.streams.ClientStreams;
+import java.nio.ByteOrder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -28,7 +30,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   private static final long ONE_WAY_NS = 3_000_000_000L;
 
   private final ClusterId cluster = new ClusterId((other, source) -> {});
-  private final DirectBuffer noPayload = new UnsafeBuffer(new byte[0]);
+  private final UnsafeBuffer probePayload = new UnsafeBuffer(new byte[Long.BYTES]);
   private final Reply reply = new Reply();
   private final String clusterName;
   private final ClientStreams streams;
@@ -63,6 +65,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
       case TAKES_NOTHING -> Reply.Kind.STALLED;
       case SESSION_OPENED -> Reply.Kind.SESSION_OPENED;
       case SESSION_NAME -> Reply.Kind.SESSION_NAME;
+      case CHECKSUMS -> Reply.Kind.CHECKSUMS;
       case SESSION_REFUSED -> Reply.Kind.SESSION_REFUSED;
       case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> Reply.Kind.SESSION_CLOSED;
       case OUTPUT -> Reply.Kind.OUTPUT;
@@ -158,8 +161,14 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   }
 
   @Override
-  public void probe(long id) {
-    streams.ingress().offer(id, IngressHandler.PROBE, noPayload, 0, 0);
+  public void probe(long id, long answered) {
+    probePayload.putLong(0, answered, ByteOrder.LITTLE_ENDIAN);
+    streams.ingress().offer(id, IngressHandler.PROBE, probePayload, 0, Long.BYTES);
+  }
+
+  @Override
+  public void requestChecksums(long id) {
+    streams.ingress().offer(id, OperationChecksums.REQUEST, probePayload, 0, 0);
   }
 
   @Override

@@ -63,13 +63,16 @@ public final class ApplyAgent implements Agent {
   }
 
   private void reportFailedOperation(long sequence, Throwable e) {
-    log.event("operationFailed", "sequence", sequence, "why", e.toString());
+    String sender = node.replicated().failedSender();
+    log.event("operationFailed", "sequence", sequence, "why", e.toString(), "sender", sender);
     log.notices()
         .raise(
             NoticeCode.OPERATION_FAILED,
             "operationFailed",
             "The service threw at record "
                 + sequence
+                + ", which came from "
+                + sender
                 + ". Every node stops at this record, also after a restart. Install a"
                 + " fixed build, or stop all nodes and run 'hotpair skip "
                 + sequence

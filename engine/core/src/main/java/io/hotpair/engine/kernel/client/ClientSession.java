@@ -48,6 +48,11 @@ public final class ClientSession {
   private long sessionId;
   private long clusterId;
   private String lostBecause;
+  private boolean isClosedByService;
+
+  /** The name that the cluster has opened. The application sees it once the checksums are known. */
+  private NamedSession opened;
+
   private long openUntilNs;
   private long nextOpenNs;
   private long nextKeepAliveNs;
@@ -252,7 +257,7 @@ public final class ClientSession {
       nextKeepAliveNs = nowNs + config.keepAliveIntervalNs(timings.keepAliveNs());
       port.keepAlive(sessionId);
       if (!requests.hasOperationsInFlight() && silence.ns() >= timings.probeAfterNs()) {
-        port.probe(sessionId);
+        requests.probe();
       }
       if (silence.ns() >= timings.checkAfterNs()) {
         port.check(sessionId);
@@ -306,11 +311,39 @@ public final class ClientSession {
         }
       }
       case SESSION_REFUSED -> lose(reply.text());
-      case SESSION_CLOSED -> lose("the cluster closed the session");
+      case CHECKSUMS -> {
+        if (state == State.NAMING && naming.onChecksums()) {
+          requests.onChecksums(reply);
+          finishNaming();
+        }
+      }
+      case SESSION_CLOSED -> onClosed(reply);
       case OUTPUT, OUTPUT_PACK, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> {
         // handled above
       }
     }
+  }
+
+  private void onClosed(Reply reply) {
+    if (reply.length == 0) {
+      lose("the cluster closed the session");
+    } else if (state != State.OVER) {
+      isClosedByService = true;
+      port.closeSession(sessionId); // frees its place before the timeout
+      lose(reply.text());
+    }
+  }
+
+  private void finishNaming() {
+    namedSession = opened;
+    requests.continueAfter(opened);
+    transitionTo(State.OPEN);
+    silence.reset();
+    listener.onNameOpened(opened);
+  }
+
+  public boolean isClosedByService() {
+    return isClosedByService;
   }
 
   /** Ends the session and reports the loss, unless the session is over already. */
@@ -401,11 +434,10 @@ public final class ClientSession {
   private final class NameEvents implements NamedSessionListener {
     @Override
     public void onNameOpened(NamedSession session) {
-      namedSession = session;
-      requests.continueAfter(session);
-      transitionTo(State.OPEN);
-      silence.reset();
-      listener.onNameOpened(session);
+      opened = session;
+      if (!options.keepsChecksums() || session.lastApplied() == 0 || !naming.requestChecksums()) {
+        finishNaming();
+      }
     }
 
     @Override

@@ -2,10 +2,12 @@ package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.session.NameGate;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.NamedSessionListener;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameAction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client's state machine for opening and releasing a session name. Remote and in-process
@@ -20,6 +22,7 @@ import io.hotpair.journal.sbe.NameAction;
 public final class NameClaim {
   private final SessionName name;
   private final long holderId;
+  private final @Nullable NameGate gate;
   private final int window;
   private final NamedSessionListener listener;
   private State state = State.OPENING;
@@ -29,6 +32,8 @@ public final class NameClaim {
   private enum State {
     /** The client is asking to open the name, which fences any session that holds it. */
     OPENING,
+    /** The name exists, and the gate has yet to allow the next attempt to open it. */
+    AT_GATE,
     /** The client has the name, and is telling the primary which client sequence to expect next. */
     RESUMING,
     OPEN,
@@ -42,12 +47,23 @@ public final class NameClaim {
    * @param window the cluster's {@code hotpair.session.window}.
    */
   public NameClaim(SessionName name, long sessionId, int window, NamedSessionListener listener) {
+    this(name, sessionId, window, listener, null);
+  }
+
+  /** With a gate, the gate alone decides whether this claim replaces the name's holder. */
+  NameClaim(
+      SessionName name,
+      long sessionId,
+      int window,
+      NamedSessionListener listener,
+      @Nullable NameGate gate) {
     this.name = name;
+    this.gate = gate;
     this.window = window;
     this.listener = listener;
     NamedSession previous = name.previous();
     holderId = previous == null ? sessionId : previous.holderId();
-    generation = previous == null ? 0 : previous.generation();
+    generation = previous == null || gate != null ? 0 : previous.generation();
   }
 
   /**
@@ -59,8 +75,21 @@ public final class NameClaim {
       case OPENING -> request(NameAction.OPEN, 0);
       case RESUMING -> request(NameAction.RESUME, session.lastApplied());
       case RELEASING -> request(NameAction.RELEASE, 0);
-      case OPEN, ENDED -> null;
+      case AT_GATE, OPEN, ENDED -> null;
     };
+  }
+
+  /** Asks the gate, if the claim waits for it. Returns true if a new request is due at once. */
+  boolean pollGate() {
+    boolean isAllowed = state == State.AT_GATE && gate.mayOpen();
+    if (isAllowed) {
+      state = State.OPENING;
+    }
+    return isAllowed;
+  }
+
+  private boolean isOpening() {
+    return state == State.OPENING || state == State.AT_GATE;
   }
 
   private NameRequest request(NameAction action, long lastApplied) {
@@ -74,10 +103,10 @@ public final class NameClaim {
     }
     switch (reply.result()) {
       case OTHER_GENERATION -> {
-        return state == State.OPENING && onOtherGeneration(reply);
+        return isOpening() && onOtherGeneration(reply);
       }
       case OPENED -> {
-        return state == State.OPENING && onOpened(reply);
+        return isOpening() && onOpened(reply);
       }
       case RESUMED -> {
         if (state == State.RESUMING) {
@@ -100,13 +129,17 @@ public final class NameClaim {
   private boolean onOtherGeneration(NameReply reply) {
     // If the holder is the same, an earlier attempt of this process succeeded and its reply was
     // lost.
-    if (name.previous() != null && reply.holderId() != holderId) {
+    if (gate == null && name.previous() != null && reply.holderId() != holderId) {
       fence(NamedSession.UNKNOWN, reply.generation() == 0 ? "released" : "opened");
       return false;
     }
     boolean isNew = reply.generation() != generation;
     generation = reply.generation();
-    return isNew;
+    if (isNew && gate != null) {
+      state = State.AT_GATE;
+      gate.onNameInUse(reply.holderId(), reply.lastApplied());
+    }
+    return isNew && gate == null;
   }
 
   private boolean onOpened(NameReply reply) {

@@ -20,6 +20,8 @@ final class NameExchange {
   private final long intervalNs;
 
   private boolean areNamesSupported;
+  private boolean areChecksumsSupported;
+  private boolean awaitsChecksums;
   private boolean isDue = true;
   private long sentNs;
 
@@ -29,7 +31,7 @@ final class NameExchange {
       SessionConfig config,
       SessionPort port,
       NamedSessionListener listener) {
-    claim = new NameClaim(options.name(), sessionId, config.window(), listener);
+    claim = new NameClaim(options.name(), sessionId, config.window(), listener, options.gate());
     this.sessionId = sessionId;
     this.port = port;
     intervalNs = config.keepAliveIntervalNs(options.timings().nameNs());
@@ -38,9 +40,11 @@ final class NameExchange {
 
   void onConfig(SessionConfig config) {
     areNamesSupported |= config.rules() >= ReplicatedState.SESSIONS_HAVE_NAMES;
+    areChecksumsSupported |= config.rules() >= ReplicatedState.SENDERS_ARE_KNOWN;
   }
 
   void onTime(long nowNs) {
+    isDue |= claim.pollGate();
     if (!isDue && nowNs - sentNs < intervalNs) {
       return;
     }
@@ -51,6 +55,10 @@ final class NameExchange {
       port.openSession(sessionId); // the nodes respond with their current configuration
     } else if (request != null) {
       port.name(sessionId, request);
+    } else if (awaitsChecksums) {
+      port.requestChecksums(sessionId);
+    } else {
+      port.keepAlive(sessionId);
     }
   }
 
@@ -59,6 +67,20 @@ final class NameExchange {
     if (reply != null && claim.onReply(reply)) {
       isDue = true;
     }
+  }
+
+  /** Starts to ask for the name's checksums. Returns false if the cluster keeps none. */
+  boolean requestChecksums() {
+    awaitsChecksums = areChecksumsSupported;
+    isDue = true;
+    return awaitsChecksums;
+  }
+
+  /** Returns whether this is the first reply to {@link #requestChecksums}. */
+  boolean onChecksums() {
+    boolean isFirst = awaitsChecksums;
+    awaitsChecksums = false;
+    return isFirst;
   }
 
   void release() {

@@ -16,6 +16,7 @@ public final class Reply {
     STALLED,
     SESSION_OPENED,
     SESSION_NAME,
+    CHECKSUMS,
     SESSION_REFUSED,
     SESSION_CLOSED,
     OUTPUT,

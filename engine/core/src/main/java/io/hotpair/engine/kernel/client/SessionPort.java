@@ -20,8 +20,14 @@ public interface SessionPort extends ClusterPort {
 
   void keepAlive(long sessionId);
 
-  /** Asks a working primary to respond. */
-  void probe(long sessionId);
+  /**
+   * Asks a working primary to respond, or to close the session if it lacks an operation up to the
+   * client sequence {@code answered}.
+   */
+  void probe(long sessionId, long answered);
+
+  /** Asks for the checksums of the latest operations under the session's name. */
+  void requestChecksums(long sessionId);
 
   /** Asks the nodes to report if the session has ended. */
   void check(long sessionId);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.state.Generations;
+import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
 import org.agrona.DirectBuffer;
@@ -30,6 +31,8 @@ public final class SessionRequests {
   private final long sendAgainAfterNs;
   private final Queries queries;
   private final LossProbe lossProbe = new LossProbe();
+  private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
+  private OperationChecksums checksums = new OperationChecksums(1);
   private Outbox outbox;
   private ObserverQueries observer;
   private AnswerAckPolicy answered = new AnswerAckPolicy(0);
@@ -61,6 +64,8 @@ public final class SessionRequests {
     maxOperationLength = config.maxOperationLength();
     port.prepare(config, options.observerId());
     outbox = newOutbox(config.window());
+    // One window is in flight, and the answers to another may wait for the listener.
+    checksums = new OperationChecksums(2 * config.window());
     answered = new AnswerAckPolicy(options.isOneAnswerEnough() ? config.secondAnswerNs() : 0);
     if (options.observerId() != SessionOptions.NO_OBSERVER) {
       observer = new ObserverQueries(options.observerId(), port, sendAgainAfterNs);
@@ -97,6 +102,9 @@ public final class SessionRequests {
     long clientSequence = outbox.offer(buffer, offset, length, nowNs);
     if (clientSequence > 0) {
       lossProbe.onSent(clientSequence, nowNs);
+      if (options.keepsChecksums()) {
+        checksums.add(clientSequence, checksum.of(buffer, offset, length));
+      }
     }
     return clientSequence;
   }
@@ -132,8 +140,25 @@ public final class SessionRequests {
   void resendOperations(long nowNs) {
     outbox.onTime(nowNs);
     if (!outbox.isEmpty() && lossProbe.isDue(nowNs)) {
-      port.probe(sessionId);
+      probe();
     }
+  }
+
+  void probe() {
+    port.probe(sessionId, outbox.answered());
+  }
+
+  void onChecksums(Reply reply) {
+    checksums.addAll(reply.number, reply.buffer, reply.offset, reply.length);
+  }
+
+  /** Returns the checksum of a recent operation, or {@link OperationChecksums#NONE}. */
+  public long checksumOf(long clientSequence) {
+    return checksums.get(clientSequence);
+  }
+
+  public long checksumOf(DirectBuffer buffer, int offset, int length) {
+    return checksum.of(buffer, offset, length);
   }
 
   void resendQueries(long nowNs) {

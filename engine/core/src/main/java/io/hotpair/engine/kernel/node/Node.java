@@ -115,7 +115,15 @@ public final class Node implements AutoCloseable {
     ring = new OperationRing(settings.ringSize(), settings.configuration().operationMaxLength());
     producers = new ProducerQueues(ring);
 
-    ingress = new IngressFeed(ring, protocol, inProcess::isLive, sharedRole, settings, ports);
+    ingress =
+        new IngressFeed(
+            ring,
+            protocol,
+            inProcess::isLive,
+            () -> rulesInForce().hotpair(),
+            sharedRole,
+            settings,
+            ports);
     links = new LinkFeeds(ingress, ports.events()::onLinkStopped, ring.maxPayloadLength());
     relayInbox =
         new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);

@@ -27,6 +27,8 @@ public interface AnswerChannel extends AutoCloseable {
     QUERY_REFUSED,
     /** Carries a {@link NameReply}. */
     SESSION_NAME,
+    /** Carries {@link OperationChecksums}. The client sequence field holds the first number. */
+    CHECKSUMS,
     /** An output for a subscriber. The payload is a record of the output log. */
     OUTPUT,
     /** Consecutive outputs for a subscriber. The payload is an output pack. */

@@ -28,7 +28,7 @@ public interface AnswerOutput {
   /** Called when a session was opened, or when its client has repeated the request to open it. */
   default void onOpened(Session session) {}
 
-  /** Called when an operation of a named session was not applied, and never will be. */
+  /** Called when an operation was not applied, and never will be. */
   default void onRejected(Session session, long clientSequence) {}
 
   /** Called when a request about a session name was applied. */
@@ -39,6 +39,9 @@ public interface AnswerOutput {
    * closed.
    */
   default void onNameLost(Session session) {}
+
+  /** Called when the service has closed a session, and again for each later request. */
+  default void onClosedByService(Session session) {}
 
   /** Called when a version of Hotpair's rules takes effect. */
   default void onRules(int hotpairRules) {}

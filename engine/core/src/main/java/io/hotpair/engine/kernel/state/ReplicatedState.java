@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -23,6 +24,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
   public static final int RULES = 8;
+
+  /** The first rules version that tells the service of senders, and keeps checksums (G1, G2). */
+  public static final int SENDERS_ARE_KNOWN = 8;
 
   /** The first rules version that compares the services' names, and digests more often (S4). */
   public static final int SERVICES_MUST_MATCH = 8;
@@ -75,6 +79,8 @@ public final class ReplicatedState implements ServiceContext {
   private final ClosedSessions closed = new ClosedSessions();
   private final HostFailure hostFailure = new HostFailure();
   private final SessionNames names;
+  private final ServiceSessions senders;
+  private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
   private final ReplyBudget replies;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private Supplier<SkipTable> skips = () -> SkipTable.NONE;
@@ -99,6 +105,7 @@ public final class ReplicatedState implements ServiceContext {
     this.output = output;
     this.window = window;
     names = new SessionNames(output, window);
+    senders = new ServiceSessions(sessions, calls, output);
     replies = new ReplyBudget(sessions.values(), names, replyBytes);
     service.onStart(this);
     if (outputs != null) {
@@ -150,7 +157,11 @@ public final class ReplicatedState implements ServiceContext {
         String channel = sessionOpened.responseChannel();
         onSessionOpen(record.sessionId(), streamId, channel, record.timestampNs());
       }
-      case SESSION_CLOSE -> onSessionClose(record.sessionId(), record.timestampNs());
+      case SESSION_CLOSE ->
+          onSessionClose(
+              record.sessionId(),
+              record.timestampNs(),
+              CloseRecord.decode(record.buffer(), record.offset(), record.length()));
       case SESSION_NAME -> onSessionName(record);
       case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
       case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
@@ -178,6 +189,7 @@ public final class ReplicatedState implements ServiceContext {
     Session session = toApply(operation);
     if (session != null) {
       onAnswered(session, operation, calls.onOperation(operation, areBuffersClean));
+      senders.finishClosing(operation.timestampNs());
     }
   }
 
@@ -210,14 +222,15 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Returns whether an operation must be rejected, either because its session has lost its name or
-   * because the operation would leave a gap in a named session. Without gaps, the last client
-   * sequence alone shows which operations were applied (C2).
+   * Returns whether an operation must be rejected, either because its session has ended or because
+   * the operation would leave a gap in a named session. Without gaps, the last client sequence
+   * alone shows which operations were applied (C2).
    */
   private static boolean isRejected(Session session, long clientSequence) {
-    return session.naming() == Session.Naming.NAMED
-        ? clientSequence > session.lastClientSequence() + 1
-        : session.hasLostName();
+    return session.isClosedByService()
+        || (session.naming() == Session.Naming.NAMED
+            ? clientSequence > session.lastClientSequence() + 1
+            : session.hasLostName());
   }
 
   /**
@@ -232,6 +245,10 @@ public final class ReplicatedState implements ServiceContext {
     assert !session.hasLostName() : "a fenced session changes nothing";
     if (session.cachesReplies()) {
       replies.put(session.replies(), clientSequence, sequence, bytes, length);
+    }
+    if (session.checksums() != null && rules.hotpair() >= SENDERS_ARE_KNOWN) {
+      long ofOperation = checksum.of(operation.buffer(), operation.offset(), operation.length());
+      session.checksums().add(clientSequence, ofOperation);
     }
     session.onApplied(clientSequence);
     if (session.isLink()) {
@@ -260,6 +277,11 @@ public final class ReplicatedState implements ServiceContext {
     return calls.failedAt();
   }
 
+  /** Describes who sent the operation at {@link #failedAt}. */
+  public String failedSender() {
+    return sessions.get(calls.lastSenderId()).sender();
+  }
+
   /**
    * Returns whether the service's state may be inconsistent, because a callback that can change the
    * state has not returned normally.
@@ -279,6 +301,7 @@ public final class ReplicatedState implements ServiceContext {
       calls.onSessionOpen(sessionId, timestampNs);
     }
     output.onOpened(session);
+    senders.finishClosing(timestampNs);
   }
 
   private void onSessionName(Operation record) {
@@ -289,7 +312,10 @@ public final class ReplicatedState implements ServiceContext {
     }
     if (session.isLink()) {
       session.bindLink(request.holderId());
+    } else if (session.isClosedByService()) {
+      output.onClosedByService(session);
     } else {
+      boolean wasAnonymous = session.naming() == Session.Naming.ANONYMOUS;
       long generation =
           rules.hotpair() >= GENERATIONS_FOLLOW_TIME
               ? Generations.next(names.lastGeneration(), record.timestampNs())
@@ -298,17 +324,29 @@ public final class ReplicatedState implements ServiceContext {
       replies.onCachesChanged();
       // The reason is left out, because its wording may differ between builds.
       digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
-      output.onNameReply(session, record.sequence(), reply);
+      if (wasAnonymous && session.naming() == Session.Naming.NAMED) {
+        senders.onNamed(session, record.timestampNs());
+      }
+      if (!session.isClosedByService()) { // a client that is turned away must not see an open name
+        output.onNameReply(session, record.sequence(), reply);
+      }
+      senders.finishClosing(record.timestampNs());
     }
   }
 
+  /** Closes a session at its client's request. */
   public void onSessionClose(long sessionId, long timestampNs) {
+    onSessionClose(sessionId, timestampNs, CloseReason.CLIENT);
+  }
+
+  private void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
     Session session = sessions.remove(sessionId);
     if (session != null) {
       closed.add(sessionId);
       replies.onCachesChanged();
-      calls.onSessionClose(sessionId, timestampNs);
+      senders.onClosed(session, timestampNs, reason);
       output.onClosed(session);
+      senders.finishClosing(timestampNs);
     }
   }
 
@@ -332,6 +370,8 @@ public final class ReplicatedState implements ServiceContext {
     }
     rules = next;
     areBuffersClean = next.hotpair() >= BUFFERS_ARE_CLEAN;
+    senders.enable(next.hotpair() >= SENDERS_ARE_KNOWN);
+    names.keepFormerNames(next.hotpair() >= SENDERS_ARE_KNOWN);
     digest.onRules(next.hotpair());
     replies.enforce(next.hotpair() >= ANSWERS_HAVE_A_BUDGET);
     output.onRules(next.hotpair());
@@ -355,6 +395,7 @@ public final class ReplicatedState implements ServiceContext {
             : timers.cancel(correlationId);
     if (isFiring) {
       calls.onTimer(correlationId, timestampNs);
+      senders.finishClosing(timestampNs);
     }
   }
 
@@ -479,6 +520,23 @@ public final class ReplicatedState implements ServiceContext {
   public String link(long sessionId) {
     Session session = sessions.get(sessionId);
     return session != null && session.isLink() ? session.responseChannel() : "";
+  }
+
+  @Override
+  public String sessionName(long sessionId) {
+    Session session = senders.find(sessionId);
+    return session == null ? "" : session.name();
+  }
+
+  @Override
+  public String clientKey(long sessionId) {
+    Session session = senders.find(sessionId);
+    return session == null ? "" : session.clientKey();
+  }
+
+  @Override
+  public boolean closeSession(long sessionId) {
+    return senders.close(sessionId);
   }
 
   @Override

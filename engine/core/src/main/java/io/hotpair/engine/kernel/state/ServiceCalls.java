@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.state;
 
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.SnapshotInput;
@@ -23,8 +24,12 @@ final class ServiceCalls {
   /** The operation that the service is applying. It stays set if the service throws anything. */
   private long failedAt;
 
+  private long lastSenderId;
+
   /** Whether another callback that may change the state is running, or has thrown. */
   private boolean isRunning;
+
+  private boolean isChangingVersion;
 
   ServiceCalls(ReplicatedService service, HostFailure hostFailure) {
     this.service = service;
@@ -51,6 +56,7 @@ final class ServiceCalls {
       answer.reset();
     }
     failedAt = operation.sequence();
+    lastSenderId = operation.sessionId();
     int length;
     try {
       length = service.onOperation(seen, answer);
@@ -96,8 +102,18 @@ final class ServiceCalls {
     run(() -> service.onSessionClose(sessionId, timestampNs));
   }
 
+  void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
+    run(() -> service.onSessionClose(sessionId, timestampNs, reason));
+  }
+
+  void onSessionNamed(long sessionId, String name, long timestampNs) {
+    run(() -> service.onSessionNamed(sessionId, name, timestampNs));
+  }
+
   void onRulesVersion(int version) {
+    isChangingVersion = true;
     run(() -> service.onRulesVersion(version));
+    isChangingVersion = false;
   }
 
   /** Timers can be frequent, so this does not allocate a task for {@link #run}. */
@@ -137,6 +153,16 @@ final class ServiceCalls {
 
   long failedAt() {
     return hostFailure.hasOccurred() ? 0 : failedAt;
+  }
+
+  /** Returns the session of the last operation that the service was given. */
+  long lastSenderId() {
+    return lastSenderId;
+  }
+
+  /** A change of the version does not count, because it also precedes every restore. */
+  boolean isApplyingRecord() {
+    return isInDoubt() && !isChangingVersion;
   }
 
   boolean isInDoubt() {

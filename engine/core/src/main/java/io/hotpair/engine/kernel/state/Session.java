@@ -11,7 +11,14 @@ public final class Session {
   private final long id;
   private final int responseStreamId;
   private final String responseChannel;
+  private final String clientKey;
+  private String name = "";
   private ReplyCache replies;
+
+  /** The checksums of the name's operations, or null unless the session has its name. */
+  private OperationChecksums checksums;
+
+  private boolean isClosedByService;
   private Naming naming = Naming.ANONYMOUS;
   private long lastClientSequence;
   private long firstGeneration;
@@ -39,6 +46,8 @@ public final class Session {
     this.id = id;
     this.responseStreamId = responseStreamId;
     this.responseChannel = responseChannel;
+    int keyAt = responseChannel.lastIndexOf(KEY_PARAMETER);
+    clientKey = keyAt < 0 ? "" : responseChannel.substring(keyAt + KEY_PARAMETER.length());
     replies = new ReplyCache(isRemote() ? window : 1);
   }
 
@@ -48,10 +57,12 @@ public final class Session {
   }
 
   /**
-   * Attaches this session to a name. The session inherits the name's client sequence and cached
-   * answers.
+   * Attaches this session to a name. The session inherits the name's client sequence, cached
+   * answers and checksums.
    */
-  void name(long lastApplied, ReplyCache cached) {
+  void takeName(String value, long lastApplied, ReplyCache cached, OperationChecksums ofName) {
+    name = value;
+    checksums = ofName;
     naming = Naming.NAMED;
     lastClientSequence = lastApplied;
     replies = cached;
@@ -65,6 +76,34 @@ public final class Session {
     assert how == Naming.FENCED || how == Naming.RELEASED : "a lost name stays lost";
     naming = how;
     replies = new ReplyCache(1);
+    checksums = null;
+  }
+
+  /** Returns the name that this session has or had, or an empty string. */
+  public String name() {
+    return name;
+  }
+
+  /** Sets the name of a session that has lost it. */
+  void formerName(String value) {
+    name = value;
+  }
+
+  /** Returns the checksums of the name's latest operations, or null if the session has no name. */
+  public OperationChecksums checksums() {
+    return checksums;
+  }
+
+  /**
+   * Returns whether the service has closed this session. The session then changes nothing, and only
+   * waits for its SESSION_CLOSE record, so that its last answers can still be sent.
+   */
+  public boolean isClosedByService() {
+    return isClosedByService;
+  }
+
+  void onClosedByService() {
+    isClosedByService = true;
   }
 
   /**
@@ -103,9 +142,19 @@ public final class Session {
    * Returns the name of the client's own key. Returns an empty string if the client uses the
    * cluster's key or no key.
    */
-  String clientKey() {
-    int at = responseChannel.lastIndexOf(KEY_PARAMETER);
-    return at < 0 ? "" : responseChannel.substring(at + KEY_PARAMETER.length());
+  public String clientKey() {
+    return clientKey;
+  }
+
+  /** Describes the sender of this session's operations for an operator. */
+  public String sender() {
+    if (isLink()) {
+      return "the link " + responseChannel;
+    }
+    return (isRemote() ? "session " : "in-process session ")
+        + id
+        + (name.isEmpty() ? "" : ", name '" + name + "'")
+        + (clientKey.isEmpty() ? "" : ", client key '" + clientKey + "'");
   }
 
   public long id() {

@@ -21,6 +21,7 @@ final class SessionNames {
   private final AnswerOutput output;
   private final int window;
   private long lastGeneration;
+  private boolean areFormerNamesKept;
 
   /**
    * A session name and the session that opened it most recently.
@@ -82,14 +83,14 @@ final class SessionNames {
       return refused(name, whyFull(session.clientKey()));
     }
     if (entry == null) {
-      session.name(0, new ReplyCache(window));
+      session.takeName(name, 0, new ReplyCache(window), OperationChecksums.ofName(window));
       // Snapshots of rules version 6 cannot store it.
       session.firstGeneration(Generations.isSequence(generation) ? 0 : generation);
     } else {
       Session earlier = entry.session();
-      session.name(earlier.lastClientSequence(), earlier.replies());
+      session.takeName(name, earlier.lastClientSequence(), earlier.replies(), earlier.checksums());
       session.firstGeneration(earlier.firstGeneration());
-      earlier.loseName(Naming.FENCED);
+      detach(earlier, Naming.FENCED);
       output.onNameLost(earlier);
     }
     assert entry == null || generation > entry.generation() : "generations only rise";
@@ -101,8 +102,20 @@ final class SessionNames {
 
   private NameReply release(Entry entry) {
     entries.remove(entry.name());
-    entry.session().loseName(Naming.RELEASED);
+    detach(entry.session(), Naming.RELEASED);
     return NameReply.ended(entry.session());
+  }
+
+  private void detach(Session session, Naming how) {
+    session.loseName(how);
+    if (!areFormerNamesKept) {
+      session.formerName("");
+    }
+  }
+
+  /** Sets whether a session remembers a name that it loses. Older snapshots cannot store that. */
+  void keepFormerNames(boolean value) {
+    areFormerNamesKept = value;
   }
 
   /**

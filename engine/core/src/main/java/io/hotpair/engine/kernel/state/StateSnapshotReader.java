@@ -2,11 +2,13 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
+import io.hotpair.engine.kernel.state.sbe.EndingSessionDecoder;
 import io.hotpair.engine.kernel.state.sbe.FirstGenerationDecoder;
 import io.hotpair.engine.kernel.state.sbe.LastGenerationDecoder;
 import io.hotpair.engine.kernel.state.sbe.LinkBindingDecoder;
 import io.hotpair.engine.kernel.state.sbe.LostNameDecoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.kernel.state.sbe.NameChecksumsDecoder;
 import io.hotpair.engine.kernel.state.sbe.NameStateDecoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateDecoder;
@@ -39,6 +41,8 @@ final class StateSnapshotReader {
   private final LinkBindingDecoder linkBinding = new LinkBindingDecoder();
   private final FirstGenerationDecoder firstGeneration = new FirstGenerationDecoder();
   private final LastGenerationDecoder lastGeneration = new LastGenerationDecoder();
+  private final NameChecksumsDecoder nameChecksums = new NameChecksumsDecoder();
+  private final EndingSessionDecoder endingSession = new EndingSessionDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private final AnswerBuffers buffers = new AnswerBuffers();
@@ -90,6 +94,8 @@ final class StateSnapshotReader {
       case ReplyStateDecoder.TEMPLATE_ID -> onReply(buffer, body);
       case NameStateDecoder.TEMPLATE_ID -> onName(buffer, body, length);
       case LostNameDecoder.TEMPLATE_ID -> onLostName(buffer, body);
+      case NameChecksumsDecoder.TEMPLATE_ID -> onChecksums(buffer, body);
+      case EndingSessionDecoder.TEMPLATE_ID -> onEndingSession(buffer, body, length);
       case LinkBindingDecoder.TEMPLATE_ID -> onLinkBinding(buffer, body);
       case FirstGenerationDecoder.TEMPLATE_ID -> onFirstGeneration(buffer, body);
       case LastGenerationDecoder.TEMPLATE_ID -> onLastGeneration(buffer, body);
@@ -135,9 +141,13 @@ final class StateSnapshotReader {
     repliesLeft = nameState.replies();
     long id = nameState.sessionId();
     session = id == 0 ? new Session(0, 0, "", window) : openSession(id);
-    session.name(nameState.lastClientSequence(), new ReplyCache(window));
     requireText("a session name", nameState.nameLength(), frameLength);
     String name = nameState.name();
+    session.takeName(
+        name,
+        nameState.lastClientSequence(),
+        new ReplyCache(window),
+        OperationChecksums.ofName(window));
     requireText("the key of a session name", nameState.clientKeyLength(), frameLength);
     names.restore(
         new SessionNames.Entry(
@@ -148,6 +158,25 @@ final class StateSnapshotReader {
     lostName.wrap(buffer, body, header.blockLength(), header.version());
     openSession(lostName.sessionId())
         .loseName(lostName.isReleased() == 1 ? Session.Naming.RELEASED : Session.Naming.FENCED);
+  }
+
+  private void onChecksums(DirectBuffer buffer, int body) {
+    if (session == null || session.checksums() == null) {
+      throw new IllegalArgumentException("checksums do not follow a name");
+    }
+    nameChecksums.wrap(buffer, body, header.blockLength(), header.version());
+    nameChecksums.wrapChecksums(answer);
+    session.checksums().addAll(nameChecksums.firstClientSequence(), answer, 0, answer.capacity());
+  }
+
+  private void onEndingSession(DirectBuffer buffer, int body, int frameLength) {
+    endingSession.wrap(buffer, body, header.blockLength(), header.version());
+    Session ending = openSession(endingSession.sessionId());
+    requireText("a session name", endingSession.nameLength(), frameLength);
+    ending.formerName(endingSession.name());
+    if (endingSession.isClosedByService() == 1) {
+      ending.onClosedByService();
+    }
   }
 
   private void onFirstGeneration(DirectBuffer buffer, int body) {

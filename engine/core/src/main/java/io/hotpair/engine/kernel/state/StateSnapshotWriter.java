@@ -2,11 +2,13 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsEncoder;
+import io.hotpair.engine.kernel.state.sbe.EndingSessionEncoder;
 import io.hotpair.engine.kernel.state.sbe.FirstGenerationEncoder;
 import io.hotpair.engine.kernel.state.sbe.LastGenerationEncoder;
 import io.hotpair.engine.kernel.state.sbe.LinkBindingEncoder;
 import io.hotpair.engine.kernel.state.sbe.LostNameEncoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderEncoder;
+import io.hotpair.engine.kernel.state.sbe.NameChecksumsEncoder;
 import io.hotpair.engine.kernel.state.sbe.NameStateEncoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsEncoder;
 import io.hotpair.engine.kernel.state.sbe.ReplyStateEncoder;
@@ -16,6 +18,7 @@ import io.hotpair.engine.kernel.state.sbe.TimerStateEncoder;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.util.Comparator;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
@@ -46,6 +49,8 @@ final class StateSnapshotWriter {
   private final LinkBindingEncoder linkBinding = new LinkBindingEncoder();
   private final FirstGenerationEncoder firstGeneration = new FirstGenerationEncoder();
   private final LastGenerationEncoder lastGeneration = new LastGenerationEncoder();
+  private final NameChecksumsEncoder nameChecksums = new NameChecksumsEncoder();
+  private final EndingSessionEncoder endingSession = new EndingSessionEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
 
   StateSnapshotWriter(SnapshotOutput output) {
@@ -69,6 +74,7 @@ final class StateSnapshotWriter {
       name(entry, sessions.get(entry.session().id()) == entry.session());
     }
     sorted.stream().filter(Session::hasLostName).forEach(this::lostName);
+    sorted.forEach(this::endingSession);
     if (!Generations.isSequence(names.lastGeneration())) {
       lastGeneration.wrapAndApplyHeader(frame, 0, header).generation(names.lastGeneration());
       output.frame(frame, 0, lastGeneration.limit());
@@ -128,6 +134,25 @@ final class StateSnapshotWriter {
     if (session.firstGeneration() != 0) {
       firstGeneration.wrapAndApplyHeader(frame, 0, header).generation(session.firstGeneration());
       output.frame(frame, 0, firstGeneration.limit());
+    }
+    DirectBuffer checksums = session.checksums().encode();
+    if (checksums.capacity() > 0) {
+      nameChecksums
+          .wrapAndApplyHeader(frame, 0, header)
+          .firstClientSequence(session.checksums().first())
+          .putChecksums(checksums, 0, checksums.capacity());
+      output.frame(frame, 0, nameChecksums.limit());
+    }
+  }
+
+  private void endingSession(Session session) {
+    if (session.isClosedByService() || (session.hasLostName() && !session.name().isEmpty())) {
+      endingSession
+          .wrapAndApplyHeader(frame, 0, header)
+          .sessionId(session.id())
+          .isClosedByService((short) (session.isClosedByService() ? 1 : 0))
+          .name(session.name());
+      output.frame(frame, 0, endingSession.limit());
     }
   }
 

@@ -106,7 +106,8 @@ final class RecordText {
       case SESSION_NAME -> nameRequest(record) != null;
       case OUTPUT -> length >= OutputDecoder.BLOCK_LENGTH;
       case QUERY -> length >= QueryDecoder.BLOCK_LENGTH;
-      case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> length == 0;
+      case SESSION_CLOSE -> length <= 1;
+      case OPERATION, TIMER, NULL_VAL -> length == 0;
     };
   }
 

@@ -1,9 +1,11 @@
 package io.hotpair.engine.kernel.node.ring;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.AdmitEncoder;
@@ -109,8 +111,10 @@ public final class SlotPublisher {
   }
 
   /** Publishes a SESSION_CLOSE record for sequencing. */
-  public boolean sessionClose(long sessionId, long clientSequence) {
-    return plain(RecordKind.SESSION_CLOSE, sessionId, clientSequence, 0);
+  public boolean sessionClose(long sessionId, long clientSequence, CloseReason reason) {
+    DirectBuffer payload = CloseRecord.encode(reason);
+    return copy(
+        RecordKind.SESSION_CLOSE, sessionId, clientSequence, payload, 0, payload.capacity());
   }
 
   /**
@@ -118,15 +122,11 @@ public final class SlotPublisher {
    * deadline.
    */
   boolean timer(long correlationId, long deadlineNs) {
-    return plain(RecordKind.TIMER, 0, correlationId, deadlineNs);
-  }
-
-  private boolean plain(RecordKind kind, long sessionId, long clientSequence, long leastTimeNs) {
     long position = ring.tryClaimForClient();
     if (position == OperationRing.FULL) {
       return false;
     }
-    claimed(position, kind, sessionId, clientSequence, 0).leastTime(leastTimeNs);
+    claimed(position, RecordKind.TIMER, 0, correlationId, 0).leastTime(deadlineNs);
     ring.publish(position);
     return true;
   }

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.NameReply;
+import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.journal.record.OutputRecord;
@@ -159,7 +160,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   @Override
   public void onRejected(Session session, long clientSequence) {
-    if (session.isRemote()) {
+    if (session.isClosedByService()) {
+      onClosedByService(session);
+    } else if (session.isRemote()) {
       onNameLost(session); // again, in case the client has missed it
     } else {
       onDropped(session.id(), clientSequence, 0);
@@ -167,8 +170,17 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   @Override
+  public void onClosedByService(Session session) {
+    if (isAnswering()) {
+      SessionEgress egress = egresses.get(session.id());
+      egress.sendClosedByService();
+      hasBacklog |= egress.hasBacklog();
+    }
+  }
+
+  @Override
   public void onNameLost(Session session) {
-    if (session.hasLostName()) {
+    if (session.hasLostName() && !session.isClosedByService()) {
       onNameReply(session, 0, NameReply.ended(session));
     }
   }
@@ -203,7 +215,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     boolean mustNotify = isAnswering();
     if (session.id() > 0 && isActive) {
       SessionEgress egress = open(session);
-      if (mustNotify) {
+      if (mustNotify && !session.isClosedByService()) {
         egress.sendOpened();
         hasBacklog = true;
       }
@@ -223,15 +235,21 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   /**
-   * Handles a retransmitted operation, or a retransmitted session open if {@code clientSequence} is
-   * 0.
+   * Handles a retransmitted operation, a retransmitted session open if {@code clientSequence} is 0,
+   * or an {@link OperationChecksums#REQUEST}.
    */
   public void onRepeatRequest(Session session, long clientSequence) {
     if (session == null) {
       return;
     }
-    if (session.hasLostName()) {
+    if (session.isClosedByService()) {
+      onClosedByService(session);
+    } else if (session.hasLostName()) {
       onNameLost(session); // also for a probe, because an idle client sends nothing else
+    } else if (clientSequence == OperationChecksums.REQUEST) {
+      if (isAnswering()) {
+        egresses.get(session.id()).sendChecksums();
+      }
     } else if (clientSequence == 0) {
       onOpened(session);
     } else if (clientSequence <= session.lastClientSequence()) {
@@ -253,7 +271,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       DirectBuffer buffer,
       int length) {
     SessionEgress egress = isAnswering() ? egresses.get(sessionId) : queryEgress(sessionId);
-    if (egress != null) {
+    if (egress != null && !egress.isClosedByService()) {
       egress.send(status, number, applied, buffer, length);
     }
   }

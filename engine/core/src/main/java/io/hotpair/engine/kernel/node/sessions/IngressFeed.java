@@ -13,9 +13,13 @@ import io.hotpair.engine.kernel.node.ring.SlotState;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
+import java.nio.ByteOrder;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
@@ -53,6 +57,7 @@ public final class IngressFeed implements LinkIngress {
   private final LongConsumer restartTimeout;
   private final LongConsumer restartInProcessTimeout;
   private final LongPredicate isLive;
+  private final IntSupplier rules;
   private final SharedRole sharedRole;
   private final int maxSessions;
   private final long sessionTimeoutNs;
@@ -70,17 +75,20 @@ public final class IngressFeed implements LinkIngress {
    *
    * @param isLive tests whether a session's client is in this process and can still offer
    *     operations.
+   * @param rules supplies the version of Hotpair's rules at the end of the journal.
    */
   public IngressFeed(
       OperationRing ring,
       ReplicaProtocol protocol,
       LongPredicate isLive,
+      IntSupplier rules,
       SharedRole sharedRole,
       PipelineSettings settings,
       NodePorts ports) {
     this.protocol = protocol;
     clientSequences = ring.clientSequences();
     this.isLive = isLive;
+    this.rules = rules;
     this.sharedRole = sharedRole;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
@@ -105,6 +113,16 @@ public final class IngressFeed implements LinkIngress {
     }
     lastReceivedNs.put(sessionId, nowNs);
     observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
+    if (clientSequence == 0
+        && length == Long.BYTES
+        && protocol.isSequencing()
+        && pauseNotifier == null
+        && buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN) > last) {
+      // The probe's client has answers that this journal lacks. If that is only because this node
+      // is
+      // no longer the primary, the record never commits.
+      return close(sessionId, last, CloseReason.HISTORY_LOST);
+    }
     if (clientSequence <= last) {
       // A relayed copy is no sign that the client has missed its answer.
       if (!isRelayed && clientSequences.onSeen(sessionId, clientSequence)) {
@@ -322,10 +340,22 @@ public final class IngressFeed implements LinkIngress {
       relay.onSessionClose(sessionId);
       return true;
     }
-    if (pauseNotifier != null || !publisher.sessionClose(sessionId, last)) {
+    return pauseNotifier == null && close(sessionId, last, CloseReason.CLIENT);
+  }
+
+  private boolean close(long sessionId, long last, CloseReason reason) {
+    boolean isClosed = publishClose(sessionId, last, reason);
+    if (isClosed) {
+      lastReceivedNs.remove(sessionId);
+    }
+    return isClosed;
+  }
+
+  private boolean publishClose(long sessionId, long last, CloseReason reason) {
+    boolean hasReasons = rules.getAsInt() >= ReplicatedState.SENDERS_ARE_KNOWN;
+    if (!publisher.sessionClose(sessionId, last, hasReasons ? reason : CloseReason.CLIENT)) {
       return false;
     }
-    lastReceivedNs.remove(sessionId);
     clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
     return true;
   }
@@ -439,8 +469,7 @@ public final class IngressFeed implements LinkIngress {
       if (nowNs - entries.getLongValue() > sessionTimeoutNs) {
         long sessionId = entries.getLongKey();
         long last = clientSequences.last(sessionId);
-        if (last == ClientSequences.UNKNOWN || publisher.sessionClose(sessionId, last)) {
-          clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
+        if (last == ClientSequences.UNKNOWN || publishClose(sessionId, last, CloseReason.TIMEOUT)) {
           entries.remove();
         }
       }

@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import io.hotpair.engine.kernel.state.NameReply;
+import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.kernel.state.Session;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,8 @@ final class SessionEgress {
   private static final UnsafeBuffer NO_LONGER_KEPT =
       new UnsafeBuffer(ReplyCache.EVICTED.getBytes(StandardCharsets.US_ASCII));
 
+  private static final String CLOSED_BY_SERVICE = "the service closed the session";
+
   private final Session session;
   private final AnswerChannel channel;
   private final DirectBuffer terms;
@@ -29,6 +32,7 @@ final class SessionEgress {
 
   private boolean isUnflushed;
   private boolean isOpenedDue;
+  private boolean isClosedDue;
   private boolean isEverConnected;
 
   /** The latest unsent reply about the session's name, or null if there is none. */
@@ -69,7 +73,10 @@ final class SessionEgress {
   }
 
   boolean hasBacklog() {
-    return isOpenedDue || nameReplyDue != null || (firstUnsent != 0 && firstUnsent <= lastDue);
+    return isOpenedDue
+        || isClosedDue
+        || nameReplyDue != null
+        || (firstUnsent != 0 && firstUnsent <= lastDue);
   }
 
   /**
@@ -114,7 +121,7 @@ final class SessionEgress {
    * whether any answer is still delayed.
    */
   boolean sendDelayed(boolean isAll) {
-    lastDue = isAll ? session.lastClientSequence() : lastDueNext;
+    lastDue = isAll || isClosedByService() ? session.lastClientSequence() : lastDueNext;
     sendBacklog();
     isWaiting = firstUnsent != 0 && lastDue < session.lastClientSequence();
     return isWaiting;
@@ -169,6 +176,26 @@ final class SessionEgress {
     }
   }
 
+  /** Sends nothing if this node has not applied the name's opening yet. The client asks again. */
+  void sendChecksums() {
+    OperationChecksums checksums = session.checksums();
+    if (checksums != null) {
+      DirectBuffer bytes = checksums.encode();
+      send(Status.CHECKSUMS, checksums.first(), 0, bytes, bytes.capacity());
+    }
+  }
+
+  boolean isClosedByService() {
+    return session.isClosedByService();
+  }
+
+  /** The notice follows all answers, also the delayed ones, because it ends the client's wait. */
+  void sendClosedByService() {
+    isClosedDue = true;
+    lastDue = session.lastClientSequence();
+    sendBacklog();
+  }
+
   void sendClosed() {
     send(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
   }
@@ -208,6 +235,11 @@ final class SessionEgress {
       }
       firstUnsent = firstUnsent == session.lastClientSequence() ? 0 : firstUnsent + 1;
       count++;
+    }
+    if (isClosedDue) {
+      DirectBuffer text = new UnsafeBuffer(CLOSED_BY_SERVICE.getBytes(StandardCharsets.UTF_8));
+      long last = session.lastClientSequence();
+      isClosedDue = needsRetry(send(Status.SESSION_CLOSED, last, 0, text, text.capacity()));
     }
     return count;
   }

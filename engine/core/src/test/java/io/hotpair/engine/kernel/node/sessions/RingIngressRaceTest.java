@@ -11,6 +11,7 @@ import io.hotpair.engine.kernel.node.ring.ProducerQueues;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.testing.Race;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ class RingIngressRaceTest {
       offer(second);
       SlotPublisher remote = new SlotPublisher(ring);
       while (ring.freeForClients() > 1) {
-        remote.sessionClose(1, 0);
+        remote.sessionClose(1, 0, CloseReason.CLIENT);
       }
       threads(() -> offer(first), () -> offer(second), producers::poll);
     }

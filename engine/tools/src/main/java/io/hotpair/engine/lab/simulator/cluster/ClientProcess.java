@@ -164,6 +164,8 @@ public final class ClientProcess implements SimClientStreams.Network {
         new ClientSession(
             new SessionOptions(
                 name,
+                null,
+                lastId % 2 == 0,
                 observerId,
                 random.happens(0.9),
                 sim.parameters().sessionTimeoutNs(),

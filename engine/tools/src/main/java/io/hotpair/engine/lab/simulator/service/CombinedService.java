@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.ServiceInput;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -76,6 +77,21 @@ public final class CombinedService implements ReplicatedService {
     @Override
     public String link(long sessionId) {
       return context.link(sessionId);
+    }
+
+    @Override
+    public String sessionName(long sessionId) {
+      return context.sessionName(sessionId);
+    }
+
+    @Override
+    public String clientKey(long sessionId) {
+      return context.clientKey(sessionId);
+    }
+
+    @Override
+    public boolean closeSession(long sessionId) {
+      return context.closeSession(sessionId);
     }
 
     @Override
@@ -235,6 +251,18 @@ public final class CombinedService implements ReplicatedService {
   public void onSessionClose(long sessionId, long timestampNs) {
     own.onSessionClose(sessionId, timestampNs);
     call(() -> userService.onSessionClose(sessionId, timestampNs));
+  }
+
+  @Override
+  public void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
+    own.onSessionClose(sessionId, timestampNs, reason);
+    call(() -> userService.onSessionClose(sessionId, timestampNs, reason));
+  }
+
+  @Override
+  public void onSessionNamed(long sessionId, String name, long timestampNs) {
+    own.onSessionNamed(sessionId, name, timestampNs);
+    call(() -> userService.onSessionNamed(sessionId, name, timestampNs));
   }
 
   @Override

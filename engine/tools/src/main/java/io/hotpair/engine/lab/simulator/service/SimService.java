@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -73,6 +74,7 @@ public final class SimService implements ReplicatedService {
   private static final int LARGE_LENGTH = 1100;
 
   private static final int HASH_AT = 2 * KEYS * Long.BYTES;
+  private static final int CLOSING_ONE_IN = 307;
   private static final long TIMER_NS = 3_000_000;
 
   private final int build;
@@ -170,6 +172,10 @@ public final class SimService implements ReplicatedService {
     onTimerRequest(index, key / KEYS, value >>> 8, operation.timestampNs());
     if (rulesInForce >= FIRST_BUILD) {
       useBuffersCarelessly(operation, answer);
+      addSender(operation.sessionId());
+      if (value % CLOSING_ONE_IN == 1) {
+        hash = Mix.of(hash, context.closeSession(operation.sessionId()) ? 1 : 0);
+      }
     }
     observer.onApplied(operation, hash);
     if (hasOutputs) {
@@ -310,6 +316,28 @@ public final class SimService implements ReplicatedService {
   public void onSessionClose(long sessionId, long nowNs) {
     time(nowNs);
     hash = Mix.of(Mix.of(hash, -sessionId), nowNs);
+  }
+
+  @Override
+  public void onSessionClose(long sessionId, long nowNs, CloseReason reason) {
+    onSessionClose(sessionId, nowNs);
+    addSender(sessionId);
+    hash = Mix.of(hash, reason.ordinal());
+  }
+
+  @Override
+  public void onSessionNamed(long sessionId, String name, long nowNs) {
+    time(nowNs);
+    addSender(sessionId);
+    if (hash % CLOSING_ONE_IN == 1) {
+      context.closeSession(sessionId);
+    }
+  }
+
+  /** Makes the state depend on the sender, which every replay and restore must reproduce (G1). */
+  private void addSender(long sessionId) {
+    hash = Mix.of(hash, context.sessionName(sessionId).hashCode());
+    hash = Mix.of(hash, context.clientKey(sessionId).hashCode());
   }
 
   @Override
