@@ -13,6 +13,7 @@ import socket
 import ssl
 import struct
 import time
+import zlib
 from collections import deque
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -22,6 +23,7 @@ _HEARTBEAT_S = 1.0
 _SILENCE_S = 3.0  # A gateway sends at least one packet a second.
 _LOGIN_S = 15.0
 _RETRY_S = 0.1
+_NO_CHECKSUM = -1
 _WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
 
 
@@ -29,13 +31,14 @@ class Status(enum.Enum):
     OK = b"K"
     UNAVAILABLE = b"G"  # The operation was applied, but the cluster does not have its answer.
     TOO_LONG = b"L"
+    UNKNOWN = b"?"  # The cluster cannot show that this is the answer to this client's operation.
 
 
 @dataclass(frozen=True)
 class Position:
     """Where to continue. Store it in one transaction with the effect of the last message."""
 
-    token: bytes = b""  # Without a token, the login takes the session over, and checks no history.
+    token: bytes = b""  # Without a token, the login checks no history.
     next_number: int = 0  # 0 means the next new message.
 
 
@@ -61,6 +64,10 @@ class SessionEndedError(Exception):
 
 def _packet(kind: bytes, payload: bytes = b"") -> bytes:
     return struct.pack(">H", 1 + len(payload)) + kind + payload
+
+
+def _operation_packet(number: int, operation: bytes) -> bytes:
+    return _packet(b"U", struct.pack(">Q", number) + operation)
 
 
 class _Connection:
@@ -98,6 +105,8 @@ class _Connection:
                     raise SessionEndedError(
                         self._reason or "The credentials are wrong. See the gateway's log."
                     )
+                elif kind == b"Q":
+                    self.send(_packet(b"Y"))
                 elif kind != b"H":
                     return kind, payload
             elif not self._read():
@@ -136,6 +145,7 @@ class _Connection:
 class Client:
     """A session or a subscription. Call receive at least once a second: it sends the heartbeats.
 
+    A new client takes its session over for good: an earlier one gets SessionEndedError.
     With a stored position, receive first returns the answers that the earlier process has missed.
     Its operations from next_operation on were not applied, and never will be.
 
@@ -157,14 +167,9 @@ class Client:
         self._login = login
         self._connect_timeout = connect_timeout
         self._unanswered: deque[bytes] = deque()
-        # An earlier process may have used numbers beyond its stored position, so ask for the next one.
-        self.position = Position(position.token) if position else Position()
+        self.position = position or Position()
+        self.next_operation = 0
         self._connection: _Connection | None = self._connect()
-        self.next_operation = self.position.next_number
-        if position and position.next_number:
-            self.close()
-            self.position = position
-            self._connection = self._connect()
 
     @property
     def unanswered(self) -> int:
@@ -175,9 +180,9 @@ class Client:
         if len(operation) > MAX_OPERATION_LENGTH:
             raise ValueError(f"An operation has at most {MAX_OPERATION_LENGTH} bytes.")
         number, self.next_operation = self.next_operation, self.next_operation + 1
-        self._unanswered.append(_packet(b"U", struct.pack(">Q", number) + operation))
+        self._unanswered.append(operation)
         if self._connection:
-            self._connection.send(self._unanswered[-1])
+            self._connection.send(_operation_packet(number, operation))
         return number
 
     def receive(self, timeout: float = float("inf")) -> Message | None:
@@ -193,11 +198,23 @@ class Client:
                 continue
             if packet is None:
                 return None
-            payload, number = packet[1], self.position.next_number
-            self.position = Position(payload[1:11], number + 1)
-            if self._unanswered and number == self.next_operation - len(self._unanswered):
-                self._unanswered.popleft()
-            return Message(number, Status(payload[:1]), payload[11:])
+            return self._take(packet[1])
+
+    def _take(self, payload: bytes) -> Message:
+        letter, token, checksum = struct.unpack_from(">c10sq", payload)
+        message = Message(self.position.next_number, Status(letter), payload[19:])
+        if self._unanswered and message.number == self.next_operation - len(self._unanswered):
+            if checksum == _NO_CHECKSUM:
+                message = Message(message.number, Status.UNKNOWN, b"")
+            elif checksum != zlib.crc32(self._unanswered[0]):
+                self.close()
+                raise SessionEndedError(
+                    f"NUMBER_REUSED: Operation {message.number} was NOT applied, because a different"
+                    " operation has that number. Stop any other process that uses this session."
+                )
+            self._unanswered.popleft()
+        self.position = Position(token, message.number + 1)
+        return message
 
     def _connect(self) -> _Connection:
         deadline = time.monotonic() + self._connect_timeout
@@ -213,17 +230,22 @@ class Client:
     def _log_in(self) -> _Connection:
         login, position = self._login, self.position
         text = f"{login.user:<6}{login.password:<10}{position.token.decode():>10}"
+        mode = "R" if self.logins else "T"
         connection = _Connection(self._gateways[0], login.tls)
         with contextlib.ExitStack() as on_failure:
             on_failure.callback(connection.close)
-            connection.send(_packet(b"L", f"{text}{position.next_number:>20}".encode("ascii")))
+            connection.send(_packet(b"X", f"{text}{position.next_number:>20}{mode}".encode("ascii")))
             packet = connection.receive(time.monotonic() + _LOGIN_S, _LOGIN_S)
             if packet is None or packet[0] != b"A":
                 raise ConnectionError("The gateway does not answer the login.")
             on_failure.pop_all()
         self.position = Position(packet[1][:10], int(packet[1][10:30]))
+        if not self.logins:
+            # An earlier process may have used numbers beyond its stored position.
+            self.next_operation = int(packet[1][30:50])
         self.logins += 1
-        connection.send(b"".join(self._unanswered))
+        numbered = enumerate(self._unanswered, self.next_operation - len(self._unanswered))
+        connection.send(b"".join(_operation_packet(*each) for each in numbered))
         return connection
 
     def close(self) -> None:

@@ -43,6 +43,7 @@ public record GatewaySystem(HotpairSystem cluster) implements BenchSystem {
         GATEWAY,
         "--end-with-stdin",
         "--set=hotpair.gateway.users=" + users,
+        "--set=hotpair.gateway.in.flight.max=4096", // as for the Java client
         "--set=hotpair.gateway.listen=127.0.0.1:0",
         "--set=hotpair.gateway.status.listen=off");
   }

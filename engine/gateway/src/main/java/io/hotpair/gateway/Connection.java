@@ -128,7 +128,9 @@ final class Connection implements AutoCloseable {
     int work = 0;
     try {
       work += handlePackets();
-      if (state == State.SERVING && isReadable && !packets.hasPacket()) {
+      // During the login, operations that wait must not hide that the client has left.
+      boolean isLoggingIn = !downstream.isAccepted();
+      if (state == State.SERVING && isReadable && (isLoggingIn || !packets.hasPacket())) {
         int count = packets.read(accepted.channel());
         if (count < 0) {
           throw new EOFException("The client has closed the connection.");
@@ -138,6 +140,9 @@ final class Connection implements AutoCloseable {
           liveness.onHeard(nowNs);
           work += 1 + handlePackets();
         }
+      }
+      if (state == State.SERVING && isLoggingIn && !isReadable) {
+        upstream.onStillConnected();
       }
     } catch (RefusedException e) {
       state = State.DRAINING;

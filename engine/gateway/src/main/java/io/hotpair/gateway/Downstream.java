@@ -1,5 +1,6 @@
 package io.hotpair.gateway;
 
+import io.hotpair.engine.client.HotpairClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -16,10 +17,6 @@ final class Downstream {
   static final byte UNAVAILABLE = 'G';
   static final byte TOO_LONG = 'L';
 
-  /** A message begins with its status and its history token. */
-  private static final int PREFIX_LENGTH = 1 + HistoryToken.LENGTH;
-
-  static final int MAX_CONTENT_LENGTH = Soup.MAX_PAYLOAD_LENGTH - PREFIX_LENGTH;
   private static final int CAPACITY = 2 * Soup.MAX_PACKET_LENGTH;
 
   /**
@@ -33,6 +30,11 @@ final class Downstream {
   }
 
   private final WritableByteChannel channel;
+  private final boolean isExclusive;
+
+  /** A message begins with a status and a token. After an exclusive login, a checksum follows. */
+  private final int prefixLength;
+
   private final ByteBuffer bytes = ByteBuffer.allocate(CAPACITY + Ending.MAX_LENGTH);
 
   /** The number of the next message, or 0 until the login is accepted. */
@@ -43,34 +45,57 @@ final class Downstream {
   private boolean isBlocked;
   private @Nullable Ending ending;
 
-  Downstream(WritableByteChannel channel) {
+  Downstream(WritableByteChannel channel, boolean isExclusive) {
     this.channel = channel;
+    this.isExclusive = isExclusive;
+    prefixLength = 1 + HistoryToken.LENGTH + (isExclusive ? Long.BYTES : 0);
   }
 
+  /** Accepts a subscriber's login. */
   void accept(long token, long firstNumber) {
-    String number = String.format(Locale.ROOT, "%20d", firstNumber);
-    bytes.put(Soup.packet(Soup.LOGIN_ACCEPTED, HistoryToken.text(token) + number));
+    accept(token, firstNumber, 0);
+  }
+
+  void accept(long token, long firstNumber, long nextOperation) {
+    String numbers = number(firstNumber) + (isExclusive ? number(nextOperation) : "");
+    bytes.put(Soup.packet(Soup.LOGIN_ACCEPTED, HistoryToken.text(token) + numbers));
     first = firstNumber;
     next = firstNumber;
   }
 
-  /** Sends a message with content, or its number alone if the content does not fit a packet. */
+  private static String number(long value) {
+    return String.format(Locale.ROOT, "%20d", value);
+  }
+
+  /** Asks a client to confirm its exclusive login. */
+  void challenge() {
+    if (ending == null) {
+      bytes.putShort((short) 1).put(Soup.LOGIN_CHALLENGE);
+    }
+  }
+
+  /** Sends an output. */
   void send(long token, DirectBuffer content, int offset, int length) {
-    if (length > MAX_CONTENT_LENGTH) {
-      sendError(TOO_LONG, token);
-    } else if (begin(OK, token, length)) {
+    send(token, HotpairClient.NO_CHECKSUM, content, offset, length);
+  }
+
+  /** Sends a message with content, or its number alone if the content does not fit a packet. */
+  void send(long token, long checksum, DirectBuffer content, int offset, int length) {
+    if (prefixLength + length > Soup.MAX_PAYLOAD_LENGTH) {
+      sendError(TOO_LONG, token, checksum);
+    } else if (begin(OK, token, checksum, length)) {
       content.getBytes(offset, bytes.array(), bytes.position(), length);
       bytes.position(bytes.position() + length);
     }
   }
 
-  void sendError(byte status, long token) {
-    begin(status, token, 0);
+  void sendError(byte status, long token, long checksum) {
+    begin(status, token, checksum, 0);
   }
 
   /** Returns false if the connection has ended. Throws {@link NoRoomException}. */
-  private boolean begin(byte status, long token, int length) {
-    int needed = Soup.HEADER_LENGTH + PREFIX_LENGTH + length;
+  private boolean begin(byte status, long token, long checksum, int length) {
+    int needed = Soup.HEADER_LENGTH + prefixLength + length;
     if (bytes.position() + needed > CAPACITY) {
       flush();
     }
@@ -80,9 +105,12 @@ final class Downstream {
     if (bytes.position() + needed > CAPACITY) {
       throw new NoRoomException();
     }
-    bytes.putShort((short) (1 + PREFIX_LENGTH + length)).put(Soup.SEQUENCED_DATA).put(status);
+    bytes.putShort((short) (1 + prefixLength + length)).put(Soup.SEQUENCED_DATA).put(status);
     HistoryToken.put(token, bytes.array(), bytes.position());
     bytes.position(bytes.position() + HistoryToken.LENGTH);
+    if (isExclusive) {
+      bytes.putLong(checksum);
+    }
     next++;
     return true;
   }

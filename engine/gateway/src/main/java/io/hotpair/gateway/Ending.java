@@ -13,7 +13,9 @@ record Ending(Code code, String text) {
     HISTORY_DIFFERS(true),
     SESSION_REFUSED(true),
     SUBSCRIPTION_STOPPED(true),
+    CLOSED_BY_SERVICE(true),
     SEQUENCE_GAP(true),
+    NUMBER_REUSED(true),
     OPERATION_TOO_LONG(true),
     PROTOCOL_ERROR(true),
     /**

@@ -15,7 +15,23 @@ final class HistoryToken {
 
   private static final char ZERO = '!';
 
+  /**
+   * A session's token identifies the history in its low half, and the process in its high half. A
+   * new history starts with a session id, whose low half is always random.
+   */
+  private static final long HISTORY_MASK = 0xFFFF_FFFFL;
+
   private HistoryToken() {}
+
+  /** Returns a session's token for another process, given 64 random bits. */
+  static long ofSuccessor(long token, long random) {
+    long change = random & ~HISTORY_MASK;
+    return token ^ (change == 0 ? ~HISTORY_MASK : change);
+  }
+
+  static boolean haveSameHistory(long token, long other) {
+    return ((token ^ other) & HISTORY_MASK) == 0;
+  }
 
   static void put(long token, byte[] to, int offset) {
     long rest = token;

@@ -11,13 +11,27 @@ import java.util.Set;
  * @param session a history token, or empty to start without one
  * @param next the number of the first message to send, or 0 for the next new message
  */
-record LoginRequest(String user, String password, String session, long next, boolean isKnown)
+record LoginRequest(
+    String user, String password, String session, long next, Mode mode, boolean isKnown)
     implements Login {
+  enum Mode {
+    /** SoupBinTCP's own login. */
+    ORDINARY,
+    /** A process's first exclusive login, which invalidates the tokens of earlier processes. */
+    TAKEOVER,
+    /** A later exclusive login of the same process. */
+    RESUME;
+
+    boolean isExclusive() {
+      return this != ORDINARY;
+    }
+  }
+
   static final int LENGTH =
       Soup.USER_LENGTH + Soup.PASSWORD_LENGTH + HistoryToken.LENGTH + Soup.NUMBER_LENGTH;
 
   /** Parses a payload. Later versions of the protocol append fields, which are ignored. */
-  static LoginRequest parse(String payload, Set<String> users) throws ProtocolException {
+  static LoginRequest parse(byte type, String payload, Set<String> users) throws ProtocolException {
     if (payload.length() < LENGTH) {
       throw new ProtocolException(
           "its Login Request has " + payload.length() + " bytes instead of " + LENGTH);
@@ -35,7 +49,19 @@ record LoginRequest(String user, String password, String session, long next, boo
         payload.substring(Soup.USER_LENGTH, sessionStart).trim().toUpperCase(Locale.ROOT),
         payload.substring(sessionStart, numberStart).trim(),
         number.isEmpty() ? 0 : Long.parseLong(number),
+        type == Soup.LOGIN_REQUEST ? Mode.ORDINARY : exclusiveMode(payload),
         users.contains(user));
+  }
+
+  private static Mode exclusiveMode(String payload) throws ProtocolException {
+    if (payload.startsWith("T", LENGTH)) {
+      return Mode.TAKEOVER;
+    }
+    if (payload.startsWith("R", LENGTH)) {
+      return Mode.RESUME;
+    }
+    throw new ProtocolException(
+        "its Exclusive Login Request does not have T or R after the number");
   }
 
   @Override

@@ -31,8 +31,8 @@ final class LoginRequestReader implements LoginReader<LoginRequest> {
       int payload = start + Soup.HEADER_LENGTH;
       int end = start + Short.BYTES + bytes.getChar(start);
       byte type = bytes.get(start + Short.BYTES);
-      boolean isAllowed =
-          type == Soup.LOGIN_REQUEST || type == Soup.DEBUG || type == Soup.CLIENT_HEARTBEAT;
+      boolean isLogin = type == Soup.LOGIN_REQUEST || type == Soup.EXCLUSIVE_LOGIN_REQUEST;
+      boolean isAllowed = isLogin || type == Soup.DEBUG || type == Soup.CLIENT_HEARTBEAT;
       if (!isAllowed || end < payload || end + Soup.HEADER_LENGTH > MAX_BYTES) {
         throw new ProtocolException(
             "its first bytes are not a SoupBinTCP Login Request; check that both sides or neither"
@@ -40,9 +40,11 @@ final class LoginRequestReader implements LoginReader<LoginRequest> {
       }
       if (bytes.limit() < end) {
         bytes.limit(end);
-      } else if (type == Soup.LOGIN_REQUEST) {
+      } else if (isLogin) {
         return LoginRequest.parse(
-            new String(bytes.array(), payload, end - payload, StandardCharsets.US_ASCII), users);
+            type,
+            new String(bytes.array(), payload, end - payload, StandardCharsets.US_ASCII),
+            users);
       } else {
         start = end;
         bytes.limit(end + Soup.HEADER_LENGTH);

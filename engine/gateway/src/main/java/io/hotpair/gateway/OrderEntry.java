@@ -1,10 +1,10 @@
 package io.hotpair.gateway;
 
 import io.hotpair.engine.client.AnswerListener;
-import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
+import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,46 +12,73 @@ import org.jspecify.annotations.Nullable;
  * Submits a connection's operations in a named session, whose client sequences are the protocol's
  * sequence numbers (C2).
  *
- * <p>The history token is the id of the name's holder. A login with a token resumes as that holder,
- * so it is refused if anyone else has had the name in the cluster's current history. Otherwise all
- * recent operations are the client's own, and the last applied number shows whether any were lost.
+ * <p>The history token is the id of the name's holder. A login with a token is refused if anyone
+ * else has had the name in the cluster's current history. Otherwise all recent operations are the
+ * client's own, and the last applied number shows whether any were lost. Two processes can share a
+ * token, so a repeated number must also have the same checksum (G2).
  */
 final class OrderEntry implements Upstream, AnswerListener {
   private static final int MAX_UNAVAILABLE_PER_POLL = 1024;
 
   private final Downstream downstream;
   private final long requested;
-  private final HotpairClient client;
+  private final boolean isExclusive;
+  private final int maxInFlight;
+  private final LoginCheck check;
+  private final ClusterSession client;
   private long token;
   private long firstCached;
   private long nextOperation;
   private long operations;
 
-  OrderEntry(ClientContext context, String name, Position from, Downstream downstream) {
+  /**
+   * Starts a login.
+   *
+   * @param maxInFlight the nodes cache answers that they cannot send yet only up to a total length.
+   */
+  OrderEntry(
+      ClusterSession.Opener opener,
+      String name,
+      LoginRequest login,
+      int maxInFlight,
+      Downstream downstream)
+      throws RefusedException {
+    Position from = Position.of(login);
     this.downstream = downstream;
+    this.maxInFlight = maxInFlight;
     requested = from.next();
-    SessionName session =
-        from.token().isEmpty()
-            ? SessionName.of(name)
-            : new NamedSession(name, 0, from.token().getAsLong(), 0, 1).resume();
-    context.sessionName(requested == 0 ? session : session.withAnswersAfter(requested - 1));
-    client = HotpairClient.connect(context.listener(this));
+    isExclusive = login.mode().isExclusive();
+    check = new LoginCheck(from, login.mode(), downstream);
+    SessionName session = SessionName.of(name);
+    if (from.token().isPresent()) {
+      long holderId = from.token().getAsLong();
+      if (login.mode() == LoginRequest.Mode.TAKEOVER) {
+        holderId = HistoryToken.ofSuccessor(holderId, ThreadLocalRandom.current().nextLong());
+      }
+      session = new NamedSession(name, 0, holderId, 0, 1).resume();
+    }
+    client =
+        opener.open(
+            requested == 0 ? session : session.withAnswersAfter(requested - 1), check, this);
+  }
+
+  @Override
+  public void onStillConnected() {
+    check.onStillConnected();
+  }
+
+  @Override
+  public boolean onConfirmation() {
+    return check.onConfirmation();
   }
 
   @Override
   public void onNameOpened(NamedSession session) {
-    token = session.holderId();
-    nextOperation = session.lastApplied() + 1;
-    if (requested > nextOperation) {
-      end(
-          Ending.Code.HISTORY_DIFFERS,
-          "The cluster has LOST the operations from "
-              + nextOperation
-              + " on, after a restore, a forced promotion or a power failure, or never had them."
-              + " Undo their effects, then log in with a blank session field.");
-    } else {
+    if (downstream.ending() == null && check.requireHistory(session.lastApplied())) {
+      token = session.holderId();
+      nextOperation = session.lastApplied() + 1;
       firstCached = session.firstRedelivered();
-      downstream.accept(token, requested == 0 ? nextOperation : requested);
+      downstream.accept(token, requested == 0 ? nextOperation : requested, nextOperation);
     }
   }
 
@@ -59,7 +86,7 @@ final class OrderEntry implements Upstream, AnswerListener {
   public int poll() {
     int work = 0;
     for (; work < MAX_UNAVAILABLE_PER_POLL && isBeforeCache(); work++) {
-      downstream.sendError(Downstream.UNAVAILABLE, token);
+      sendUnavailable();
     }
     return work + client.poll();
   }
@@ -71,7 +98,11 @@ final class OrderEntry implements Upstream, AnswerListener {
   @Override
   public boolean offer(long number, DirectBuffer buffer, int offset, int length)
       throws RefusedException {
-    if (!downstream.isAccepted()) {
+    if (isExclusive && !downstream.isAccepted()) {
+      throw new RefusedException(
+          Ending.Code.PROTOCOL_ERROR, "After an exclusive login, wait for A before you send U.");
+    }
+    if (!downstream.isAccepted() || downstream.ending() != null) {
       return false;
     }
     if (number < 1 || number > nextOperation) {
@@ -80,7 +111,11 @@ final class OrderEntry implements Upstream, AnswerListener {
           "Operation " + number + " was not applied. Log in, and continue with " + nextOperation);
     }
     if (number < nextOperation) {
-      return true; // a repeat, whose answer is sent in its turn
+      checkRepeat(number, client.checksumOf(buffer, offset, length));
+      return true; // its answer is sent in its turn
+    }
+    if (nextOperation - downstream.next() >= maxInFlight) {
+      return false;
     }
     try {
       if (client.offer(buffer, offset, length) < 0) {
@@ -96,17 +131,37 @@ final class OrderEntry implements Upstream, AnswerListener {
     return true;
   }
 
+  /** Ends the connection at once, because further cached answers may be another client's too. */
+  private void checkRepeat(long number, long checksum) {
+    long original = client.checksumOf(number);
+    if (original != checksum && original != HotpairClient.NO_CHECKSUM) {
+      end(
+          Ending.Code.NUMBER_REUSED,
+          "Operation "
+              + number
+              + " was NOT applied, because a different operation has that number. Answers from "
+              + number
+              + " on may be another client's, and what it sent after this packet was not applied either."
+              + " Stop any other process that uses this session, reconcile, and log in with the"
+              + " sequence number 0.");
+    }
+  }
+
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     requireTurn();
-    downstream.send(token, buffer, offset, length);
+    downstream.send(token, client.checksumOf(clientSequence), buffer, offset, length);
   }
 
   @Override
   public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
     requireTurn();
-    downstream.sendError(Downstream.UNAVAILABLE, token);
+    sendUnavailable();
+  }
+
+  private void sendUnavailable() {
+    downstream.sendError(Downstream.UNAVAILABLE, token, client.checksumOf(downstream.next()));
   }
 
   /** A cached answer waits until each older answer has been reported as unavailable. */
@@ -118,15 +173,7 @@ final class OrderEntry implements Upstream, AnswerListener {
 
   @Override
   public void onFenced(long lastApplied, String reason) {
-    if (lastApplied == NamedSession.UNKNOWN) {
-      end(
-          Ending.Code.HISTORY_DIFFERS,
-          "This token is not the session's. Another client has taken the session over, or the"
-              + " cluster has LOST history. If this client should continue, reconcile its state,"
-              + " then log in with a blank session field.");
-    } else {
-      end(Ending.Code.FENCED, "Another connection has logged in to this session.");
-    }
+    end(Ending.Code.FENCED, "Another connection has logged in to this session.");
   }
 
   @Override
@@ -136,7 +183,13 @@ final class OrderEntry implements Upstream, AnswerListener {
 
   @Override
   public void onSessionLost(String reason) {
-    end(Ending.Code.CLUSTER_UNAVAILABLE, reason);
+    if (client.isClosedByService()) {
+      end(
+          Ending.Code.CLOSED_BY_SERVICE,
+          "The service has closed the session. The next login shows which operations were applied.");
+    } else {
+      end(Ending.Code.CLUSTER_UNAVAILABLE, reason);
+    }
   }
 
   private void end(Ending.Code code, String text) {

@@ -12,6 +12,11 @@ final class PacketReader {
   interface OperationHandler {
     /** Returns false if the operation must be offered again later. */
     boolean offer(long number, DirectBuffer buffer, int offset, int length) throws RefusedException;
+
+    /** Handles a Login Confirmation. Returns false if the client was not asked for one. */
+    default boolean onConfirmation() {
+      return false;
+    }
   }
 
   private final ByteBuffer bytes = ByteBuffer.allocate(Soup.MAX_PACKET_LENGTH);
@@ -51,6 +56,9 @@ final class PacketReader {
     int length = bytes.getChar(start) - 1;
     byte type = length < 0 ? 0 : bytes.get(start + Short.BYTES);
     if (type == Soup.CLIENT_HEARTBEAT || type == Soup.DEBUG) {
+      return true;
+    }
+    if (type == Soup.LOGIN_CONFIRMATION && handler.onConfirmation()) {
       return true;
     }
     if (type == Soup.LOGOUT_REQUEST) {

@@ -11,10 +11,12 @@ import java.util.OptionalLong;
 record Position(OptionalLong token, long next) {
   static Position of(LoginRequest login) throws RefusedException {
     OptionalLong token = HistoryToken.parse(login.session());
-    if (token.isEmpty() && !login.session().isEmpty()) {
+    boolean mayBeBlank = login.mode() != LoginRequest.Mode.RESUME;
+    if (token.isEmpty() && !(mayBeBlank && login.session().isEmpty())) {
       throw new RefusedException(
           Ending.Code.PROTOCOL_ERROR,
-          "The session field must be blank, or have the token of the client's last message.");
+          (mayBeBlank ? "The session field must be blank, or have" : "The session field must have")
+              + " the token of the client's last message.");
     }
     return new Position(token, login.next());
   }

@@ -16,6 +16,11 @@ final class Soup {
   static final byte CLIENT_HEARTBEAT = 'R';
   static final byte LOGOUT_REQUEST = 'O';
 
+  // Hotpair's own packets, which only a client with an exclusive login sends or receives.
+  static final byte EXCLUSIVE_LOGIN_REQUEST = 'X';
+  static final byte LOGIN_CHALLENGE = 'Q';
+  static final byte LOGIN_CONFIRMATION = 'Y';
+
   static final byte NOT_AUTHORIZED = 'A';
   static final byte SESSION_NOT_AVAILABLE = 'S';
 

@@ -3,6 +3,7 @@ package io.hotpair.gateway;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Accepted;
@@ -124,7 +125,8 @@ public final class SoupGateway implements AutoCloseable {
             "Use another gateway, or raise hotpair.gateway.connections.max.");
       }
       SelectionKey key = accepted.socket().register(selector, 0);
-      Downstream downstream = new Downstream(accepted.channel());
+      Downstream downstream =
+          new Downstream(accepted.channel(), accepted.login().mode().isExclusive());
       Upstream upstream = open(accepted.login(), downstream);
       Connection connection = new Connection(accepted, key, downstream, upstream, clock.nanoTime());
       key.attach(connection);
@@ -149,17 +151,18 @@ public final class SoupGateway implements AutoCloseable {
 
   private Upstream open(LoginRequest login, Downstream downstream) throws RefusedException {
     UserTarget target = config.users().get(login.user());
-    Position from = Position.of(login);
     if (target.kind() == UserTarget.Kind.SESSION) {
       ClientContext context = new ClientContext().settings(settings).driver(driver);
-      return new OrderEntry(context, target.value(), from, downstream);
+      int maxInFlight = settings.getInt(Setting.GATEWAY_IN_FLIGHT_MAX);
+      return new OrderEntry(
+          ClusterSession.opener(context), target.value(), login, maxInFlight, downstream);
     }
     FollowerContext context = new FollowerContext().settings(settings).driver(driver);
     return new OutputFeed(
         target.kind() == UserTarget.Kind.STREAM
             ? context.streamName(target.value())
             : context.owner(Long.parseLong(target.value())),
-        from,
+        Position.of(login),
         downstream);
   }
 

@@ -7,6 +7,9 @@ interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
   /** Returns the amount of work done. May throw {@link Downstream.NoRoomException}. */
   int poll();
 
+  /** Called during the login, whenever all input has been read and the connection is still open. */
+  default void onStillConnected() {}
+
   /** Returns the number of operations that were passed to the cluster. */
   long operations();
 

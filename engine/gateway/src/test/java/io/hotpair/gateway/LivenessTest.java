@@ -19,7 +19,7 @@ class LivenessTest {
 
   private final Liveness liveness = new Liveness(0);
   private final Pipe pipe = Pipe.open();
-  private final Downstream downstream = new Downstream(pipe.sink());
+  private final Downstream downstream = new Downstream(pipe.sink(), false);
 
   LivenessTest() throws IOException {
     pipe.sink().configureBlocking(false);

@@ -330,6 +330,12 @@ public enum Setting {
       whole(1, 1024),
       "256",
       "Maximum number of authenticated connections."),
+  GATEWAY_IN_FLIGHT_MAX(
+      Task.GATEWAY,
+      "hotpair.gateway.in.flight.max",
+      whole(1, 1 << 20),
+      "256",
+      "Maximum number of unanswered operations per connection. Later ones wait in the socket. Keep this number times the length of the longest answer within 16 MiB, or a slow reader may lose answers."),
   GATEWAY_STATUS_LISTEN(
       Task.GATEWAY,
       "hotpair.gateway.status.listen",

@@ -1,0 +1,79 @@
+package io.hotpair.gateway;
+
+import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.session.NameGate;
+import io.hotpair.engine.session.SessionName;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The methods of {@link HotpairClient} that an {@link OrderEntry} uses. The test of the login rules
+ * implements them without a network, so that a seed determines the order of all events.
+ */
+interface ClusterSession extends AutoCloseable {
+  @FunctionalInterface
+  interface Opener {
+    ClusterSession open(SessionName name, NameGate gate, AnswerListener listener);
+  }
+
+  static Opener opener(ClientContext context) {
+    return (name, gate, listener) ->
+        new OfClient(
+            HotpairClient.connect(
+                context.sessionName(name).nameGate(gate).keepChecksums(true).listener(listener)));
+  }
+
+  int poll();
+
+  long offer(DirectBuffer buffer, int offset, int length);
+
+  long checksumOf(long clientSequence);
+
+  long checksumOf(DirectBuffer buffer, int offset, int length);
+
+  boolean isClosedByService();
+
+  @Nullable String standstill();
+
+  @Override
+  void close();
+
+  record OfClient(HotpairClient client) implements ClusterSession {
+    @Override
+    public int poll() {
+      return client.poll();
+    }
+
+    @Override
+    public long offer(DirectBuffer buffer, int offset, int length) {
+      return client.offer(buffer, offset, length);
+    }
+
+    @Override
+    public long checksumOf(long clientSequence) {
+      return client.checksumOf(clientSequence);
+    }
+
+    @Override
+    public long checksumOf(DirectBuffer buffer, int offset, int length) {
+      return client.checksumOf(buffer, offset, length);
+    }
+
+    @Override
+    public boolean isClosedByService() {
+      return client.isClosedByService();
+    }
+
+    @Override
+    public @Nullable String standstill() {
+      return client.standstill();
+    }
+
+    @Override
+    public void close() {
+      client.close();
+    }
+  }
+}
