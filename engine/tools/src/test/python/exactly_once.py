@@ -73,6 +73,13 @@ assert old and answered[struct.unpack(">Q", old.data)[0]] == order(0, missed), o
 assert new and new.data == struct.pack(">Q", len(answered) + 1), new
 assert restarted.unanswered == 0
 
+# The earlier process wakes up, and cannot take the session back.
+traders[0].send(b"from the earlier process")
+try:
+    traders[0].receive()
+except SessionEndedError as error:
+    print(error)
+
 restarted.next_operation += 1
 restarted.send(b"after a gap")
 try:

@@ -51,6 +51,51 @@ class OrderEntryTest extends GatewayFixture {
   }
 
   @Test
+  void shouldEndAConnectionThatReusesANumberAlsoAfterAFailover() throws IOException {
+    start(Map.of());
+    NassauClient other = gateway.open("alice", 1);
+    count(other, 1, 2);
+    pair.kill(pair.primary());
+
+    NassauClient client = gateway.logIn("alice", other.token(), 0);
+    client.expect("accepted 3");
+    client.add(1, 1);
+    client.add(2, 888);
+    client.add(3, 1);
+    client.expect("end");
+    client.close();
+    gateway.awaitLogged("NUMBER_REUSED: Operation 2 was NOT applied");
+
+    client = gateway.logIn("alice", other.token(), 3);
+    client.expect("accepted 3");
+    count(client, 3, 3);
+    client.add(3, 888);
+    client.expect("end");
+  }
+
+  @Test
+  void shouldNotEvictATraderForALoginThatIsRejected() throws IOException {
+    start(Map.of());
+    NassauClient trader = gateway.open("alice", 1);
+    count(trader, 1, 1);
+    gateway.logIn("alice", trader.token(), 3).expect("rejected S");
+    gateway.logIn("alice", "", 3).expect("rejected S");
+    count(trader, 2, 2);
+  }
+
+  @Test
+  void shouldEndAConnectionWhoseSessionTheServiceCloses() throws IOException {
+    start(Map.of());
+    NassauClient client = gateway.open("alice", 1);
+    client.add(1, Totals.CLOSING);
+    client.add(2, 100);
+    client.expect("K -1", "end");
+    client.close();
+    gateway.awaitLogged("CLOSED_BY_SERVICE");
+    gateway.logIn("alice", client.token(), 0).expect("accepted 2");
+  }
+
+  @Test
   void shouldAnswerTheEarlierOperationsBeforeItRefusesAPacket() throws IOException {
     start(Map.of());
     NassauClient client = gateway.open("alice", 1);
@@ -100,6 +145,15 @@ class OrderEntryTest extends GatewayFixture {
     count(late, 2_101, 2_101);
   }
 
+  private static void requestLongAnswers(NassauClient client, int count) throws IOException {
+    ByteBuffer packets = ByteBuffer.allocate(count * 23);
+    for (int number = 1; number <= count; number++) {
+      packets.putShort((short) 21).put(Soup.UNSEQUENCED_DATA);
+      packets.put(Totals.operation(number, 1, 60_000));
+    }
+    assertEquals(packets.capacity(), client.nassau().getChannel().write(packets.flip()));
+  }
+
   @Test
   void shouldServeOthersWhileAClientDoesNotRead() throws IOException {
     start(Map.of());
@@ -107,12 +161,7 @@ class OrderEntryTest extends GatewayFixture {
     NassauClient slowSubscriber = gateway.open("md", 1);
     NassauClient other = gateway.open("bob", 1);
     int count = 200; // 12 MB, which no socket buffer holds
-    ByteBuffer packets = ByteBuffer.allocate(count * 23);
-    for (int number = 1; number <= count; number++) {
-      packets.putShort((short) 21).put(Soup.UNSEQUENCED_DATA);
-      packets.put(Totals.operation(number, 1, 60_000));
-    }
-    assertEquals(packets.capacity(), slow.nassau().getChannel().write(packets.flip()));
+    requestLongAnswers(slow, count);
     pair.outputs("totals").await(count);
 
     other.add(1, 0);
@@ -120,6 +169,18 @@ class OrderEntryTest extends GatewayFixture {
     assertTrue(gateway.status().messages() < 2L * count, "the slow readers are behind");
     expectTotals(slow, 1, count);
     expectTotals(slowSubscriber, 1, count);
+  }
+
+  @Test
+  void shouldLoseNoAnswerOfAClientThatPausesReading() throws IOException {
+    start(Map.of());
+    NassauClient slow = gateway.open("alice", 1);
+    int count = 1_000; // 60 MB, which neither a socket nor the cache of answers holds
+    requestLongAnswers(slow, count);
+    pair.ownerOutputs(7).await(pair.settings().getInt(Setting.GATEWAY_IN_FLIGHT_MAX));
+
+    assertTrue(gateway.status().operations() < count, "the later operations wait");
+    expectTotals(slow, 1, count);
   }
 
   @Test

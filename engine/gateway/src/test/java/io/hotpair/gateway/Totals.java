@@ -13,6 +13,10 @@ import org.agrona.MutableDirectBuffer;
  * an amount and the length to which its answer and its outputs are padded.
  */
 final class Totals extends LongStateService {
+  /** An operation with this amount makes the service close its session. */
+  static final long CLOSING = -1;
+
+  private ServiceContext context;
   private Outputs outputs;
 
   static ByteBuffer operation(long number, long amount, int answerLength) {
@@ -25,12 +29,17 @@ final class Totals extends LongStateService {
 
   @Override
   public void onStart(ServiceContext context) {
+    this.context = context;
     outputs = context.outputs("totals");
   }
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
-    state += operation.buffer().getLong(operation.offset(), ByteOrder.BIG_ENDIAN);
+    long amount = operation.buffer().getLong(operation.offset(), ByteOrder.BIG_ENDIAN);
+    state += amount;
+    if (amount == CLOSING) {
+      context.closeSession(operation.sessionId());
+    }
     int length = operation.buffer().getInt(operation.offset() + Long.BYTES, ByteOrder.BIG_ENDIAN);
     outputs.toStream(1, write(outputs.buffer(), Math.min(length, Outputs.MAX_LENGTH)));
     outputs.toOwner(7, write(outputs.buffer(), Long.BYTES));

@@ -136,6 +136,7 @@ class ImportedClusterTest {
       assertFalse(overflow.isDone());
     }
     stop();
+    assertContains(skipAdvice.element(), "which came from session ");
     String sequence = Operator.read("hotpair skip (\\d+)", skipAdvice.element());
     run(node(0), "skip", sequence, "--why", "a test");
     run(node(1), "skip", sequence, "--why", "a test");

@@ -119,7 +119,8 @@ class GatewayIT {
           "hotpair_gateway_logins_total{cluster=\"hotpair\"} 4");
     }
     assertEquals(0, python.waitFor(), () -> processes.output("python"));
-    assertContains(processes.output("python"), "each order once", "SEQUENCE_GAP");
+    assertContains(
+        processes.output("python"), "each order once", "Another client has taken", "SEQUENCE_GAP");
     processes.stop("gateway-" + starts);
   }
 

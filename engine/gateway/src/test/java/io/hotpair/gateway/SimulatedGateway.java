@@ -1,0 +1,98 @@
+package io.hotpair.gateway;
+
+import io.hotpair.gateway.access.Accepted;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.agrona.CloseHelper;
+
+/**
+ * Runs the real connections on the test's thread, so a gateway that is not polled is frozen. The
+ * sockets are real too: on loopback, bytes and closures arrive before the sending call returns.
+ */
+final class SimulatedGateway implements AutoCloseable {
+  private final SimulatedCluster cluster;
+  private final ServerSocketChannel server = ServerSocketChannel.open();
+  private final Selector selector = Selector.open();
+  private final List<Arrival> arrivals = new ArrayList<>();
+  private final List<Connection> connections = new ArrayList<>();
+  boolean isFrozen;
+
+  private record Arrival(SocketChannel socket, LongConsumer onSession) {}
+
+  SimulatedGateway(SimulatedCluster cluster) throws IOException {
+    this.cluster = cluster;
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+  }
+
+  /** Connects a client, even while frozen. The listener learns the id of the cluster session. */
+  SocketChannel connect(LongConsumer onSession) throws IOException {
+    SocketChannel client = SocketChannel.open(server.getLocalAddress());
+    SocketChannel accepted = server.accept();
+    for (SocketChannel end : List.of(client, accepted)) {
+      end.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+    }
+    arrivals.add(new Arrival(accepted, onSession));
+    return client;
+  }
+
+  void poll(long nowNs) throws IOException, RefusedException {
+    if (isFrozen) {
+      return;
+    }
+    if (!arrivals.isEmpty()) {
+      accept(arrivals.remove(0), nowNs);
+    }
+    connections.forEach(connection -> connection.poll(nowNs));
+    connections.removeIf(Connection::isClosed);
+    // The next cycle begins here, so a gateway freezes with an outdated view of its sockets.
+    selector.selectNow(key -> ((Connection) key.attachment()).onSelected());
+  }
+
+  private void accept(Arrival arrival, long nowNs) throws IOException, RefusedException {
+    SocketChannel socket = arrival.socket();
+    LoginRequest login = new LoginRequestReader(Set.of("ALICE")).read(socket);
+    if (login == null) {
+      throw new EOFException("a client sends its login at once");
+    }
+    ClusterSession.Opener opener =
+        (name, gate, listener) -> {
+          SimulatedCluster.Link link = cluster.open(name, gate, listener);
+          arrival.onSession().accept(link.id);
+          return link;
+        };
+    Downstream downstream = new Downstream(socket, login.mode().isExclusive());
+    Upstream upstream = new OrderEntry(opener, "alice", login, 4, downstream);
+    SelectionKey key = socket.register(selector, 0);
+    Connection connection =
+        new Connection(new Accepted<>(socket, socket, login), key, downstream, upstream, nowNs);
+    key.attach(connection);
+    connections.add(connection);
+  }
+
+  /** Ends the process without a word to the cluster, and starts a new one. */
+  void kill() throws IOException {
+    arrivals.forEach(arrival -> CloseHelper.quietClose(arrival.socket()));
+    connections.forEach(connection -> CloseHelper.quietClose(connection.accepted().socket()));
+    arrivals.clear();
+    connections.clear();
+    selector.selectNow(key -> {}); // completes the closing of registered sockets
+    isFrozen = false;
+  }
+
+  @Override
+  public void close() throws IOException {
+    kill();
+    CloseHelper.closeAll(selector, server);
+  }
+}
