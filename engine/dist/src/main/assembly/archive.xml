@@ -73,6 +73,8 @@
         <include>engine/core/src/**/ReplicaHost.java</include>
         <include>engine/core/src/**/SystemWatchdog.java</include>
         <include>engine/kit/src/**/TestPair.java</include>
+        <include>engine/samples/src/main/sbe/orderbook.xml</include>
+        <include>engine/samples/src/main/java/**/exchange/*.java</include>
         <include>engine/fix/src/main/java/**</include>
       </includes>
     </fileSet>

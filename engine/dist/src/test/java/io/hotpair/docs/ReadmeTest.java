@@ -69,7 +69,11 @@ class ReadmeTest {
   @Test
   void shouldShowOnlyCodeThatIsCompiled() throws IOException {
     StringBuilder samples = new StringBuilder();
-    for (String directory : List.of("engine/core/src/test/java/io/hotpair/samples", "docs")) {
+    for (String directory :
+        List.of(
+            "engine/core/src/test/java/io/hotpair/samples",
+            "engine/samples/src/main/java/io/hotpair/engine/exchange",
+            "docs")) {
       for (Path file : files(HOME.resolve(directory), ".java")) {
         samples.append(squeezed(Files.readString(file))).append('\n');
       }
