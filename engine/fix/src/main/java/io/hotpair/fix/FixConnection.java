@@ -11,6 +11,7 @@ import io.hotpair.engine.client.OwnerClaim;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.gateway.access.Accepted;
+import io.hotpair.gateway.access.Login;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
@@ -32,11 +33,15 @@ final class FixConnection implements AutoCloseable {
   private static final long MAX_HEARTBEAT_S = TimeUnit.DAYS.toSeconds(1);
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(0, 0);
 
+  /** Bounds how long a flood delays the other connections in one duty cycle. */
+  private static final int MAX_MESSAGES_PER_POLL = 64;
+
   /** Made before the Logon, so that a stalled gateway cannot displace a later connection. */
   private final OwnerClaim claim = OwnerClaim.now();
 
   private final FixGateway gateway;
   private final ByteChannel channel;
+  private final Login login;
   private final FixFrames frames;
   private final MessageFilter filter = new MessageFilter();
   private final FIXMessage message = new FIXMessage(64, FixOutput.VALUE_CAPACITY);
@@ -69,6 +74,7 @@ final class FixConnection implements AutoCloseable {
   FixConnection(FixGateway gateway, Accepted<LogonReader.Logon> authenticated, long nowNs) {
     this.gateway = gateway;
     channel = authenticated.channel();
+    login = authenticated.login();
     frames = authenticated.login().frames();
     LogonRequest logon = authenticated.login().request();
     name = logon.compId();
@@ -114,6 +120,10 @@ final class FixConnection implements AutoCloseable {
       Kind kind = isDropCopy ? Kind.DROP_COPY_LOGON : Kind.LOGON;
       isLogonOffered = gateway.logOn(this, kind, logonText);
     }
+  }
+
+  Login login() {
+    return login;
   }
 
   String compId() {
@@ -167,7 +177,10 @@ final class FixConnection implements AutoCloseable {
 
   private int takeMessages(long nowNs) {
     int count = 0;
-    while (!isEnding && !deliveries.isLoggedOut() && !deliveries.isFull()) {
+    while (count < MAX_MESSAGES_PER_POLL
+        && !isEnding
+        && !deliveries.isLoggedOut()
+        && !deliveries.isFull()) {
       UnsafeBuffer early = arrivals.early();
       if (early != null) {
         parse(early, 0, early.capacity());

@@ -10,8 +10,11 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.gateway.access.Accepted;
+import io.hotpair.gateway.access.Access;
 import io.hotpair.gateway.access.BackgroundThreads;
+import io.hotpair.gateway.access.Hangup;
 import io.hotpair.gateway.access.LoginAcceptor;
+import io.hotpair.gateway.access.Reloader;
 import io.hotpair.gateway.access.ThrottledLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,7 +36,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * session state. If it is killed, restart it on any host, and counterparties resume their sessions.
  *
  * <p>The thread that calls {@link #poll} serves all sessions. Background threads authenticate new
- * connections.
+ * connections, and reread the password and TLS files.
  */
 public final class FixGateway implements AnswerListener, AutoCloseable {
   /** An operation length that every cluster configuration allows. */
@@ -46,6 +49,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   private final Settings settings;
   private final GatewayOptions options;
+  private final Reloader<Access> reloader;
   private final LoginAcceptor<LogonReader.Logon> acceptor;
   private final ExecutorService followerThread = BackgroundThreads.create("fix-followers");
   private final List<FixConnection> connections = new ArrayList<>();
@@ -53,6 +57,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   private final UnsafeBuffer operation =
       new UnsafeBuffer(new byte[FixOperation.TEXT + MessageFilter.MAX_LENGTH]);
   private final ThrottledLog refusalLog = new ThrottledLog(FixGateway::log);
+  private Access access;
   private HotpairClient client;
   private String lost;
   private String complaint;
@@ -61,7 +66,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   private FixGateway(Settings settings, GatewayOptions options) throws IOException {
     this.settings = settings;
     this.options = options;
-    acceptor = new LoginAcceptor<>(acceptorOptions(options), System::nanoTime, FixGateway::log);
+    reloader = options.access().load(FixGateway::log);
+    access = reloader.current();
+    acceptor = new LoginAcceptor<>(acceptorOptions(), System::nanoTime, FixGateway::log);
     try {
       client = connect();
     } catch (RuntimeException e) {
@@ -69,6 +76,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       throw e;
     }
     acceptor.start();
+    reloader.start();
   }
 
   /**
@@ -82,11 +90,15 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     return new FixGateway(settings, options);
   }
 
-  private static LoginAcceptor.Options<LogonReader.Logon> acceptorOptions(GatewayOptions options)
-      throws IOException {
+  /** Has the password and TLS files reread at once, and does not wait for that. Thread-safe. */
+  public void reload() {
+    reloader.request();
+  }
+
+  private LoginAcceptor.Options<LogonReader.Logon> acceptorOptions() {
     return new LoginAcceptor.Options<>(
         new InetSocketAddress(options.host(), options.port()),
-        options.access().load(),
+        reloader,
         LoginAcceptor.maxPending(options.sessions().size() + options.dropCopies().size()),
         () -> new LogonReader(options));
   }
@@ -118,6 +130,10 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     if (!isOpen()) {
       complain(nowNs);
     }
+    Access newest = reloader.poll();
+    if (newest != null) {
+      apply(newest);
+    }
     refusalLog.poll(nowNs);
     acceptor.accepting(isOpen());
     // Sessions share the window of unanswered operations, so a busy one must not always be first.
@@ -131,6 +147,15 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       work++;
     }
     return work;
+  }
+
+  private void apply(Access newest) {
+    for (FixConnection connection : List.copyOf(connections)) {
+      if (!newest.stillAdmits(connection.login(), access)) {
+        end(connection, "its password was removed");
+      }
+    }
+    access = newest;
   }
 
   /**
@@ -281,21 +306,23 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   @Override
   public void close() {
     endAll();
-    CloseHelper.quietCloseAll(client, acceptor);
+    CloseHelper.quietCloseAll(reloader, client, acceptor);
     BackgroundThreads.finish(followerThread);
   }
 
   /**
-   * Runs a gateway until the process is killed.
+   * Runs a gateway until the process is killed. SIGHUP calls {@link #reload}.
    *
    * @param arguments ignored; system properties supply the {@link GatewayOptions} and the cluster's
    *     settings
    * @throws IOException if the gateway cannot listen on its address
    */
   public static void main(String[] arguments) throws IOException {
+    Hangup.handle(() -> {});
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     IdleStrategy idle = new BackoffIdleStrategy(100, 10, 1_000, TimeUnit.MICROSECONDS.toNanos(100));
     try (FixGateway gateway = launch(Settings.defaults(), options)) {
+      Hangup.handle(gateway::reload);
       boolean isAnnounced = false;
       while (!Thread.interrupted()) {
         idle.idle(gateway.poll());

@@ -1,9 +1,9 @@
 package io.hotpair.fix;
 
+import io.hotpair.gateway.access.FileContent;
 import io.hotpair.gateway.access.Passwords;
 import java.io.IOException;
 import java.nio.CharBuffer;
-import java.nio.file.Path;
 
 /** A command that prints an entry for the password file ({@code fix.passwords}). */
 public final class FixPassword {
@@ -44,7 +44,8 @@ public final class FixPassword {
     return Passwords.line(compId, user, password, ITERATIONS);
   }
 
-  static Passwords file(Path path) throws IOException {
-    return new Passwords(path, "fix.passwords", FixPassword.class.getName());
+  static Passwords parse(FileContent file) throws IOException {
+    return new Passwords(
+        file, /* ignoresCase= */ false, "fix.passwords", FixPassword.class.getName());
   }
 }

@@ -1,13 +1,18 @@
 package io.hotpair.fix;
 
 import io.hotpair.gateway.access.Access;
+import io.hotpair.gateway.access.FileContent;
+import io.hotpair.gateway.access.Reloader;
 import io.hotpair.gateway.access.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
- * The gateway's authentication and TLS options.
+ * The gateway's authentication and TLS options. The gateway applies changes to these files while it
+ * runs.
  *
  * @param passwords a file with one {@link FixPassword} entry for each permitted user, or null if no
  *     password is required
@@ -33,14 +38,27 @@ public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword
     return value.isEmpty() ? null : Path.of(value);
   }
 
-  /** Reads the files. */
-  Access load() throws IOException {
-    return new Access(passwords == null ? null : FixPassword.file(passwords), tls());
+  /** Reads the files, and returns what rereads them once it is started. */
+  Reloader<Access> load(Consumer<String> log) throws IOException {
+    return new Reloader<>(read(), this::read, System::nanoTime, log);
   }
 
-  private Tls tls() throws IOException {
+  private Reloader.Reading<Access> read() {
+    FileContent hashes = content(passwords);
+    FileContent keys = content(keystore);
+    FileContent secret = content(keystorePassword);
+    return new Reloader.Reading<>(
+        Arrays.asList(hashes, keys, secret),
+        () -> new Access(hashes == null ? null : FixPassword.parse(hashes), tls(keys, secret)));
+  }
+
+  private static FileContent content(Path file) {
+    return file == null ? null : FileContent.of(file);
+  }
+
+  private Tls tls(FileContent keys, FileContent secret) throws IOException {
     try {
-      return keystore == null ? null : Tls.load(keystore, keystorePassword, null);
+      return keys == null ? null : Tls.load(keys, secret, null);
     } catch (IOException | GeneralSecurityException e) {
       throw new IOException(
           "fix.keystore "

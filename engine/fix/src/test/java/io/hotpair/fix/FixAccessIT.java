@@ -80,6 +80,13 @@ class FixAccessIT {
       assertTrue(isInTheJournal("553=alice"));
       assertFalse(isInTheJournal("925="), "a new password is");
       assertFalse(isInTheJournal("554="), "a password is");
+
+      pair.hangUpGateway();
+      WAIT.until("SIGHUP reloads", () -> pair.hasLogged("the settings are reloaded"));
+      assertTrue(alice.isLoggedOn());
+      Files.write(passwords, Files.readAllLines(passwords).subList(0, 1));
+      WAIT.until("she is disconnected", () -> !alice.isLoggedOn());
+      assertTrue(pair.hasLogged("ALICE is disconnected: its password was removed"));
     }
   }
 }

@@ -53,7 +53,7 @@ class LogonAcceptorTest {
     var listening =
         new LoginAcceptor.Options<>(
             new InetSocketAddress(options.host(), options.port()),
-            options.access().load(),
+            options.access().load(log::add),
             MAX_PENDING,
             () -> new LogonReader(options));
     acceptor =

@@ -38,6 +38,7 @@ final class PairProcesses implements AutoCloseable {
   private final int[] starts = new int[2];
 
   private String gatewayName;
+  private long gatewayPid;
 
   PairProcesses(Path directory, String... gatewayProperties) throws IOException {
     this.directory = directory;
@@ -66,14 +67,14 @@ final class PairProcesses implements AutoCloseable {
     }
   }
 
-  private void start(String name, Class<?> main, String... properties) throws IOException {
+  private Process start(String name, Class<?> main, String... properties) throws IOException {
     List<String> options = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC"));
     options.add("-Dhotpair.patience.floor.us=" + 1_000 * FAILURE_TIMEOUT_MS);
     options.add("-Dhotpair.progress.timeout.ms=" + FAILURE_TIMEOUT_MS);
     options.add("-Dhotpair.heartbeat.interval.us=" + HEARTBEAT_INTERVAL_US);
     options.add("-Dhotpair.port.base=" + portBase);
     options.addAll(List.of(properties));
-    processes.start(name, Program.java(options, main));
+    return processes.start(name, Program.java(options, main));
   }
 
   private void startNode(int id) throws IOException {
@@ -96,7 +97,7 @@ final class PairProcesses implements AutoCloseable {
     properties.add("-Dfix.sessions=ALICE,BOB,CAROL");
     properties.add("-Dfix.drop.copies=AUDIT");
     gatewayName = "gateway-" + System.nanoTime();
-    start(gatewayName, FixGateway.class, properties.toArray(String[]::new));
+    gatewayPid = start(gatewayName, FixGateway.class, properties.toArray(String[]::new)).pid();
   }
 
   /** Returns whether the gateway has logged the text to standard error. */
@@ -126,6 +127,10 @@ final class PairProcesses implements AutoCloseable {
     processes.assertAlive();
     processes.kill(nodeName(id));
     startNode(id);
+  }
+
+  void hangUpGateway() {
+    Program.of("sh", "-c", "kill -HUP " + gatewayPid).expect(0);
   }
 
   void killGateway() throws IOException {

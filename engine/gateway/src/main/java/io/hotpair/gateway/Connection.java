@@ -15,6 +15,12 @@ final class Connection implements AutoCloseable {
   /** How long the client has to read the last packets. */
   private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
+  /** Short enough that a removed user who does not read is disconnected within two seconds. */
+  private static final long REVOKED_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** With one read per duty cycle, this bounds how long a flood delays the other connections. */
+  static final int MAX_PACKETS_PER_POLL = 256;
+
   private static final String NO_CLUSTER =
       "No node responds. Check that the watchdog and the nodes are running, and that they use the"
           + " same cluster, channel, group, ports and interface as the gateway.";
@@ -36,6 +42,7 @@ final class Connection implements AutoCloseable {
   private final Upstream upstream;
   private final PacketReader packets = new PacketReader();
   private final Liveness liveness;
+  private final RateLimit rate;
   private State state = State.SERVING;
   private @Nullable Ending afterDraining;
 
@@ -50,11 +57,13 @@ final class Connection implements AutoCloseable {
       SelectionKey key,
       Downstream downstream,
       Upstream upstream,
+      RateLimit rate,
       long nowNs) {
     this.accepted = accepted;
     this.key = key;
     this.downstream = downstream;
     this.upstream = upstream;
+    this.rate = rate;
     liveness = new Liveness(nowNs);
     nextTickNs = nowNs;
   }
@@ -109,11 +118,25 @@ final class Connection implements AutoCloseable {
     }
     downstream.flush();
     if (downstream.ending() != null) {
-      state = State.FLUSHING;
-      closeAtNs = nowNs + CLOSE_TIMEOUT_NS;
-      upstream.close();
+      stopServing(nowNs + CLOSE_TIMEOUT_NS);
     }
     return work;
+  }
+
+  /** Closes the cluster's client at once, and the connection soon, even if nobody reads it. */
+  void revoke(Ending why, long nowNs) {
+    downstream.end(why);
+    if (state == State.SERVING || state == State.DRAINING) {
+      stopServing(nowNs + REVOKED_TIMEOUT_NS);
+    } else if (closeAtNs - nowNs > REVOKED_TIMEOUT_NS) {
+      closeAtNs = nowNs + REVOKED_TIMEOUT_NS;
+    }
+  }
+
+  private void stopServing(long deadlineNs) {
+    state = State.FLUSHING;
+    closeAtNs = deadlineNs;
+    CloseHelper.quietClose(upstream);
   }
 
   private int pollUpstream() {
@@ -127,7 +150,7 @@ final class Connection implements AutoCloseable {
   private int receive(long nowNs) throws IOException {
     int work = 0;
     try {
-      work += handlePackets();
+      work += handlePackets(MAX_PACKETS_PER_POLL, nowNs);
       // During the login, operations that wait must not hide that the client has left.
       boolean isLoggingIn = !downstream.isAccepted();
       if (state == State.SERVING && isReadable && (isLoggingIn || !packets.hasPacket())) {
@@ -138,7 +161,7 @@ final class Connection implements AutoCloseable {
         isReadable = count > 0;
         if (isReadable) {
           liveness.onHeard(nowNs);
-          work += 1 + handlePackets();
+          work += 1 + handlePackets(MAX_PACKETS_PER_POLL - work, nowNs);
         }
       }
       if (state == State.SERVING && isLoggingIn && !isReadable) {
@@ -151,19 +174,29 @@ final class Connection implements AutoCloseable {
     return work;
   }
 
-  private int handlePackets() throws RefusedException {
+  private int handlePackets(int limit, long nowNs) throws RefusedException {
     int count = 0;
-    for (; state == State.SERVING && packets.hasPacket() && packets.handle(upstream); count++) {
+    for (; count < limit && state == State.SERVING && packets.hasPacket(); count++) {
+      // The packets of the login must not wait for the operations of an earlier connection.
+      if (downstream.isAccepted() && !rate.allows(nowNs)) {
+        break;
+      }
+      long operations = upstream.operations();
+      if (!packets.handle(upstream)) {
+        break;
+      }
       packets.take();
+      if (upstream.operations() != operations) {
+        rate.onOperation(nowNs);
+      }
     }
     return count;
   }
 
   private void finish(long nowNs) throws IOException {
     downstream.flush();
-    if (state == State.FLUSHING && downstream.isEmpty()) {
+    if (state == State.FLUSHING && downstream.isEmpty() && accepted.shutdownOutput()) {
       state = State.LINGERING;
-      accepted.socket().shutdownOutput();
     }
     boolean hasLeft = state == State.LINGERING && packets.discard(accepted.socket()) < 0;
     if (hasLeft || nowNs - closeAtNs > 0) {

@@ -14,6 +14,7 @@ record Ending(Code code, String text) {
     SESSION_REFUSED(true),
     SUBSCRIPTION_STOPPED(true),
     CLOSED_BY_SERVICE(true),
+    ACCESS_REVOKED(true),
     SEQUENCE_GAP(true),
     NUMBER_REUSED(true),
     OPERATION_TOO_LONG(true),

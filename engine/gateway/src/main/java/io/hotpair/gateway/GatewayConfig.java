@@ -4,44 +4,112 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Access;
+import io.hotpair.gateway.access.FileContent;
 import io.hotpair.gateway.access.Passwords;
+import io.hotpair.gateway.access.Reloader;
 import io.hotpair.gateway.access.Tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The validated gateway settings. */
+/**
+ * The validated settings that can change while a gateway runs.
+ *
+ * @param rates the users' own rate limits, which replace the default
+ */
 record GatewayConfig(
-    InetSocketAddress address, Map<String, UserTarget> users, Access access, int maxConnections) {
-  /** Reads the settings and their files, or throws a {@link SettingsException}. */
-  static GatewayConfig of(Settings settings) {
-    Map<String, UserTarget> users = users(settings);
+    Map<String, UserTarget> users,
+    int defaultRate,
+    Map<String, Integer> rates,
+    Access access,
+    int maxConnections,
+    @Nullable String warning)
+    implements Reloader.Config {
+  /**
+   * Parses the settings and their files, or throws a {@link SettingsException}.
+   *
+   * @param needRestart the keys of the changed settings that do not apply yet
+   */
+  static GatewayConfig of(
+      Settings settings, Map<Setting, FileContent> files, List<String> needRestart) {
+    // An empty value removes the last user, whereas a missing line may be a truncated file.
+    boolean isEmptied =
+        settings.isGiven(Setting.GATEWAY_USERS) && settings.get(Setting.GATEWAY_USERS).isEmpty();
+    Map<String, UserTarget> users = isEmptied ? Map.of() : users(settings);
+    Map<String, Integer> rates = rateExceptions(settings);
+    List<String> warnings = new ArrayList<>();
+    if (!needRestart.isEmpty()) {
+      warnings.add(
+          "Restart the gateway to change "
+              + String.join(", ", needRestart)
+              + ". All other changes are in force.");
+    }
+    // Not an error, because a forgotten entry must not prevent the removal of its user.
+    List<String> unknown = rates.keySet().stream().filter(u -> !users.containsKey(u)).toList();
+    if (!unknown.isEmpty()) {
+      warnings.add(
+          "Remove or correct the unknown users in hotpair.gateway.rate.max.users: "
+              + String.join(", ", unknown)
+              + ".");
+    }
+    Tls tls = tls(settings, files);
+    return new GatewayConfig(
+        users,
+        settings.getInt(Setting.GATEWAY_RATE_MAX),
+        rates,
+        new Access(passwords(files.get(Setting.GATEWAY_PASSWORDS)), tls),
+        settings.getInt(Setting.GATEWAY_CONNECTIONS_MAX),
+        warnings.isEmpty() ? null : String.join(" ", warnings));
+  }
+
+  /** Returns the address to listen on, or throws a {@link SettingsException}. */
+  static InetSocketAddress address(Settings settings) {
     InetSocketAddress address = Addresses.parse(settings, Setting.GATEWAY_LISTEN);
-    Tls tls = tls(settings);
-    Passwords passwords = passwords(settings);
-    boolean hasCredentials = passwords != null || (tls != null && tls.needsClientCertificate());
-    if (!hasCredentials && !address.getAddress().isLoopbackAddress()) {
+    if (settings.get(Setting.GATEWAY_PASSWORDS).isEmpty()
+        && settings.get(Setting.GATEWAY_CLIENT_CA).isEmpty()
+        && !address.getAddress().isLoopbackAddress()) {
       throw settings.refuse(
           Setting.GATEWAY_LISTEN,
           "would let anyone act as any user. Set hotpair.gateway.passwords or"
               + " hotpair.gateway.client.ca, or listen on 127.0.0.1");
     }
-    return new GatewayConfig(
-        address,
-        users,
-        new Access(passwords, tls),
-        settings.getInt(Setting.GATEWAY_CONNECTIONS_MAX));
+    return address;
+  }
+
+  /** Returns why a login that the earlier settings admitted must end, or null if it may stay. */
+  @Nullable Ending revocation(LoginRequest login, GatewayConfig earlier) {
+    UserTarget target = users.get(login.user());
+    String why;
+    if (target == null) {
+      why = "removed this user";
+    } else if (!target.equals(earlier.users.get(login.user()))) {
+      why = "given this user another session, stream or owner. Its stored position does not apply";
+    } else if (!access.stillAdmits(login, earlier.access)) {
+      why = "removed this user's password";
+    } else {
+      return null;
+    }
+    return new Ending(
+        Ending.Code.ACCESS_REVOKED,
+        "The operator has " + why + ". Unanswered operations may have been applied.");
+  }
+
+  /** Returns a user's operations per second, or 0 for no limit. */
+  int rateOf(String user) {
+    return rates.getOrDefault(user, defaultRate);
   }
 
   boolean isOfStream(String user) {
-    return users.get(user).kind() == UserTarget.Kind.STREAM;
+    UserTarget target = users.get(user);
+    return target != null && target.kind() == UserTarget.Kind.STREAM;
   }
 
   /** Only a stream's user can have many connections. They must leave room for the other users. */
@@ -53,8 +121,7 @@ record GatewayConfig(
   /** Returns each user's target, by the user's name in upper case. */
   static Map<String, UserTarget> users(Settings settings) {
     Map<String, UserTarget> users = new TreeMap<>();
-    String list = settings.get(Setting.GATEWAY_USERS).replaceFirst("[\\s,]+$", "");
-    for (String entry : list.split("\\s*,\\s*", -1)) {
+    for (String entry : entries(settings, Setting.GATEWAY_USERS)) {
       String[] parts = entry.split("\\s*=\\s*", 2);
       Optional<UserTarget> target = UserTarget.parse(parts.length == 2 ? parts[1] : "");
       if (target.isEmpty() || !parts[0].matches("[\\w.-]{1," + Soup.USER_LENGTH + "}")) {
@@ -76,23 +143,50 @@ record GatewayConfig(
     return users;
   }
 
-  private static @Nullable Passwords passwords(Settings settings) {
-    Path file = path(settings, Setting.GATEWAY_PASSWORDS);
+  private static Map<String, Integer> rateExceptions(Settings settings) {
+    Setting setting = Setting.GATEWAY_RATE_MAX_USERS;
+    Map<String, Integer> rates = new TreeMap<>();
+    if (settings.get(setting).isEmpty()) {
+      return rates;
+    }
+    for (String entry : entries(settings, setting)) {
+      String[] parts = entry.split("\\s*=\\s*", 2);
+      if (parts.length != 2 || !parts[0].matches("[\\w.-]+") || !parts[1].matches("[0-9]{1,9}")) {
+        throw settings.refuse(
+            setting,
+            "needs entries like alice=100, with a whole number of operations per second. The"
+                + " entry '"
+                + entry
+                + "' is invalid");
+      }
+      if (rates.put(parts[0].toUpperCase(Locale.ROOT), Integer.valueOf(parts[1])) != null) {
+        throw settings.refuse(setting, "lists " + parts[0] + " twice");
+      }
+    }
+    return rates;
+  }
+
+  private static String[] entries(Settings settings, Setting setting) {
+    return settings.get(setting).replaceFirst("[\\s,]+$", "").split("\\s*,\\s*", -1);
+  }
+
+  private static @Nullable Passwords passwords(@Nullable FileContent file) {
     String key = Setting.GATEWAY_PASSWORDS.key();
+    String command = "hotpair gateway --new-password USER";
     try {
-      return file == null ? null : new Passwords(file, key, "hotpair gateway --new-password USER");
+      return file == null ? null : new Passwords(file, /* ignoresCase= */ true, key, command);
     } catch (IOException e) {
       throw new SettingsException(e.getMessage());
     }
   }
 
-  private static @Nullable Tls tls(Settings settings) {
-    Path keystore = path(settings, Setting.GATEWAY_KEYSTORE);
-    KeyStore authorities = authorities(settings);
+  private static @Nullable Tls tls(Settings settings, Map<Setting, FileContent> files) {
+    FileContent keystore = files.get(Setting.GATEWAY_KEYSTORE);
+    KeyStore authorities = authorities(settings, files.get(Setting.GATEWAY_CLIENT_CA));
     if (keystore == null && authorities != null) {
       throw settings.refuse(Setting.GATEWAY_CLIENT_CA, "needs TLS. Set hotpair.gateway.keystore");
     }
-    Path password = path(settings, Setting.GATEWAY_KEYSTORE_PASSWORD_FILE);
+    FileContent password = files.get(Setting.GATEWAY_KEYSTORE_PASSWORD_FILE);
     try {
       return keystore == null ? null : Tls.load(keystore, password, authorities);
     } catch (IOException | GeneralSecurityException e) {
@@ -105,17 +199,12 @@ record GatewayConfig(
     }
   }
 
-  private static @Nullable KeyStore authorities(Settings settings) {
-    Path file = path(settings, Setting.GATEWAY_CLIENT_CA);
+  private static @Nullable KeyStore authorities(Settings settings, @Nullable FileContent file) {
     try {
       return file == null ? null : Tls.certificates(file);
     } catch (IOException | GeneralSecurityException e) {
       throw settings.refuse(
           Setting.GATEWAY_CLIENT_CA, "must be a file of certificates in PEM format (" + e + ")");
     }
-  }
-
-  private static @Nullable Path path(Settings settings, Setting setting) {
-    return settings.get(setting).isEmpty() ? null : Path.of(settings.get(setting));
   }
 }

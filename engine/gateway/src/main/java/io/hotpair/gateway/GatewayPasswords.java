@@ -3,6 +3,7 @@ package io.hotpair.gateway;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.gateway.access.FileContent;
 import io.hotpair.gateway.access.Passwords;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -55,10 +56,15 @@ public final class GatewayPasswords {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
-    String before = Files.readString(file);
+    FileContent content = FileContent.of(file);
+    String before = content.text();
     String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     Files.writeString(
-        file, separator + line + "\n", StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+        file,
+        separator + line + "\n",
+        content.charset(),
+        StandardOpenOption.APPEND,
+        StandardOpenOption.SYNC);
     try (FileChannel directory = FileChannel.open(file.toRealPath().getParent())) {
       directory.force(true); // a new file's name must survive a power failure too
     }

@@ -8,17 +8,20 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.gateway.access.Accepted;
 import io.hotpair.gateway.access.LoginAcceptor;
+import io.hotpair.gateway.access.Reloader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -29,33 +32,40 @@ import org.jspecify.annotations.Nullable;
  * subscription, so the gateway stores nothing, and a client may reconnect to any gateway.
  *
  * <p>The thread that calls {@link #poll} serves all connections, and also runs their media driver.
- * Background threads authenticate new connections. Only {@link #status} is thread-safe.
+ * Background threads authenticate new connections, and reread the settings and their files. Only
+ * the methods that say so are thread-safe.
  */
 public final class SoupGateway implements AutoCloseable {
   private final Settings settings;
-  private final GatewayConfig config;
+  private final InetSocketAddress address;
   private final NanoClock clock;
   private final Consumer<String> log;
   private final List<Connection> connections = new ArrayList<>();
+  private final Map<String, RateLimit> rates = new HashMap<>();
   private final GatewayCounts counts = new GatewayCounts();
   private final AtomicReference<@Nullable CompletableFuture<GatewayStatus>> wantedStatus =
       new AtomicReference<>();
+  private final Reloader<GatewayConfig> reloader;
   private final LoginAcceptor<LoginRequest> acceptor;
   private final Selector selector;
   private final ClientDriver driver;
+  private GatewayConfig config;
 
-  SoupGateway(Settings settings, NanoClock clock, Consumer<String> log) throws IOException {
+  SoupGateway(Settings settings, Supplier<Settings> newest, NanoClock clock, Consumer<String> log)
+      throws IOException {
     this.settings = settings;
     this.clock = clock;
     this.log = log;
-    config = GatewayConfig.of(settings);
-    Set<String> users = config.users().keySet();
+    LiveSettings live = new LiveSettings(settings);
+    reloader = new Reloader<>(live.read(settings), () -> live.read(newest.get()), clock, log);
+    config = reloader.current();
+    address = GatewayConfig.address(settings);
     var options =
         new LoginAcceptor.Options<>(
-            config.address(),
-            config.access(),
+            address,
+            reloader,
             LoginAcceptor.maxPending(config.maxConnections()),
-            () -> new LoginRequestReader(users));
+            () -> new LoginRequestReader(reloader.current().users().keySet()));
     try {
       acceptor = new LoginAcceptor<>(options, clock, log);
       selector = Selector.open();
@@ -66,10 +76,12 @@ public final class SoupGateway implements AutoCloseable {
     }
     acceptor.accepting(true);
     acceptor.start();
+    reloader.start();
   }
 
   /**
    * Starts a gateway, without waiting for the cluster. Call {@link #poll} continuously to run it.
+   * The gateway applies changes to the password and TLS files while it runs.
    *
    * @param settings the settings of a client of the cluster, and {@code hotpair.gateway.*}.
    * @param log receives a line for each login and each closed connection, on several threads. It
@@ -78,12 +90,38 @@ public final class SoupGateway implements AutoCloseable {
    * @throws IOException if the gateway cannot listen on its address.
    */
   public static SoupGateway launch(Settings settings, Consumer<String> log) throws IOException {
-    return new SoupGateway(settings, SystemNanoClock.INSTANCE, log);
+    return launch(settings, () -> settings, log);
+  }
+
+  /**
+   * Like {@link #launch(Settings, Consumer)}, but users, rate limits and the names of the files can
+   * change too. A user who is removed is disconnected within two seconds.
+   *
+   * @param newest returns the current settings, such as {@code () -> Settings.load(file)}. A
+   *     background thread calls it about twice a second. If it throws, or the result is invalid,
+   *     the earlier settings stay in force; see {@link #settingsNotice}.
+   */
+  public static SoupGateway launch(
+      Settings settings, Supplier<Settings> newest, Consumer<String> log) throws IOException {
+    return new SoupGateway(settings, newest, SystemNanoClock.INSTANCE, log);
+  }
+
+  /** Has the settings and their files reread at once, and does not wait for that. Thread-safe. */
+  public void reload() {
+    reloader.request();
+  }
+
+  /**
+   * Returns why the newest settings are not fully in force, or null if they are. The gateway also
+   * logs each new reason. Thread-safe.
+   */
+  public @Nullable String settingsNotice() {
+    return reloader.notice();
   }
 
   /** Returns the address on which the gateway listens, with the chosen port if 0 was given. */
   public InetSocketAddress address() {
-    return new InetSocketAddress(config.address().getAddress(), acceptor.port());
+    return new InetSocketAddress(address.getAddress(), acceptor.port());
   }
 
   /**
@@ -96,6 +134,10 @@ public final class SoupGateway implements AutoCloseable {
     int work = driver.poll();
     selector.selectNow(key -> ((Connection) key.attachment()).onSelected());
     long nowNs = clock.nanoTime();
+    GatewayConfig newest = reloader.poll();
+    if (newest != null) {
+      apply(newest, nowNs);
+    }
     for (int i = connections.size() - 1; i >= 0; i--) {
       Connection connection = connections.get(i);
       work += connection.poll(nowNs);
@@ -116,8 +158,31 @@ public final class SoupGateway implements AutoCloseable {
     return work;
   }
 
+  private void apply(GatewayConfig newest, long nowNs) {
+    for (Connection connection : connections) {
+      Ending revocation = newest.revocation(connection.accepted().login(), config);
+      if (revocation != null) {
+        connection.revoke(revocation, nowNs);
+      }
+    }
+    config = newest;
+    rates.keySet().retainAll(newest.users().keySet());
+    rates.forEach((user, rate) -> rate.perSecond(newest.rateOf(user)));
+  }
+
+  private RateLimit rateLimit(String user) {
+    RateLimit rate = rates.computeIfAbsent(user, key -> new RateLimit(clock.nanoTime()));
+    rate.perSecond(config.rateOf(user));
+    return rate;
+  }
+
   private void add(Accepted<LoginRequest> accepted) {
     counts.onLogin();
+    Ending revocation = config.revocation(accepted.login(), config);
+    if (revocation != null) {
+      refuse(accepted, revocation); // the user was removed during the login
+      return;
+    }
     try {
       if (!hasRoomFor(accepted.login().user())) {
         throw new RefusedException(
@@ -128,7 +193,9 @@ public final class SoupGateway implements AutoCloseable {
       Downstream downstream =
           new Downstream(accepted.channel(), accepted.login().mode().isExclusive());
       Upstream upstream = open(accepted.login(), downstream);
-      Connection connection = new Connection(accepted, key, downstream, upstream, clock.nanoTime());
+      RateLimit rate = rateLimit(accepted.login().user());
+      Connection connection =
+          new Connection(accepted, key, downstream, upstream, rate, clock.nanoTime());
       key.attach(connection);
       connections.add(connection);
       log.accept(accepted.login() + " has logged in from " + accepted.address());
@@ -187,7 +254,7 @@ public final class SoupGateway implements AutoCloseable {
   /** Closes all connections. Their clients can continue at another gateway. */
   @Override
   public void close() {
-    CloseHelper.quietClose(acceptor);
+    CloseHelper.quietCloseAll(reloader, acceptor);
     CloseHelper.quietCloseAll(connections);
     CloseHelper.quietCloseAll(selector, driver);
   }

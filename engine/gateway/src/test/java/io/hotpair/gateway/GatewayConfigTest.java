@@ -1,26 +1,90 @@
 package io.hotpair.gateway;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.gateway.access.Passwords;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewayConfigTest {
   private final Settings settings = Settings.defaults().with(Setting.GATEWAY_USERS, "a=session:a");
 
+  private static GatewayConfig start(Settings settings) throws IOException {
+    GatewayConfig.address(settings);
+    return change(settings, settings);
+  }
+
+  private static GatewayConfig change(Settings started, Settings newest) throws IOException {
+    return new LiveSettings(started).read(newest).parser().parse();
+  }
+
   @Test
-  void shouldReadUsersAsPeopleWriteThem() {
+  void shouldReadUsersAsPeopleWriteThem() throws IOException {
     Settings written =
         settings.with(
             Setting.GATEWAY_USERS, "Alice = Session : desk:1 ,md=stream:trades,f=owner:7,");
     assertEquals(
-        "{ALICE=session:desk:1, F=owner:7, MD=stream:trades}",
-        GatewayConfig.of(written).users().toString());
+        "{ALICE=session:desk:1, F=owner:7, MD=stream:trades}", start(written).users().toString());
+  }
+
+  @Test
+  void shouldRemoveAUserWhoseRateLimitWasForgotten() throws IOException {
+    Settings limited =
+        settings.with(Setting.GATEWAY_RATE_MAX, 5).with(Setting.GATEWAY_RATE_MAX_USERS, "a = 0,");
+    assertEquals(0, start(limited).rateOf("A"));
+    GatewayConfig config = change(limited, limited.with(Setting.GATEWAY_USERS, "b=session:b"));
+    assertEquals(Set.of("B"), config.users().keySet());
+    assertEquals(5, config.rateOf("B"));
+    assertContains(config.warning(), "unknown users in hotpair.gateway.rate.max.users: A");
+  }
+
+  @Test
+  void shouldRemoveTheLastUserOnlyByAnEmptyValue() throws IOException {
+    assertEquals(Map.of(), change(settings, settings.with(Setting.GATEWAY_USERS, "")).users());
+    assertFails(SettingsException.class, () -> change(settings, Settings.defaults()), "users");
+  }
+
+  @Test
+  void shouldKeepWhatNeedsARestartAndApplyTheRest(@TempDir Path directory) throws IOException {
+    Path file = Files.createFile(directory.resolve("passwords"));
+    Settings newest =
+        settings.with(Setting.GATEWAY_LISTEN, "0.0.0.0:1").with(Setting.GATEWAY_RATE_MAX, 5);
+    GatewayConfig config = change(settings.with(Setting.GATEWAY_PASSWORDS, file), newest);
+    assertNotNull(config.access().passwords());
+    assertEquals(5, config.rateOf("A"));
+    assertContains(
+        config.warning(),
+        "Restart the gateway to change hotpair.gateway.listen, hotpair.gateway.passwords.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
+  void shouldAddAPasswordToAnEditedFile(Charset charset, @TempDir Path directory)
+      throws IOException {
+    char[] old = "OLD".toCharArray();
+    String text = "# Z\u00FCrich\n" + Passwords.line(GatewayPasswords.REALM, "a", old, 1);
+    Path file = Files.writeString(directory.resolve("passwords"), text, charset);
+    Settings secured = settings.with(Setting.GATEWAY_PASSWORDS, file);
+    char[] added = GatewayPasswords.add(secured, "a").toCharArray();
+    Passwords passwords = start(secured).access().passwords();
+    assertTrue(passwords.verify(GatewayPasswords.REALM, "A", old));
+    assertTrue(passwords.verify(GatewayPasswords.REALM, "A", added));
   }
 
   @ParameterizedTest
@@ -35,6 +99,9 @@ class GatewayConfigTest {
         "users | a=owner:9223372036854775808 | is invalid",
         "users | a=owner:1,A=owner:2 | twice",
         "users | a=session:x,b=session:x | session:x to two users",
+        "rate.max | -1 | must be",
+        "rate.max.users | a=1.5 | 'a=1.5' is invalid",
+        "rate.max.users | a=1,A=2 | twice",
         "listen | 9870 | an address and a port",
         "listen | 127.0.0.1:70000 | an address and a port",
         "listen | 0.0.0.0:9870 | would let anyone act as any user",
@@ -44,7 +111,6 @@ class GatewayConfigTest {
       })
   void shouldNameTheWrongSettingAndTheRemedy(String name, String value, String remedy) {
     String key = "hotpair.gateway." + name;
-    assertFails(
-        SettingsException.class, () -> GatewayConfig.of(settings.with(key, value)), key, remedy);
+    assertFails(SettingsException.class, () -> start(settings.with(key, value)), key, remedy);
   }
 }

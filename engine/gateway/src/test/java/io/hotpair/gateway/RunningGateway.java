@@ -26,6 +26,7 @@ final class RunningGateway implements AutoCloseable {
   private final List<NassauClient> clients = new ArrayList<>();
   private final SoupGateway gateway;
   private final Thread thread = new Thread(this::run, "gateway");
+  private volatile Settings newest;
   private volatile boolean isClosed;
 
   RunningGateway(Settings cluster) throws IOException {
@@ -33,11 +34,9 @@ final class RunningGateway implements AutoCloseable {
         cluster.isGiven(Setting.GATEWAY_USERS)
             ? cluster
             : cluster.with(Setting.GATEWAY_USERS, USERS);
+    newest = settings.with(Setting.GATEWAY_LISTEN, "127.0.0.1:0");
     gateway =
-        new SoupGateway(
-            settings.with(Setting.GATEWAY_LISTEN, "127.0.0.1:0"),
-            () -> System.nanoTime() + aheadNs.get(),
-            log::add);
+        new SoupGateway(newest, () -> newest, () -> System.nanoTime() + aheadNs.get(), log::add);
     thread.start();
   }
 
@@ -76,6 +75,24 @@ final class RunningGateway implements AutoCloseable {
     NassauClient client = logIn(user, "", next);
     client.expect("accepted " + next);
     return client;
+  }
+
+  /** Changes a setting, as an edit of the settings file does. */
+  void set(Setting setting, Object value) {
+    newest = newest.with(setting, value);
+  }
+
+  /** Has the settings reread, and waits until they are in force. */
+  void reload() {
+    long before = reloads();
+    gateway.reload();
+    Await.THREADS.until(() -> "a reload in " + log, () -> reloads() > before);
+    status(); // the first duty cycle may have begun before the reload
+    status();
+  }
+
+  private long reloads() {
+    return log.stream().filter(line -> line.equals("the settings are reloaded")).count();
   }
 
   void advance(long ns) {

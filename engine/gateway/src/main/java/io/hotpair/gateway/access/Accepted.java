@@ -19,6 +19,15 @@ public record Accepted<L extends Login>(ByteChannel channel, SocketChannel socke
     return socket.socket().getInetAddress().getHostAddress();
   }
 
+  /** Ends the output, with close_notify for TLS. Returns false if the call must be repeated. */
+  public boolean shutdownOutput() throws IOException {
+    if (channel instanceof EncryptedChannel encrypted && !encrypted.sendCloseNotify()) {
+      return false;
+    }
+    socket.shutdownOutput();
+    return true;
+  }
+
   /** Sends a short last message, and closes the connection. */
   public void refuse(byte[] message) {
     try {

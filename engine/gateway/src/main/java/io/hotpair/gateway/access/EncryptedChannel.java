@@ -6,6 +6,8 @@ import java.nio.channels.ByteChannel;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import tlschannel.ServerTlsChannel;
 import tlschannel.TlsChannel;
 import tlschannel.TlsChannelFlowControlException;
@@ -22,12 +24,6 @@ final class EncryptedChannel implements ByteChannel {
    * the calling thread forever, so the socket appears empty after a few reads.
    */
   private final class ReadLimitedSocket implements ByteChannel {
-    private final ByteChannel socket;
-
-    ReadLimitedSocket(ByteChannel socket) {
-      this.socket = socket;
-    }
-
     @Override
     public int read(ByteBuffer buffer) throws IOException {
       return socketReadsLeft-- > 0 ? socket.read(buffer) : 0;
@@ -35,7 +31,13 @@ final class EncryptedChannel implements ByteChannel {
 
     @Override
     public int write(ByteBuffer buffer) throws IOException {
-      return socket.write(buffer);
+      if (lastBytes == null) {
+        return socket.write(buffer);
+      }
+      int count = buffer.remaining();
+      lastBytes =
+          ByteBuffer.allocate(lastBytes.remaining() + count).put(lastBytes).put(buffer).flip();
+      return count;
     }
 
     @Override
@@ -49,17 +51,26 @@ final class EncryptedChannel implements ByteChannel {
     }
   }
 
+  private final ByteChannel socket;
   private final TlsChannel tls;
   private int socketReadsLeft;
 
   /** Bytes that are already encrypted, but that the caller will pass again: 0 or 1. */
   private int heldBack;
 
+  /** The unsent part of close_notify, or null until {@link #sendCloseNotify} is called. */
+  private @Nullable ByteBuffer lastBytes;
+
   EncryptedChannel(ByteChannel socket, Tls server) {
+    this.socket = socket;
     tls =
-        ServerTlsChannel.newBuilder(new ReadLimitedSocket(socket), server.context())
+        ServerTlsChannel.newBuilder(new ReadLimitedSocket(), server.context())
             .withEngineFactory(context -> server.newEngine())
             .build();
+  }
+
+  SSLSession session() {
+    return tls.getSslEngine().getSession();
   }
 
   /** Returns false if a client certificate is required, and its common name is not this user. */
@@ -111,11 +122,25 @@ final class EncryptedChannel implements ByteChannel {
     return buffer.position() - start;
   }
 
+  /**
+   * Ends the output, and returns false if the call must be repeated. tls-channel tries only once to
+   * write close_notify, so this class keeps the bytes until the socket has room.
+   */
+  boolean sendCloseNotify() throws IOException {
+    if (lastBytes == null) {
+      lastBytes = ByteBuffer.allocate(0);
+      tls.shutdown();
+    }
+    socket.write(lastBytes);
+    return !lastBytes.hasRemaining();
+  }
+
   @Override
   public boolean isOpen() {
     return tls.isOpen();
   }
 
+  /** Sends close_notify first, if the socket has room and TLS has not failed. */
   @Override
   public void close() throws IOException {
     tls.close();

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,12 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
    * @param readers creates the reader for each connection
    */
   public record Options<L extends Login>(
-      InetSocketAddress address, Access access, int maxPending, Supplier<LoginReader<L>> readers) {}
+      InetSocketAddress address,
+      Reloader<?> settings,
+      int maxPending,
+      Supplier<LoginReader<L>> readers) {}
+
+  private record Authenticated<L extends Login>(Accepted<L> accepted, Access checkedWith) {}
 
   /** Connections that compete with each other for room; see {@link #evict}. */
   private record Group(InetAddress from, boolean hasLogin) {
@@ -60,8 +66,8 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
   private final NanoClock clock;
   private final ThrottledLog connectionLog;
   private final Consumer<String> log;
-  private final @Nullable Tls tls;
-  private final @Nullable PasswordChecker passwords;
+  private final Reloader<?> settings;
+  private final PasswordChecker passwords;
   private final ExecutorService passwordThread = BackgroundThreads.create("gateway-passwords");
   private final ExecutorService thread = BackgroundThreads.create("gateway-logins");
   private final Selector selector;
@@ -71,7 +77,7 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
   /** The unauthenticated connections, oldest first. */
   private final List<PendingConnection<L>> pending = new ArrayList<>();
 
-  private final Queue<Accepted<L>> authenticated =
+  private final Queue<Authenticated<L>> authenticated =
       new OneToOneConcurrentArrayQueue<>(HANDOVER_CAPACITY);
   private final AtomicLong dropped = new AtomicLong();
   private long nextAcceptNs;
@@ -90,9 +96,8 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
     connectionLog = new ThrottledLog(log);
     nextAcceptNs = clock.nanoTime();
     nextAcceptErrorNs = nextAcceptNs;
-    tls = options.access().tls();
-    Passwords file = options.access().passwords();
-    passwords = file == null ? null : new PasswordChecker(file::verify, passwordThread);
+    settings = options.settings();
+    passwords = new PasswordChecker(this::verify, passwordThread);
     selector = Selector.open();
     ServerSocketChannel opened = null;
     try {
@@ -121,6 +126,10 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
     return wanted;
   }
 
+  private boolean verify(String realm, String user, char[] password) {
+    return Objects.requireNonNull(settings.access().passwords()).verify(realm, user, password);
+  }
+
   public void start() {
     thread.execute(this::run);
   }
@@ -141,7 +150,8 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
   }
 
   /**
-   * Hands over the next authenticated connection, which the caller must close.
+   * Hands over the next authenticated connection, which the caller must close. Call this method on
+   * the thread that polls the {@link Reloader}.
    *
    * @return null if there is none.
    * @throws IOException if the acceptor's thread has failed.
@@ -150,7 +160,18 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
     if (failure != null) {
       throw new IOException("the gateway can no longer accept connections; restart it", failure);
     }
-    return authenticated.poll();
+    Authenticated<L> next = authenticated.poll();
+    if (next == null) {
+      return null;
+    }
+    Login login = next.accepted.login();
+    if (settings.access().stillAdmits(login, next.checkedWith)) {
+      return next.accepted;
+    }
+    dropped.incrementAndGet();
+    log.accept(login.name() + " is disconnected: its password was removed during its login");
+    next.accepted.refuse(login.refusal());
+    return null;
   }
 
   /** Returns how many connections were closed before they were authenticated. Thread-safe. */
@@ -172,9 +193,7 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
         // Poll every connection, even if it is not ready, to drive timeouts and blocked handshake
         // writes.
         pending.removeIf(connection -> advance(connection, nowNs));
-        if (passwords != null) {
-          passwords.poll(selector::wakeup);
-        }
+        passwords.poll(selector::wakeup);
         connectionLog.poll(nowNs);
       }
     } catch (IOException | RuntimeException | Error e) {
@@ -232,6 +251,7 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
       socket.configureBlocking(false);
       socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
       socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+      Tls tls = settings.access().tls();
       ByteChannel channel = tls == null ? socket : new EncryptedChannel(socket, tls);
       SelectionKey key = socket.register(selector, SelectionKey.OP_READ);
       pending.add(new PendingConnection<>(channel, key, readers.get(), nowNs));
@@ -261,8 +281,10 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
   /** Returns whether the connection is no longer pending. */
   private boolean advance(PendingConnection<L> connection, long nowNs) {
     try {
-      Accepted<L> result = connection.poll(passwords, nowNs);
-      return result != null && authenticated.offer(result);
+      boolean isCurrent = settings.isCurrentAsOf(connection.loginNs());
+      Access access = settings.access();
+      Accepted<L> result = connection.poll(access, isCurrent, passwords, nowNs);
+      return result != null && authenticated.offer(new Authenticated<>(result, access));
     } catch (IOException e) {
       drop(connection, e.getMessage(), nowNs);
     } catch (RuntimeException e) {
@@ -293,8 +315,8 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
     selector.wakeup();
     BackgroundThreads.finish(thread);
     passwordThread.shutdownNow();
-    for (Accepted<L> left = authenticated.poll(); left != null; left = authenticated.poll()) {
-      CloseHelper.quietClose(left.channel());
+    for (var left = authenticated.poll(); left != null; left = authenticated.poll()) {
+      CloseHelper.quietClose(left.accepted.channel());
     }
     CloseHelper.quietCloseAll(server, selector);
   }

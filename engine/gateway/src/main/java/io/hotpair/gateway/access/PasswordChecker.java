@@ -1,6 +1,5 @@
 package io.hotpair.gateway.access;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +16,7 @@ final class PasswordChecker {
   /** Checks one password; see {@link Passwords#verify}. */
   @FunctionalInterface
   interface Verifier {
-    boolean verify(String realm, String user, char[] password) throws IOException;
+    boolean verify(String realm, String user, char[] password);
   }
 
   private record Check(InetAddress from, Login login, CompletableFuture<Boolean> result) {
@@ -61,7 +60,7 @@ final class PasswordChecker {
     try {
       check.result.complete(
           verifier.verify(login.realm(), login.user(), login.password().toCharArray()));
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (RuntimeException | Error e) {
       check.result.completeExceptionally(e);
     } finally {
       isBusy = false;

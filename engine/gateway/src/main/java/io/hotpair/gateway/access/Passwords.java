@@ -1,21 +1,24 @@
 package io.hotpair.gateway.access;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Checks credentials against a file with one salted hash per line. The file is reread for each
- * login, so changing a password needs no restart. While the file has both the old and the new line,
- * both passwords are accepted.
+ * The salted hashes of a password file, one per line. While the file has both an old and a new line
+ * for a user, both passwords are accepted. Immutable.
  */
 public final class Passwords {
   private static final String KDF = "PBKDF2WithHmacSHA256";
@@ -23,21 +26,56 @@ public final class Passwords {
   private static final int HASH_BITS = 256;
   private static final int FIELDS = 5;
 
-  private final Path file;
-  private final String setting;
-  private final String command;
+  /** A line's fields, up to a comment. The realm and the user may contain a {@code #}. */
+  private static final Pattern CONTENT = Pattern.compile("[^#\\s]\\S*(\\s+\\S+)?[^#]*");
+
+  private final String name;
+  private final boolean ignoresCase;
+  private final boolean isBlank;
+  private final Map<List<String>, List<Entry>> entries = new HashMap<>();
 
   /**
-   * Reads the file once, so that an unreadable or malformed file is reported at startup.
+   * Parses a password file.
    *
+   * @param ignoresCase whether the protocol ignores the case of user names
    * @param setting the setting that names the file, for error messages
    * @param command the command that creates a line, for error messages
    */
-  public Passwords(Path file, String setting, String command) throws IOException {
-    this.file = file;
-    this.setting = setting;
-    this.command = command;
-    entries();
+  public Passwords(FileContent file, boolean ignoresCase, String setting, String command)
+      throws IOException {
+    this.ignoresCase = ignoresCase;
+    name = setting + " " + file.path();
+    String text;
+    try {
+      text = file.text().replaceAll("\\h", " ");
+    } catch (IOException e) {
+      throw new IOException(setting + " " + e.getMessage() + ". Create it with " + command, e);
+    }
+    isBlank = text.isBlank();
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      try {
+        add(lines.get(i));
+      } catch (IllegalArgumentException e) {
+        String where = "line " + (i + 1) + " of " + name;
+        throw new IOException(
+            where + ": " + e.getMessage() + ". Create the line with " + command, e);
+      }
+    }
+  }
+
+  private void add(String line) {
+    Matcher content = CONTENT.matcher(line.strip());
+    if (content.lookingAt()) {
+      Entry entry = Entry.of(content.group());
+      entries.computeIfAbsent(key(entry.realm, entry.user), key -> new ArrayList<>()).add(entry);
+    }
+  }
+
+  private List<String> key(String realm, String user) {
+    return ignoresCase
+        ? List.of(realm.toUpperCase(Locale.ROOT), user.toUpperCase(Locale.ROOT))
+        : List.of(realm, user);
   }
 
   @SuppressWarnings("ArrayRecordComponent") // entries are never compared
@@ -64,6 +102,9 @@ public final class Passwords {
       }
       if (entry.iterations < 1 || entry.salt.length == 0) {
         throw new IllegalArgumentException("it has no iterations or no salt");
+      }
+      if (entry.hash.length != HASH_BITS / Byte.SIZE) {
+        throw new IllegalArgumentException("its hash has the wrong length");
       }
       return entry;
     }
@@ -96,46 +137,33 @@ public final class Passwords {
     }
   }
 
-  private List<Entry> entries() throws IOException {
-    List<String> lines;
-    try {
-      // An editor may have added a byte order mark.
-      lines = Files.readString(file).replace("\uFEFF", "").lines().toList();
-    } catch (IOException e) {
-      throw new IOException(
-          setting + " " + file + " cannot be read (" + e + "). Create it with " + command, e);
-    }
-    List<Entry> entries = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
-      if (!lines.get(i).isBlank() && !lines.get(i).startsWith("#")) {
-        try {
-          entries.add(Entry.of(lines.get(i)));
-        } catch (IllegalArgumentException e) {
-          throw new IOException(
-              "line "
-                  + (i + 1)
-                  + " of "
-                  + setting
-                  + " "
-                  + file
-                  + ": "
-                  + e.getMessage()
-                  + ". Create the line with "
-                  + command,
-              e);
-        }
-      }
-    }
-    return entries;
+  private List<Entry> entriesOf(String realm, String user) {
+    return entries.getOrDefault(key(realm, user), List.of());
   }
 
   /** Returns whether the credentials match an entry. This is deliberately slow. */
-  public boolean verify(String realm, String user, char[] password) throws IOException {
-    for (Entry entry : entries()) {
-      if (entry.realm.equals(realm) && entry.user.equals(user) && entry.fits(password)) {
+  public boolean verify(String realm, String user, char[] password) {
+    return entriesOf(realm, user).stream().anyMatch(entry -> entry.fits(password));
+  }
+
+  /**
+   * Returns whether one of a user's earlier passwords is left. A new password does not count, or
+   * replacing a leaked password in one edit would leave the intruder connected.
+   */
+  boolean sharesPassword(Passwords earlier, String realm, String user) {
+    for (Entry old : earlier.entriesOf(realm, user)) {
+      if (entriesOf(realm, user).stream().anyMatch(entry -> Arrays.equals(entry.hash, old.hash))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Refuses to remove several users by an empty file, which a failed write leaves behind too. */
+  void checkNotTruncated(Passwords earlier) throws IOException {
+    if (isBlank && earlier.entries.size() > 1) {
+      throw new IOException(
+          name + " is empty. To remove all passwords, leave a comment (#) in the file");
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +30,9 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
   private @Nullable Accepted<L> accepted;
 
   private CompletableFuture<Boolean> check = new CompletableFuture<>();
-  private String failure = "Username or Password is wrong";
-  private long refuseAtNs;
+  private @Nullable Access checkedWith;
+  private String failure = "";
+  private long loginNs;
 
   PendingConnection(ByteChannel channel, SelectionKey key, LoginReader<L> reader, long nowNs) {
     this.channel = channel;
@@ -43,11 +45,14 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
   /**
    * Advances the TLS handshake, the login and its password check.
    *
-   * @param passwords null if no password is required.
+   * @param access the access in force. The check starts again whenever it changes.
+   * @param isCurrent whether that access includes all changes from before {@link #loginNs}. A
+   *     refusal waits for this, so that a new password works at once.
    * @return null until the connection is authenticated.
    * @throws IOException if the connection must be closed, with the reason.
    */
-  @Nullable Accepted<L> poll(@Nullable PasswordChecker passwords, long nowNs) throws IOException {
+  @Nullable Accepted<L> poll(
+      Access access, boolean isCurrent, PasswordChecker passwords, long nowNs) throws IOException {
     if (accepted == null) {
       L login = reader.read(channel);
       if (login == null) {
@@ -58,8 +63,12 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
       }
       key.cancel();
       accepted = new Accepted<>(channel, (SocketChannel) key.channel(), login);
-      refuseAtNs = nowNs + REFUSAL_DELAY_NS;
-      check = startCheck(login, passwords);
+      loginNs = nowNs;
+    }
+    if (!access.equals(checkedWith)) {
+      check.cancel(false);
+      checkedWith = access;
+      check = startCheck(accepted.login(), access, passwords);
     }
     if (!check.isDone()) {
       return null;
@@ -67,24 +76,31 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
     if (hasPassed()) {
       return accepted;
     }
-    if (nowNs - refuseAtNs < 0) {
+    if (nowNs - loginNs < REFUSAL_DELAY_NS || (!isCurrent && nowNs - deadlineNs < 0)) {
       return null;
     }
     accepted.refuse(accepted.login().refusal());
     throw new IOException(failure);
   }
 
-  private CompletableFuture<Boolean> startCheck(L login, @Nullable PasswordChecker passwords)
+  private CompletableFuture<Boolean> startCheck(L login, Access access, PasswordChecker passwords)
       throws IOException {
     if (!login.isKnown()) {
       failure = "no such user is configured";
       return CompletableFuture.completedFuture(false);
     }
-    if (channel instanceof EncryptedChannel encrypted && !encrypted.mayLogInAs(login.user())) {
-      failure = "the common name (CN) of its certificate is not its user name";
-      return CompletableFuture.completedFuture(false);
+    if (channel instanceof EncryptedChannel encrypted) {
+      if (!Objects.requireNonNull(access.tls()).trusts(encrypted.session())) {
+        failure = "its certificate is not trusted any more";
+        return CompletableFuture.completedFuture(false);
+      }
+      if (!encrypted.mayLogInAs(login.user())) {
+        failure = "the common name (CN) of its certificate is not its user name";
+        return CompletableFuture.completedFuture(false);
+      }
     }
-    return passwords == null
+    failure = "Username or Password is wrong";
+    return access.passwords() == null
         ? CompletableFuture.completedFuture(true)
         : passwords.submit(from, login);
   }
@@ -99,6 +115,11 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
 
   InetAddress from() {
     return from;
+  }
+
+  /** Returns when the login arrived. */
+  long loginNs() {
+    return loginNs;
   }
 
   boolean hasLogin() {

@@ -1,13 +1,20 @@
 package io.hotpair.gateway.access;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -72,9 +79,7 @@ class EncryptedChannelIT {
     SSLContext context = gateway.context(gateway);
     ByteBuffer up = ByteBuffer.allocate(3_000);
     ByteBuffer down = ByteBuffer.allocate(3_000);
-    EncryptedChannel server =
-        new EncryptedChannel(
-            new End(up, down), Tls.load(gateway.keystore(), gateway.password(), null));
+    EncryptedChannel server = new EncryptedChannel(new End(up, down), new Tls(context, null));
     TlsChannel client = ClientTlsChannel.newBuilder(new End(down, up), context).build();
 
     byte[] sent = new byte[100_000];
@@ -91,5 +96,29 @@ class EncryptedChannelIT {
     byte[] bytes = new byte[sent.length];
     received.get(bytes);
     assertArrayEquals(sent, bytes);
+
+    assertEquals(2_950, server.write(ByteBuffer.allocate(2_950)));
+    assertFalse(server.sendCloseNotify(), "the socket has no room for all of it");
+    assertTrue(read(client, received.clear()));
+    assertTrue(server.sendCloseNotify());
+    assertEquals(-1, client.read(received));
+    assertTrue(client.shutdownReceived());
+  }
+
+  @Test
+  void shouldReadFilesFromWindowsAndRefuseAKeystoreWithoutAKey() throws Exception {
+    TestIdentity gateway = TestIdentity.create(directory, "localhost");
+    String pem = Files.readString(gateway.certificate());
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      Files.writeString(gateway.password(), "\uFEFF" + TestIdentity.SECRET + "\r\n", charset);
+      Files.writeString(gateway.certificate(), "\uFEFF" + pem + pem, charset);
+      assertEquals("TLS", gateway.context(gateway).getProtocol());
+      assertEquals(2, Tls.certificates(FileContent.of(gateway.certificate())).size());
+    }
+    try (OutputStream file = Files.newOutputStream(gateway.keystore())) {
+      Tls.certificates(FileContent.of(gateway.certificate()))
+          .store(file, TestIdentity.SECRET.toCharArray());
+    }
+    assertFails(IOException.class, () -> gateway.context(gateway), "it has no private key");
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.gateway.access;
 
+import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PasswordsTest {
   private static final char[] OLD = "correct horse".toCharArray();
@@ -24,17 +28,44 @@ class PasswordsTest {
   }
 
   private static Passwords open(Path file) throws IOException {
-    return new Passwords(file, "the.setting", "the command");
+    return new Passwords(FileContent.of(file), false, "the.setting", "the command");
   }
 
   private static String line(String realm, String user, char[] password) {
     return Passwords.line(realm, user, password, 100);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "UTF-8, false",
+    "UTF-8, true",
+    "ISO-8859-1, false",
+    "UTF-16LE, false",
+    "UTF-16LE, true",
+    "UTF-16BE, false",
+    "UTF-16BE, true"
+  })
+  void shouldReadAFileAsEditorsSaveIt(Charset charset, boolean hasMark) throws IOException {
+    String text =
+        String.join(
+            "\r\n",
+            (hasMark ? "\uFEFF" : "") + line("A", "a", OLD) + " # old",
+            "  # Z\u00FCrich",
+            "\u00A0",
+            "\t" + line("B", "#1", OLD).replace(' ', '\t') + "#new",
+            "  #" + line("C", "c", OLD));
+    Passwords passwords = open(Files.writeString(directory.resolve("passwords"), text, charset));
+    assertTrue(passwords.verify("A", "a", OLD));
+    assertTrue(passwords.verify("B", "#1", OLD));
+    assertFalse(passwords.verify("C", "c", OLD));
+    assertFalse(passwords.verify("A", "A", OLD));
+  }
+
   @Test
-  void shouldReadAFileThatWasSavedOnWindows() throws IOException {
-    Path file = file("\uFEFF" + line("ALICE", "alice", OLD) + "\r");
-    assertTrue(open(file).verify("ALICE", "alice", OLD));
+  void shouldRefuseALineThatEndsEarly() throws IOException {
+    String line = line("ALICE", "alice", OLD);
+    Path file = file(line.substring(0, line.length() - 4));
+    assertFails(IOException.class, () -> open(file), "line 1", "its hash has the wrong length");
   }
 
   @Test
@@ -48,11 +79,13 @@ class PasswordsTest {
     assertFalse(passwords.verify("ALICE", "bob", OLD));
 
     String changed = line("ALICE", "alice", NEW);
-    file(old, changed);
-    assertTrue(passwords.verify("ALICE", "alice", OLD));
-    assertTrue(passwords.verify("ALICE", "alice", NEW));
-    file(changed);
-    assertFalse(passwords.verify("ALICE", "alice", OLD));
+    Passwords both = open(file(old, changed));
+    assertTrue(both.verify("ALICE", "alice", OLD));
+    assertTrue(both.verify("ALICE", "alice", NEW));
+    Passwords replaced = open(file(changed));
+    assertFalse(replaced.verify("ALICE", "alice", OLD));
+    assertTrue(replaced.sharesPassword(both, "ALICE", "alice"));
+    assertFalse(replaced.sharesPassword(passwords, "ALICE", "alice"));
   }
 
   @Test

@@ -10,7 +10,7 @@ import javax.net.ssl.SSLContext;
 
 /** A key with a self-signed certificate, for a gateway or a client. */
 public record TestIdentity(Path keystore, Path password, Path certificate) {
-  private static final String SECRET = "test-secret";
+  static final String SECRET = "test-secret";
 
   public static TestIdentity create(Path directory, String name) throws Exception {
     Path keystore = Files.createTempDirectory(directory, name).resolve("keys.p12");
@@ -37,6 +37,10 @@ public record TestIdentity(Path keystore, Path password, Path certificate) {
 
   /** Returns a context that presents this identity, and trusts only the peer. */
   public SSLContext context(TestIdentity peer) throws Exception {
-    return Tls.load(keystore, password, Tls.certificates(peer.certificate)).context();
+    return Tls.load(
+            FileContent.of(keystore),
+            FileContent.of(password),
+            Tls.certificates(FileContent.of(peer.certificate)))
+        .context();
   }
 }

@@ -13,6 +13,7 @@ import io.hotpair.engine.process.Lifetime;
 import io.hotpair.gateway.Addresses;
 import io.hotpair.gateway.GatewayPasswords;
 import io.hotpair.gateway.SoupGateway;
+import io.hotpair.gateway.access.Hangup;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,9 @@ import picocli.CommandLine.Option;
     description = {
       "Runs a SoupBinTCP gateway, through which clients in any language submit operations and"
           + " subscribe to outputs. It needs a client's settings, and hotpair.gateway.users.",
-      "The gateway stores nothing. The exit code is 0 after a signal."
+      "The gateway stores nothing. It applies changed users, passwords, certificates and rate"
+          + " limits while it runs, and at once on SIGHUP. The exit code is 0 after SIGTERM or"
+          + " SIGINT."
     })
 public final class GatewayCommand extends Subcommand {
   private static final int YIELDS = 100;
@@ -56,10 +59,12 @@ public final class GatewayCommand extends Subcommand {
       printLine(newPassword(settings));
       return 0;
     }
+    Hangup.handle(() -> {});
     Lifetime lifetime = new Lifetime(isTied);
     IdleStrategy idle = idleStrategy(settings);
     try (SoupGateway gateway = launch(settings);
         ConsoleServer monitor = GatewayMonitor.start(settings, gateway)) {
+      Hangup.handle(gateway::reload);
       Thread waiter = new Thread(() -> awaitEnd(lifetime), "gateway-lifetime");
       waiter.setDaemon(true);
       waiter.start();
@@ -86,7 +91,8 @@ public final class GatewayCommand extends Subcommand {
 
   private SoupGateway launch(Settings settings) {
     try {
-      return SoupGateway.launch(settings, line -> printError(Instant.now() + " " + line));
+      return SoupGateway.launch(
+          settings, options::read, line -> printError(Instant.now() + " " + line));
     } catch (IOException e) {
       throw new CommandException(
           "the gateway cannot listen on "

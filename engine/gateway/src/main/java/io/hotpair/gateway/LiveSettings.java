@@ -1,0 +1,69 @@
+package io.hotpair.gateway;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.gateway.access.FileContent;
+import io.hotpair.gateway.access.Reloader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Decides which changed settings apply to a running gateway, and reads the files they name. */
+final class LiveSettings {
+  private static final List<Setting> FILES =
+      List.of(
+          Setting.GATEWAY_PASSWORDS,
+          Setting.GATEWAY_KEYSTORE,
+          Setting.GATEWAY_KEYSTORE_PASSWORD_FILE,
+          Setting.GATEWAY_CLIENT_CA);
+
+  private final Settings started;
+
+  LiveSettings(Settings started) {
+    GatewayConfig.users(started); // only a running gateway may be without users
+    this.started = started.inEffect();
+  }
+
+  Reloader.Reading<GatewayConfig> read(Settings newest) {
+    Settings given = newest.inEffect();
+    Settings kept = given;
+    List<String> needRestart = new ArrayList<>();
+    for (Setting setting : Setting.values()) {
+      if (!given.get(setting).equals(started.get(setting)) && !isLive(setting, given)) {
+        needRestart.add(setting.key());
+        kept = kept.with(setting, started.get(setting));
+      }
+    }
+    Settings settings = kept;
+    Map<Setting, FileContent> files = new EnumMap<>(Setting.class);
+    for (Setting setting : FILES) {
+      if (!settings.get(setting).isEmpty()) {
+        files.put(setting, FileContent.of(Path.of(settings.get(setting))));
+      }
+    }
+    List<String> values = Stream.of(Setting.values()).map(given::get).toList();
+    return new Reloader.Reading<>(
+        List.of(values, given.isGiven(Setting.GATEWAY_USERS), files),
+        () -> GatewayConfig.of(settings, files, needRestart));
+  }
+
+  private boolean isLive(Setting setting, Settings given) {
+    return switch (setting) {
+      case GATEWAY_USERS, GATEWAY_RATE_MAX, GATEWAY_RATE_MAX_USERS, GATEWAY_CONNECTIONS_MAX -> true;
+      case GATEWAY_PASSWORDS, GATEWAY_KEYSTORE, GATEWAY_CLIENT_CA -> staysOn(setting, given);
+      case GATEWAY_KEYSTORE_PASSWORD_FILE -> staysOn(Setting.GATEWAY_KEYSTORE, given);
+      default -> false;
+    };
+  }
+
+  /**
+   * A lost line must not turn a protection off. Turning one on would leave the existing connections
+   * without it.
+   */
+  private boolean staysOn(Setting setting, Settings given) {
+    return !started.get(setting).isEmpty() && !given.get(setting).isEmpty();
+  }
+}

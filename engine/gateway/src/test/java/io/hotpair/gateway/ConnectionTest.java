@@ -1,0 +1,154 @@
+package io.hotpair.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.gateway.access.Accepted;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One connection between a client that floods and a cluster that accepts everything. */
+class ConnectionTest {
+  private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final Flood client = new Flood();
+  private final Sink cluster = new Sink();
+  private final RateLimit rate = new RateLimit(0);
+  private final Downstream downstream = new Downstream(client, false);
+  private final Selector selector = Selector.open();
+  private final SocketChannel socket = SocketChannel.open();
+  private final Connection connection;
+
+  private static final class Flood implements ByteChannel {
+    byte type = Soup.UNSEQUENCED_DATA;
+    boolean isReading = true;
+    long number;
+
+    @Override
+    public int read(ByteBuffer to) {
+      int start = to.position();
+      while (to.remaining() >= Soup.HEADER_LENGTH + Long.BYTES) {
+        to.putShort((short) (1 + Long.BYTES)).put(type).putLong(++number);
+      }
+      return to.position() - start;
+    }
+
+    @Override
+    public int write(ByteBuffer from) {
+      int count = isReading ? from.remaining() : 0;
+      from.position(from.position() + count);
+      return count;
+    }
+
+    @Override
+    public boolean isOpen() {
+      return true;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private static final class Sink implements Upstream {
+    long operations;
+    boolean isClosed;
+
+    @Override
+    public boolean offer(long number, DirectBuffer buffer, int offset, int length) {
+      assertEquals(++operations, number);
+      return true;
+    }
+
+    @Override
+    public int poll() {
+      return 0;
+    }
+
+    @Override
+    public long operations() {
+      return operations;
+    }
+
+    @Override
+    public boolean isSettled() {
+      return true;
+    }
+
+    @Override
+    public String problem() {
+      return null;
+    }
+
+    @Override
+    public void close() {
+      isClosed = true;
+    }
+  }
+
+  ConnectionTest() throws IOException {
+    SelectionKey key = socket.configureBlocking(false).register(selector, 0);
+    var login = new LoginRequest("A", "", "", 0, LoginRequest.Mode.ORDINARY, true);
+    connection =
+        new Connection(new Accepted<>(client, socket, login), key, downstream, cluster, rate, 0);
+    downstream.accept(0, 1);
+  }
+
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(connection, selector);
+  }
+
+  @Test
+  void shouldSlowAUserDownWithoutLossOrTimeoutOrBusyWork() {
+    rate.perSecond(10);
+    int busyCycles = 0;
+    for (long ms = 0; ms < 20_000; ms += 10) {
+      busyCycles += Integer.signum(connection.poll(ms * MS));
+    }
+    assertEquals(201, cluster.operations);
+    assertEquals(200, busyCycles);
+    assertNull(downstream.ending());
+
+    connection.poll(30_000 * MS);
+    assertEquals(203, cluster.operations, "a pause saves up only 100 ms");
+    rate.perSecond(0);
+    connection.poll(30_000 * MS);
+    assertEquals(203 + Connection.MAX_PACKETS_PER_POLL, cluster.operations);
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {Soup.UNSEQUENCED_DATA, Soup.CLIENT_HEARTBEAT, Soup.DEBUG})
+  void shouldBoundTheWorkOfADutyCycle(byte type) {
+    client.type = type;
+    for (int i = 0; i < 50; i++) {
+      int work = connection.poll(0);
+      assertTrue(work > 0 && work <= Connection.MAX_PACKETS_PER_POLL + 1, "work: " + work);
+    }
+  }
+
+  @Test
+  void shouldRevokeAClientThatDoesNotRead() {
+    client.isReading = false;
+    connection.poll(0);
+    assertTrue(downstream.isBlocked());
+    connection.revoke(new Ending(Ending.Code.ACCESS_REVOKED, ""), 0);
+    assertTrue(cluster.isClosed);
+    connection.poll(400 * MS);
+    assertFalse(connection.isClosed());
+    connection.poll(600 * MS);
+    assertFalse(socket.isOpen());
+  }
+}
