@@ -74,8 +74,9 @@ final class SimulatedGateway implements AutoCloseable {
     Downstream downstream = new Downstream(socket, login.mode().isExclusive());
     Upstream upstream = new OrderEntry(opener, "alice", login, 4, downstream);
     SelectionKey key = socket.register(selector, 0);
+    Accepted<LoginRequest> accepted = new Accepted<>(socket, socket, login);
     Connection connection =
-        new Connection(new Accepted<>(socket, socket, login), key, downstream, upstream, nowNs);
+        new Connection(accepted, key, downstream, upstream, new RateLimit(nowNs), nowNs);
     key.attach(connection);
     connections.add(connection);
   }
