@@ -2,6 +2,7 @@ package io.hotpair.gateway;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ final class GatewayCounts {
     String user = connection.accepted().login().user();
     return new GatewayStatus.Client(
         user,
-        String.valueOf(users.get(user)),
+        Objects.toString(users.get(user), "removed"),
         connection.accepted().address(),
         connection.downstream().next(),
         connection.problem());

@@ -47,6 +47,7 @@ public final class GatewayMonitor {
             .put("unauthenticated", status.unauthenticated())
             .put("operations", status.operations())
             .put("messages", status.messages())
+            .put("settingsNotice", gateway.settingsNotice())
             .put("endings", Json.of(status.endings(), count -> count))
             .put("clients", status.clients().stream().map(GatewayMonitor::json).toList());
     return (json + "\n").getBytes(StandardCharsets.UTF_8);
@@ -68,6 +69,8 @@ public final class GatewayMonitor {
     metrics.add(Metric.GATEWAY_CONNECTIONS, labels, status.clients().size());
     long waiting = status.clients().stream().filter(client -> client.problem() != null).count();
     metrics.add(Metric.GATEWAY_WAITING, labels, (double) waiting);
+    metrics.add(
+        Metric.GATEWAY_SETTINGS_NOT_APPLIED, labels, gateway.settingsNotice() == null ? 0 : 1);
     metrics.add(Metric.GATEWAY_LOGINS, labels, (double) status.logins());
     metrics.add(Metric.GATEWAY_UNAUTHENTICATED, labels, (double) status.unauthenticated());
     metrics.add(Metric.GATEWAY_OPERATIONS, labels, (double) status.operations());

@@ -157,6 +157,11 @@ public enum Metric {
       "hotpair_gateway_waiting_connections",
       "Connections that are logging in to the cluster, or that the cluster does not serve.",
       List.of("cluster")),
+  GATEWAY_SETTINGS_NOT_APPLIED(
+      Type.GAUGE,
+      "hotpair_gateway_settings_not_applied",
+      "1 if a file of the gateway is faulty, or a changed setting has no effect. `/status` has the reason.",
+      List.of("cluster")),
   GATEWAY_LOGINS(
       Type.COUNTER, "hotpair_gateway_logins", "Authenticated logins.", List.of("cluster")),
   GATEWAY_UNAUTHENTICATED(

@@ -1,0 +1,75 @@
+package io.hotpair.engine.cli;
+
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Processes;
+import io.hotpair.testing.Program;
+import io.hotpair.transport.Group;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GatewayReloadIT {
+  private static final String USERS = "hotpair.gateway.users = alice=session:alice\n";
+  private static final String METRIC = "hotpair_gateway_settings_not_applied{cluster=\"hotpair\"} ";
+
+  @TempDir private Path directory;
+  private Processes processes;
+  private Process gateway;
+
+  @Test
+  void shouldSurviveSighupAndShowAFaultyFileUntilItIsFixed() throws Exception {
+    Path config = Files.writeString(directory.resolve("gateway.properties"), USERS);
+    processes = new Processes(directory);
+    try {
+      gateway =
+          processes.start(
+              "gateway",
+              Program.java(
+                  List.of("-Xmx256m"),
+                  Hotpair.class,
+                  "gateway",
+                  "--config=" + config,
+                  "--set=hotpair.port.base=" + Group.freePortBase(),
+                  "--set=hotpair.gateway.listen=127.0.0.1:0",
+                  "--set=hotpair.gateway.status.listen=127.0.0.1:0"));
+      String url = awaitLogged("/status").replaceAll("(?s).*status at (\\S+)/status.*", "$1");
+      Program.of("sh", "-c", "kill -HUP " + gateway.pid()).expect(0);
+      awaitLogged("the settings are reloaded");
+
+      Files.writeString(config, USERS + "hotpair.gateway.user = bob=session:bob\n");
+      awaitLogged("there is no setting 'hotpair.gateway.user'");
+      assertContains(get(url + "/status"), "\"settingsNotice\":\"SETTINGS_NOT_APPLIED: ");
+      assertContains(get(url + "/metrics"), METRIC + 1);
+
+      // The address needs no restart, because --set overrides it.
+      Files.writeString(config, USERS + "hotpair.gateway.listen = 127.0.0.1:1\n");
+      Await.COMMANDS.until("the notice ends", () -> get(url + "/metrics").contains(METRIC + 0));
+      processes.stop("gateway");
+    } finally {
+      processes.close();
+    }
+  }
+
+  private String awaitLogged(String part) {
+    String output =
+        Await.PROCESSES.state(
+            () -> processes.output("gateway"), text -> text.contains(part) || !gateway.isAlive());
+    assertTrue(gateway.isAlive(), output);
+    return output;
+  }
+
+  private static String get(String url) throws IOException {
+    try (InputStream input = URI.create(url).toURL().openStream()) {
+      return new String(input.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}
