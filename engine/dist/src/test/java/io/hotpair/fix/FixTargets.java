@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.fuzz.SampleTargets;
 import io.hotpair.fuzz.Target;
+import io.hotpair.gateway.access.FileContent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -34,8 +35,8 @@ public final class FixTargets {
         Target.ofFile(
             "fix-passwords",
             IOException.class,
-            FixPassword::file,
-            Target.texts("# comment\nDESK user 100000 c2FsdA== aGFzaA==\n")));
+            file -> FixPassword.parse(FileContent.of(file)),
+            Target.texts("# comment\nDESK user 100000 c2FsdA== " + "A".repeat(43) + "=\n")));
     targets.addAll(SampleTargets.ofService("fix", FixService::new, false, session()));
     return targets;
   }

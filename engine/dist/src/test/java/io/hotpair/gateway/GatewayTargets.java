@@ -24,7 +24,9 @@ public final class GatewayTargets {
     seed.writeBytes(Soup.packet(Soup.CLIENT_HEARTBEAT, ""));
     seed.writeBytes(Soup.packet(Soup.UNSEQUENCED_DATA, "\0\0\0\0\0\0\0\14order"));
     seed.writeBytes(Soup.packet(Soup.LOGOUT_REQUEST, ""));
-    return List.of(new Target("soup-stream", GatewayTargets::read, List.of(seed.toByteArray())));
+    byte[] exclusive = Soup.packet(Soup.EXCLUSIVE_LOGIN_REQUEST, login + "R");
+    return List.of(
+        new Target("soup-stream", GatewayTargets::read, List.of(seed.toByteArray(), exclusive)));
   }
 
   private static boolean read(byte[] input) throws IOException {

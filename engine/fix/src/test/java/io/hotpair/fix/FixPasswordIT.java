@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.gateway.access.FileContent;
 import io.hotpair.testing.Program;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -37,6 +38,8 @@ class FixPasswordIT {
     }
     assertEquals(0, process.waitFor());
     assertEquals(List.of("-echo", "echo"), Files.readAllLines(directory.resolve("calls")));
-    assertTrue(FixPassword.file(passwords).verify("ALICE", "alice", PASSWORD.toCharArray()));
+    assertTrue(
+        FixPassword.parse(FileContent.of(passwords))
+            .verify("ALICE", "alice", PASSWORD.toCharArray()));
   }
 }
