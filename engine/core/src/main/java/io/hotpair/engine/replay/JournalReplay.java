@@ -211,6 +211,27 @@ public final class JournalReplay implements AutoCloseable {
     return state::digest;
   }
 
+  /**
+   * Returns a session's durable name. Call this from the {@link ReplayListener}, or between steps,
+   * to learn who sent an operation.
+   *
+   * @return the name, or an empty string if the session is anonymous or not open.
+   */
+  public String sessionName(long sessionId) {
+    Session session = state.session(sessionId);
+    return session == null ? "" : session.name();
+  }
+
+  /**
+   * Returns the name of a session's client key, like {@link #sessionName}.
+   *
+   * @return the name, or an empty string if the session has no key of its own or is not open.
+   */
+  public String clientKey(long sessionId) {
+    Session session = state.session(sessionId);
+    return session == null ? "" : session.clientKey();
+  }
+
   /** Returns the sequence number of the last applied record, or 0 if there is none. */
   public long sequence() {
     return sequence;

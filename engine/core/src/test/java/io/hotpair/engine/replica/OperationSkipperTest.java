@@ -252,7 +252,8 @@ class OperationSkipperTest implements StrictListener {
               "hotpair",
               Fragile::new,
               4096)
-          .leaveOut(sequence);
+          .leaveOut(sequence)
+          .failure();
     }
   }
 

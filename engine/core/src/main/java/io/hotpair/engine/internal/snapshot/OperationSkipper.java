@@ -25,13 +25,16 @@ public record OperationSkipper(
     String cluster,
     Supplier<ReplicatedService> services,
     int sessionWindow) {
+  /** The exception that the service throws for an operation, and who sent the operation. */
+  public record Skipped(Throwable failure, String sender) {}
+
   /**
-   * Skips an operation and returns the exception that the service throws for it.
+   * Skips an operation.
    *
    * @throws SnapshotException if the service does not throw, or the journal does not contain the
    *     operation; nothing is changed in these cases
    */
-  public Throwable leaveOut(long sequence) {
+  public Skipped leaveOut(long sequence) {
     if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {
       throw new SnapshotException(
           "the journal has records "
@@ -52,11 +55,12 @@ public record OperationSkipper(
     }
 
     store.prepare();
-    Throwable failure;
+    Skipped skipped;
     int rules;
     try (ShadowState shadow = new ShadowState(services.get(), sessionWindow)) {
       advanceToBefore(sequence, shadow);
-      failure = failureAt(sequence, shadow);
+      Throwable failure = failureAt(sequence, shadow);
+      skipped = new Skipped(failure, shadow.state().failedSender());
       rules = shadow.state().rules().hotpair();
     }
     journal.storeSkips(before.with(List.of(skip)));
@@ -69,7 +73,7 @@ public record OperationSkipper(
         throw e;
       }
     }
-    return failure;
+    return skipped;
   }
 
   private Throwable failureAt(long sequence, ShadowState shadow) {

@@ -178,6 +178,25 @@ public final class SnapshotFile implements StateSnapshot {
     }
   }
 
+  /**
+   * Reads only the frames that the state asks for, and checks no digest. With a service that reads
+   * nothing, this yields the sessions without a pass over the whole file.
+   *
+   * @throws SnapshotException if those frames cannot be read
+   */
+  public static SnapshotHeader readInto(ReplicatedState state, Path path) {
+    try (FrameReader reader = new FrameReader(LocalDisk.INSTANCE, path)) {
+      if (reader.next() != FrameKind.HEADER) {
+        throw reader.damaged("its first frame is not that of a snapshot");
+      }
+      SnapshotHeader header = new HeaderCodec().readHeader(reader);
+      state.readSnapshot(input(reader, Pacer.none(), new HostFailure()));
+      return header;
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new SnapshotException("snapshot " + path + " cannot be read: " + e, e);
+    }
+  }
+
   private static SnapshotInput input(FrameReader reader, Pacer pacer, HostFailure failure) {
     return handler -> {
       failure.rethrow();

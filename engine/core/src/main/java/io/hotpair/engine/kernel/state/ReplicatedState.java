@@ -470,6 +470,11 @@ public final class ReplicatedState implements ServiceContext {
     return names.generationOf(name);
   }
 
+  /** Returns the number of session names. */
+  public int nameCount() {
+    return names.entries().size();
+  }
+
   /**
    * Returns a live view of all sessions. Replicated behavior must not depend on the iteration
    * order.

@@ -62,7 +62,7 @@ public final class SkipCommand extends Subcommand {
     String name = "node-" + settings.get(Setting.NODE_ID);
     try (ChronicleJournal journal = open(settings, directory);
         EventLog log = EventLog.open(ProcessLog.file(directory, name), name)) {
-      Throwable failure =
+      OperationSkipper.Skipped skipped =
           new OperationSkipper(
                   journal,
                   () -> open(settings, directory.resolve(NodeFiles.OUTPUTS)),
@@ -71,7 +71,9 @@ public final class SkipCommand extends Subcommand {
                   ServiceKind.of(settings)::newService,
                   settings.getInt(Setting.SESSION_WINDOW))
               .leaveOut(sequence);
-      log.event("leftOut", "sequence", sequence, "threw", failure.toString(), "why", why);
+      String failure = skipped.failure().toString();
+      String sender = skipped.sender();
+      log.event("leftOut", "sequence", sequence, "threw", failure, "why", why, "sender", sender);
       printLine(
           "record "
               + sequence
@@ -79,6 +81,8 @@ public final class SkipCommand extends Subcommand {
               + name
               + "; the service threw "
               + failure
+              + ". The sender was "
+              + sender
               + ". Run the same command for the other nodes, then start all nodes");
       return 0;
     } catch (SnapshotException | JournalException e) {

@@ -141,7 +141,8 @@ final class StorageTasks {
                   plan.cluster(),
                   node::newService,
                   plan.sessionWindow())
-              .leaveOut(sequence);
+              .leaveOut(sequence)
+              .failure();
       sim.event(
           "operator", "skips record # on " + node.name() + ": " + thrown.getMessage(), sequence);
       sim.count("skips");
