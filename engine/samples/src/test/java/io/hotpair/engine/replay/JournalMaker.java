@@ -83,9 +83,21 @@ public final class JournalMaker implements AutoCloseable {
 
   /** Opens a session. */
   public JournalMaker session(long sessionId) {
+    return session(sessionId, "");
+  }
+
+  /** Opens a session with a client key, or without one if the key's name is empty. */
+  public JournalMaker session(long sessionId, String clientKey) {
     SessionOpenedEncoder opened = new SessionOpenedEncoder().wrap(payload, 0);
-    opened.responseStreamId(7).responseChannel("aeron:ipc");
+    opened
+        .responseStreamId(7)
+        .responseChannel("aeron:ipc" + (clientKey.isEmpty() ? "" : "|alias=" + clientKey));
     return append(RecordKind.SESSION_OPEN, sessionId, 0, payload, opened.encodedLength());
+  }
+
+  /** Appends a session's record whose payload is the whole buffer. */
+  public JournalMaker record(RecordKind kind, long sessionId, DirectBuffer bytes) {
+    return append(kind, sessionId, 0, bytes, bytes.capacity());
   }
 
   /** Appends a record without payload. */

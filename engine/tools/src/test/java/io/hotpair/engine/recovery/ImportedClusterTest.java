@@ -10,6 +10,7 @@ import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.BackupContext;
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
@@ -130,7 +131,8 @@ class ImportedClusterTest {
     runJournalTools(directory(0));
 
     start();
-    try (AsyncClient client = AsyncClient.connect(cluster)) {
+    AsyncClientContext named = new AsyncClientContext().settings(cluster).sessionName("alice");
+    try (AsyncClient client = AsyncClient.connect(named)) {
       CompletableFuture<Response> overflow = submit(client, 1, Long.MAX_VALUE);
       await("both nodes have failed", () -> skipAdvice.size() == 2);
       assertFalse(overflow.isDone());
@@ -138,7 +140,7 @@ class ImportedClusterTest {
     stop();
     assertContains(skipAdvice.element(), "which came from session ");
     String sequence = Operator.read("hotpair skip (\\d+)", skipAdvice.element());
-    run(node(0), "skip", sequence, "--why", "a test");
+    assertContains(run(node(0), "skip", sequence, "--why", "a test"), "name 'alice'");
     run(node(1), "skip", sequence, "--why", "a test");
     start();
     assertEquals(101, add(1, 1));
@@ -149,6 +151,7 @@ class ImportedClusterTest {
     assertEquals(List.of(101L, 103L), outputs(2));
     runJournalTools(original);
     runJournalTools(backup);
+    assertContains(journal("dump", backup, "--session-name=alice"), " OPERATION ");
     assertContains(journal("replay", backup, SERVICE), "of record 1, replayed 2 operations");
     assertEquals(digestOf(original), digestOf(backup));
     journal("diff", directory(0), directory(1), "--prefix");

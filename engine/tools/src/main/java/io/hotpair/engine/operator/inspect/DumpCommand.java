@@ -1,6 +1,5 @@
 package io.hotpair.engine.operator.inspect;
 
-import io.hotpair.engine.report.Json;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
@@ -29,19 +28,17 @@ final class DumpCommand extends RecordTool {
 
   @Override
   int run(Lines lines) throws IOException {
-    try (JournalScan scan = open()) {
-      RecordText text = newText();
-      forEach(scan, record -> lines.print(line(record, text)));
+    try (JournalScan scan = open();
+        Senders senders = sendersOf(scan)) {
+      RecordText text = newText(senders);
+      forEach(scan, senders, record -> lines.print(line(record, text)));
     }
     return FINE;
   }
 
   private String line(RecordFlyweight record, RecordText text) {
-    if (format == Format.JSON) {
-      Json json = text.json(record);
-      return (isHexShown ? json.put("hex", RecordText.hex(record, 0)) : json).toString();
-    }
-    boolean hasHex = isHexShown && record.payloadLength() > 0;
-    return text.line(record) + (hasHex ? " 0x" + RecordText.hex(record, 0) : "");
+    return format == Format.JSON
+        ? text.json(record, isHexShown).toString()
+        : text.line(record, isHexShown);
   }
 }

@@ -23,9 +23,6 @@ import picocli.CommandLine.Option;
           + " length-prefixed operations for 'hotpair drill --operations'."
     })
 final class ExportCommand extends RecordTool {
-  private static final String HEADER =
-      "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload";
-
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
@@ -52,24 +49,28 @@ final class ExportCommand extends RecordTool {
 
   @Override
   int run(Lines lines) throws IOException {
-    try (JournalScan scan = open()) {
-      long count = isOfOperations() ? exportOperations(scan) : exportRecords(scan);
+    try (JournalScan scan = open();
+        Senders senders = sendersOf(scan)) {
+      long count =
+          isOfOperations() ? exportOperations(scan, senders) : exportRecords(scan, senders);
       lines.format("%,d %s in %s", count, isOfOperations() ? "operations" : "records", file);
     }
     return FINE;
   }
 
-  private long exportRecords(JournalScan scan) throws IOException {
+  private long exportRecords(JournalScan scan, Senders senders) throws IOException {
     try (PrintWriter out = new PrintWriter(create(), false, StandardCharsets.UTF_8);
         Lines lines = new Lines(out)) {
       if (format == Format.CSV) {
-        lines.print(HEADER);
+        lines.print(RecordText.CSV_HEADER);
       }
-      RecordText text = newText();
+      RecordText text = newText(senders);
       long count =
           forEach(
               scan,
-              record -> lines.print(format == Format.CSV ? csv(record, text) : text.json(record)));
+              senders,
+              record ->
+                  lines.print(format == Format.CSV ? text.csv(record) : text.json(record, false)));
       lines.flush();
       return count;
     } catch (Lines.ClosedException e) {
@@ -77,9 +78,9 @@ final class ExportCommand extends RecordTool {
     }
   }
 
-  private long exportOperations(JournalScan scan) throws IOException {
+  private long exportOperations(JournalScan scan, Senders senders) throws IOException {
     try (FrameWriter out = new FrameWriter(create())) {
-      return forEach(scan, record -> writeOperation(record, out));
+      return forEach(scan, senders, record -> writeOperation(record, out));
     }
   }
 
@@ -97,19 +98,5 @@ final class ExportCommand extends RecordTool {
       throw new IllegalArgumentException(
           file + " exists: give another name, or --overwrite to replace it", e);
     }
-  }
-
-  private static CharSequence csv(RecordFlyweight record, RecordText text) {
-    StringBuilder line = new StringBuilder();
-    line.append(record.sequence()).append(',').append(record.epoch()).append(',');
-    line.append(record.timestampNs()).append(',').append(Timestamps.text(record.timestampNs()));
-    line.append(',').append(record.kind()).append(',').append(record.sessionId()).append(',');
-    line.append(record.clientSequence()).append(',').append(record.payloadLength()).append(',');
-    if (record.payloadLength() > 0) {
-      StringBuilder payload = new StringBuilder();
-      text.appendPayload(record, payload);
-      line.append('"').append(payload.toString().replace("\"", "\"\"")).append('"');
-    }
-    return line;
   }
 }

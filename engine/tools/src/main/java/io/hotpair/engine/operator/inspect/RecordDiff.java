@@ -13,13 +13,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class RecordDiff {
   private final Path left;
   private final Path right;
-  private final RecordText text;
+  private final ServiceKind service;
 
   /** Creates a comparison. The service is used to decode the records that differ. */
   public RecordDiff(Path left, Path right, ServiceKind service) {
     this.left = left;
     this.right = right;
-    text = new RecordText(service);
+    this.service = service;
   }
 
   /** Compares the journals byte by byte, and calls {@code progress} for each record. */
@@ -49,7 +49,7 @@ public final class RecordDiff {
             "the journals were truncated while they were read. Run this again");
       }
       if (!isSame(a.record(), b.record())) {
-        return different(a.record(), b.record(), from, last);
+        return different(a, b, from, last);
       }
       if (disputed.contains(a.record().epoch(), a.sequence())) {
         return skippedInOne(a, from, last);
@@ -81,20 +81,26 @@ public final class RecordDiff {
     return last < from ? "no common record" : "records " + from + " to " + last + " are the same";
   }
 
-  private Comparison different(RecordFlyweight a, RecordFlyweight b, long from, long last) {
+  private Comparison different(JournalScan a, JournalScan b, long from, long last) {
     StringBuilder out = new StringBuilder();
-    out.append("record ").append(a.sequence()).append(" differs in ").append(what(a, b));
+    out.append("record ").append(a.sequence()).append(" differs in ");
+    out.append(what(a.record(), b.record()));
     out.append(" (").append(same(from, last)).append(')');
-    out.append("\n< ").append(left).append(": ").append(text.line(a));
-    out.append("\n> ").append(right).append(": ").append(text.line(b));
+    out.append("\n< ").append(left).append(": ").append(line(left, a));
+    out.append("\n> ").append(right).append(": ").append(line(right, b));
     return Comparison.different(last, out.toString());
   }
 
   private Comparison skippedInOne(JournalScan a, long from, long last) {
     Path skipping = a.skips().contains(a.record().epoch(), a.sequence()) ? left : right;
     String finding = "record " + a.sequence() + " is skipped only in " + skipping;
-    return Comparison.different(
-        last, finding + " (" + same(from, last) + ")\n" + text.line(a.record()));
+    return Comparison.different(last, finding + " (" + same(from, last) + ")\n" + line(left, a));
+  }
+
+  private String line(Path directory, JournalScan scan) {
+    try (Senders senders = new Senders(directory, scan)) {
+      return new RecordText(service, senders).line(scan.record(), false);
+    }
   }
 
   private static String what(RecordFlyweight a, RecordFlyweight b) {

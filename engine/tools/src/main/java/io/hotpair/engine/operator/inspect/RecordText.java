@@ -18,20 +18,28 @@ import io.hotpair.journal.sbe.RulesDecoder;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
-/** Renders a record as a line of text or as a JSON object, or renders only its payload. */
+/** Renders the current record of a scan as text, JSON or CSV. */
 final class RecordText {
+  static final String CSV_HEADER =
+      "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload,sessionName,"
+          + "clientKey";
+
   private final ServiceKind service;
+  private final Senders senders;
   private final ServiceCodec codec;
   private List<String> streams;
 
-  RecordText(ServiceKind service) {
+  RecordText(ServiceKind service, Senders senders) {
+    this.senders = senders;
     this.service = service;
     codec = service.newCodec();
   }
 
-  String line(RecordFlyweight record) {
+  String line(RecordFlyweight record, boolean isHexShown) {
     StringBuilder out = new StringBuilder();
     out.append(record.sequence()).append(" e").append(record.epoch()).append(' ');
     out.append(Timestamps.text(record.timestampNs())).append(' ').append(record.kind());
@@ -42,13 +50,17 @@ final class RecordText {
       out.append(record.kind() == RecordKind.TIMER ? " timer " : " #");
       out.append(record.clientSequence());
     }
-    if (record.payloadLength() > 0) {
+    if (hasPayload(record)) {
       appendPayload(record, out.append(' '));
     }
-    return out.toString();
+    if (isHexShown && record.payloadLength() > 0) {
+      out.append(" 0x").append(hex(record, 0));
+    }
+    Sender sender = senders.current();
+    return out.append(sender == null ? "" : sender.suffix()).toString();
   }
 
-  Json json(RecordFlyweight record) {
+  Json json(RecordFlyweight record, boolean isHexShown) {
     Json json = new Json();
     json.put("sequence", record.sequence())
         .put("epoch", record.epoch())
@@ -58,14 +70,47 @@ final class RecordText {
         .put("session", record.sessionId())
         .put("clientSequence", record.clientSequence())
         .put("length", record.payloadLength());
-    if (record.payloadLength() > 0) {
+    if (hasPayload(record)) {
       appendPayload(record, json.member("payload"));
     }
-    return json;
+    if (isHexShown) {
+      json.put("hex", hex(record, 0));
+    }
+    Sender sender = senders.current();
+    return sender == null ? json : sender.addTo(json);
+  }
+
+  CharSequence csv(RecordFlyweight record) {
+    StringBuilder line = new StringBuilder();
+    line.append(record.sequence()).append(',').append(record.epoch()).append(',');
+    line.append(record.timestampNs()).append(',').append(Timestamps.text(record.timestampNs()));
+    line.append(',').append(record.kind()).append(',').append(record.sessionId()).append(',');
+    line.append(record.clientSequence()).append(',').append(record.payloadLength()).append(',');
+    if (hasPayload(record)) {
+      StringBuilder payload = new StringBuilder();
+      appendPayload(record, payload);
+      line.append(csvField(payload.toString()));
+    }
+    Sender sender = Objects.requireNonNullElse(senders.current(), Sender.ANONYMOUS);
+    line.append(',').append(csvField(sender.name()));
+    return line.append(',').append(csvField(sender.clientKey()));
+  }
+
+  private static String csvField(@Nullable String text) {
+    if (text == null) {
+      return "?";
+    }
+    return text.isEmpty() ? "" : '"' + text.replace("\"", "\"\"") + '"';
+  }
+
+  /** An empty SESSION_CLOSE record may stand for a reason. */
+  private boolean hasPayload(RecordFlyweight record) {
+    return record.payloadLength() > 0
+        || (record.kind() == RecordKind.SESSION_CLOSE && senders.closeReason() != null);
   }
 
   /** Appends the payload as a JSON object, or {@code {}} if there is no payload. */
-  void appendPayload(RecordFlyweight record, StringBuilder out) {
+  private void appendPayload(RecordFlyweight record, StringBuilder out) {
     if (record.kind() == RecordKind.OPERATION) {
       codec.describeOperation(
           record.buffer(),
@@ -84,13 +129,13 @@ final class RecordText {
   }
 
   /** Returns the payload in hex, starting at the given index. */
-  static String hex(RecordFlyweight record, int from) {
+  private static String hex(RecordFlyweight record, int from) {
     return HexCodec.hex(
         record.buffer(), record.payloadOffset() + from, record.payloadLength() - from);
   }
 
   /** Returns whether the payload of an internal record has the length that its kind requires. */
-  private static boolean hasForm(RecordFlyweight record) {
+  static boolean hasForm(RecordFlyweight record) {
     int length = record.payloadLength();
     return switch (record.kind()) {
       case EPOCH_START -> length == EpochStartDecoder.BLOCK_LENGTH;
@@ -111,7 +156,7 @@ final class RecordText {
     };
   }
 
-  private static NameRequest nameRequest(RecordFlyweight record) {
+  static NameRequest nameRequest(RecordFlyweight record) {
     return NameRequest.decode(record.buffer(), record.payloadOffset(), record.payloadLength());
   }
 
@@ -167,7 +212,8 @@ final class RecordText {
             buffer, at + fixed, record.payloadLength() - fixed, json.member("output"));
       }
       case QUERY -> json.put("question", hex(record, QueryDecoder.BLOCK_LENGTH));
-      case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> {
+      case SESSION_CLOSE -> json.put("reason", senders.closeReason());
+      case OPERATION, TIMER, NULL_VAL -> {
         // These kinds have no internal payload.
       }
     }

@@ -48,6 +48,12 @@ abstract class RecordTool extends Tool.OfNode {
   private Long session;
 
   @Option(
+      names = "--session-name",
+      paramLabel = "NAME",
+      description = "Only operations and SESSION_CLOSE records of sessions with this name.")
+  private String sessionName;
+
+  @Option(
       names = "--stream",
       paramLabel = "NAME",
       description = "Only outputs on this public stream, by name or number.")
@@ -79,6 +85,7 @@ abstract class RecordTool extends Tool.OfNode {
   private Path journal;
   private ServiceKind service;
   private Long streamId;
+  private long unknownNames;
   private long firstNumber;
   private long lastNumber = Long.MAX_VALUE;
 
@@ -154,8 +161,12 @@ abstract class RecordTool extends Tool.OfNode {
   }
 
   /** Creates a renderer for the journal's records. Call this after {@link #open}. */
-  final RecordText newText() {
-    return new RecordText(service);
+  final RecordText newText(Senders senders) {
+    return new RecordText(service, senders);
+  }
+
+  final Senders sendersOf(JournalScan scan) {
+    return new Senders(journal, scan);
   }
 
   /** Receives the selected records. */
@@ -168,11 +179,11 @@ abstract class RecordTool extends Tool.OfNode {
    * Passes each selected record of a newly opened scan to {@code taker}, and returns the number of
    * such records. Prints a note if no record matches.
    */
-  final long forEach(JournalScan scan, Taker taker) throws IOException {
+  final long forEach(JournalScan scan, Senders senders, Taker taker) throws IOException {
     long count = 0;
     try (ProgressBar bar = progressOf(journal)) {
       while (scan.next() && (to == null || scan.sequence() <= to)) {
-        if (matches(scan.record())) {
+        if (matches(scan.record()) && hasName(senders)) {
           taker.take(scan.record());
           count++;
         }
@@ -183,7 +194,23 @@ abstract class RecordTool extends Tool.OfNode {
       long first = scan.firstSequence();
       err().println("note: no record from " + first + " on matches");
     }
+    if (unknownNames > 0) {
+      err()
+          .println(
+              "note: records left out because their session's name is unknown: " + unknownNames);
+    }
     return count;
+  }
+
+  private boolean hasName(Senders senders) {
+    if (sessionName == null) {
+      return true;
+    }
+    Sender sender = senders.current();
+    if (sender != null && sender.name() == null) {
+      unknownNames++;
+    }
+    return sender != null && sessionName.equals(sender.name());
   }
 
   private boolean matches(RecordFlyweight record) {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.process.ServiceKind;
@@ -68,6 +69,12 @@ final class ReplayCommand extends Tool.OfNode {
   private Long session;
 
   @Option(
+      names = "--of-session-name",
+      paramLabel = "NAME",
+      description = "Print the operations of the sessions with this name, and their answers.")
+  private String sessionName;
+
+  @Option(
       names = "--speed",
       paramLabel = "SPEED",
       defaultValue = "full",
@@ -100,6 +107,9 @@ final class ReplayCommand extends Tool.OfNode {
       names = "--json",
       description = "Print one JSON object per line. The last line is the summary.")
   private boolean isJson;
+
+  /** The replay that is running, which knows the senders of its listener's operations. */
+  private JournalReplay running;
 
   /** The options that select where the replay stops. The default is the end of the journal. */
   static final class End {
@@ -162,6 +172,7 @@ final class ReplayCommand extends Tool.OfNode {
             .listener(listener(lines));
     long startNs = System.nanoTime();
     try (JournalReplay replay = JournalReplay.open(context)) {
+      running = replay;
       play(replay, lines);
       double seconds = (System.nanoTime() - startNs) / 1e9;
       requireEnd(replay);
@@ -201,7 +212,7 @@ final class ReplayCommand extends Tool.OfNode {
   private ReplayStart snapshot() {
     if (snapshot == null) {
       // A query needs only the final state. The session and digest options need every record.
-      boolean isFinalStateEnough = query != null && session == null && digestInterval == 0;
+      boolean isFinalStateEnough = query != null && !isHistoryAsked() && digestInterval == 0;
       return isFinalStateEnough ? newestSnapshot().orElse(null) : null;
     }
     if (!snapshot.equals(NEWEST)) {
@@ -220,10 +231,17 @@ final class ReplayCommand extends Tool.OfNode {
     return ReplayStart.newest(directory, archive, toSequence(), untilNs());
   }
 
+  private boolean isHistoryAsked() {
+    return session != null || sessionName != null;
+  }
+
   private ReplayListener listener(Lines lines) {
-    return session == null
-        ? ReplayListener.NONE
-        : new SessionHistory(session, service.choice().newCodec(), lines, isJson);
+    if (!isHistoryAsked()) {
+      return ReplayListener.NONE;
+    }
+    ServiceCodec codec = service.choice().newCodec();
+    return new SessionHistory(
+        session, sessionName, id -> Sender.in(running, id), codec, lines, isJson);
   }
 
   private void play(JournalReplay replay, Lines lines) {

@@ -84,7 +84,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
       }
       StringBuilder text = new StringBuilder("session " + sessionId + " #" + clientSequence + " ");
       service.newCodec().describeOperation(bytes, 0, operationLength, text);
-      return text.toString();
+      return text.append(Sender.in(replay, sessionId).suffix()).toString();
     }
 
     String outcomeText() {

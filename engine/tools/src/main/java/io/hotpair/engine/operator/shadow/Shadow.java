@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Effects;
 import io.hotpair.engine.process.ServiceKind;
@@ -238,7 +239,8 @@ public final class Shadow implements AutoCloseable {
     } else {
       text.append(record.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
-    return shortened(text.toString());
+    Session session = present.session(record.sessionId());
+    return shortened(text.toString()) + (session == null ? "" : " from " + session.sender());
   }
 
   private String describeAnswer(Effects effects) {

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.process.Effects;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.RecordFlyweight;
@@ -79,6 +80,11 @@ final class ShadowBuild {
     if (record.kind() == RecordKind.RULES) {
       changeRules();
     }
+  }
+
+  /** Returns the session with the given id, or null if there is none. */
+  Session session(long sessionId) {
+    return state.session(sessionId);
   }
 
   Effects effects() {

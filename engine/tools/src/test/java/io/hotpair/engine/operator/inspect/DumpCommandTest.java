@@ -91,7 +91,8 @@ class DumpCommandTest {
         "{\"sequence\":5,\"epoch\":1,\"timestampNs\":1767225600005000000,"
             + "\"time\":\"2026-01-01T00:00:00.005Z\",\"kind\":\"OPERATION\",\"session\":8,"
             + "\"clientSequence\":1,\"length\":38,\"payload\":{\"op\":\"new\",\"symbol\":4,"
-            + "\"id\":12,\"side\":\"BUY\",\"type\":\"LIMIT\",\"price\":2000000,\"quantity\":6}}\n",
+            + "\"id\":12,\"side\":\"BUY\",\"type\":\"LIMIT\",\"price\":2000000,\"quantity\":6},"
+            + "\"sessionName\":\"\",\"clientKey\":\"\"}\n",
         line);
   }
 

@@ -32,12 +32,14 @@ class ExportCommandTest {
     List<String> lines = Files.readAllLines(file);
     assertEquals(11, lines.size());
     assertEquals(
-        "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload", lines.get(0));
+        "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload,"
+            + "sessionName,clientKey",
+        lines.get(0));
     assertEquals(
         "6,1,1767225600006000000,2026-01-01T00:00:00.006Z,OPERATION,7,2,16,"
-            + "\"{\"\"op\"\":\"\"cancel\"\",\"\"id\"\":11}\"",
+            + "\"{\"\"op\"\":\"\"cancel\"\",\"\"id\"\":11}\",,",
         lines.get(6));
-    assertTrue(lines.get(10).endsWith("SESSION_CLOSE,7,0,0,"), lines.get(10));
+    assertTrue(lines.get(10).endsWith("SESSION_CLOSE,7,0,0,,,"), lines.get(10));
   }
 
   @Test

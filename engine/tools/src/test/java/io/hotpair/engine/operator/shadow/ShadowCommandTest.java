@@ -142,6 +142,7 @@ class ShadowCommandTest {
     CommandRun run = shadow("--service=" + ServiceJar.TALLY, present, jar);
     assertEquals(1, run.exitCode(), run.toString());
     assertTrue(run.out().contains("first difference: record 6, operation "), run.out());
+    assertTrue(run.out().contains(" from session 7\n"), run.out());
     assertTrue(run.out().contains("2,998 differences"), run.out());
   }
 

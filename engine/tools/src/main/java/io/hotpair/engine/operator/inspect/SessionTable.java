@@ -1,0 +1,179 @@
+package io.hotpair.engine.operator.inspect;
+
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.engine.kernel.state.RecordPlayer;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.kernel.state.SnapshotHeader;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.engine.session.SessionName;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.NameAction;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * The open sessions' senders. A node's state machine decides the name requests, without the user's
+ * service.
+ *
+ * <p>From rules version 8, a node ignores the requests of a session that the service has closed,
+ * and the journal does not show which those are. This table's names can then differ from the
+ * node's. So a session's name is unknown unless the node must have granted it too. Not thread-safe.
+ */
+final class SessionTable {
+  private static final int SMALLEST_WINDOW = 1;
+
+  private final ReplicatedState state =
+      new ReplicatedState(new NoService(), AnswerOutput.NONE, SMALLEST_WINDOW);
+  private final RecordPlayer player = new RecordPlayer();
+  private final Long2ObjectHashMap<Sender> senders = new Long2ObjectHashMap<>();
+
+  /** The name that each session has tried to open, or an empty string if it has tried several. */
+  private final Map<Long, String> tried = new HashMap<>();
+
+  /** Names with a generation that may be outdated on the node. Generation 0 is a free name. */
+  private final Map<String, Long> doubted = new HashMap<>();
+
+  private final boolean isComplete;
+
+  /** Creates an empty table. It is complete if it starts at record 1 or from a snapshot. */
+  SessionTable(boolean isComplete) {
+    this.isComplete = isComplete;
+  }
+
+  /** Fills a new table from a snapshot, and returns the snapshot's header. */
+  SnapshotHeader restore(Path snapshot) {
+    SnapshotHeader header = SnapshotFile.readInto(state, snapshot);
+    for (Session session : state.sessions()) {
+      // Before rules version 8, a session forgets a name that it loses.
+      boolean isForgotten = session.hasLostName() && session.name().isEmpty();
+      senders.put(
+          session.id(), new Sender(isForgotten ? null : session.name(), session.clientKey()));
+    }
+    return header;
+  }
+
+  Sender senderOf(long sessionId) {
+    return senders.getOrDefault(sessionId, Sender.UNKNOWN);
+  }
+
+  /** Returns whether rules version 8 or later is known to be in effect. */
+  boolean hasCloseReasons() {
+    return state.rules().hotpair() >= ReplicatedState.SENDERS_ARE_KNOWN;
+  }
+
+  void apply(RecordFlyweight record) {
+    long id = record.sessionId();
+    Session session = state.session(id);
+    player.at(record);
+    switch (record.kind()) {
+      case OPERATION -> {
+        // Only the first operation matters: after it, the session cannot open a name.
+        if (session != null && session.lastClientSequence() == 0) {
+          player.apply(state);
+        }
+      }
+      case SESSION_OPEN -> {
+        if (session == null && RecordText.hasForm(record)) {
+          player.apply(state);
+          senders.put(id, new Sender("", state.session(id).clientKey()));
+        }
+      }
+      case SESSION_NAME -> {
+        if (session != null && !session.isLink() && RecordText.hasForm(record)) {
+          onRequest(session, RecordText.nameRequest(record));
+        }
+      }
+      case SESSION_CLOSE -> {
+        player.apply(state);
+        senders.remove(id);
+        tried.remove(id);
+      }
+      case RULES -> player.apply(state);
+      default -> {
+        // The other records affect no session.
+      }
+    }
+  }
+
+  private void onRequest(Session session, NameRequest request) {
+    long id = session.id();
+    String name = request.name();
+    boolean isOpen = request.action() == NameAction.OPEN;
+    boolean mayGetName = isOpen && isUnused(session);
+    player.apply(state);
+    if (isComplete && !hasCloseReasons()) { // no service can close a session yet
+      if (mayGetName) {
+        senders.put(id, new Sender(session.name(), session.clientKey()));
+      }
+      return;
+    }
+    // The node may have granted a name that this table has refused, and then refuses the next one.
+    boolean hasTriedSeveral =
+        isOpen && tried.merge(id, name, (first, next) -> first.equals(next) ? first : "").isEmpty();
+    if (mayGetName) {
+      boolean isSure =
+          isComplete && session.name().equals(name) && !hasTriedSeveral && isBeyondDoubt(request);
+      senders.put(id, new Sender(isSure ? name : null, session.clientKey()));
+      if (isSure) {
+        doubted.remove(name);
+      }
+    }
+    long generation = state.generationOf(name);
+    if (generation == 0 || (hasTriedSeveral && senderOf(id).name() == null)) {
+      doubted.put(name, generation);
+    }
+  }
+
+  private static boolean isUnused(Session session) {
+    return session.name().isEmpty()
+        && !session.hasLostName()
+        && !session.isClosedByService()
+        && session.lastClientSequence() == 0;
+  }
+
+  /**
+   * Returns whether the node has the generation that a granted request states. A client learns a
+   * generation only from the node. But a name that is free here may exist on the node, if its
+   * release was ignored. Such names also count towards the node's limit.
+   */
+  private boolean isBeyondDoubt(NameRequest request) {
+    Long outdated = doubted.get(request.name());
+    return (outdated == null || outdated != request.generation())
+        && (request.generation() != 0
+            || state.nameCount() + doubted.size() <= SessionName.MAX_NAMES);
+  }
+
+  /** Accepts the records and snapshots of every service. */
+  private static final class NoService implements ReplicatedService {
+    @Override
+    public int rulesVersion() {
+      return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void onStart(ServiceContext context) {
+      context.outputs();
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      return 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {}
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {}
+  }
+}
