@@ -65,7 +65,8 @@ public interface ServiceContext {
 
   /**
    * Returns the name of the client key that a session uses. It is the same on every node and in
-   * every replay. It is authenticated only if the cluster has a key. Does not allocate.
+   * every replay. It is authenticated only if the cluster has a key, and a process with the
+   * cluster's own key can claim any name. Does not allocate.
    *
    * @param sessionId the {@link Operation#sessionId()} of an operation, or the id in a callback.
    * @return the name, or an empty string for the cluster's own key, an in-process client, a link, a

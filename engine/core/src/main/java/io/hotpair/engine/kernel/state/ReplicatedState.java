@@ -212,6 +212,9 @@ public final class ReplicatedState implements ServiceContext {
       ignored++;
     } else if (isRejected(session, operation.clientSequence())) {
       ignored++;
+      if (session.naming() == Session.Naming.ANONYMOUS && session.lastClientSequence() == 0) {
+        session.loseName(Session.Naming.RELEASED); // as if it was applied, no name can follow
+      }
       output.onRejected(session, operation.clientSequence());
       return null;
     } else if (operation.clientSequence() <= session.lastClientSequence()) {
@@ -312,9 +315,10 @@ public final class ReplicatedState implements ServiceContext {
     }
     if (session.isLink()) {
       session.bindLink(request.holderId());
-    } else if (session.isClosedByService()) {
-      output.onClosedByService(session);
     } else {
+      // A request counts even if the service has closed its session. The names then follow from the
+      // journal alone, so that tools can find a sender without running the service.
+      boolean wasClosed = session.isClosedByService();
       boolean wasAnonymous = session.naming() == Session.Naming.ANONYMOUS;
       long generation =
           rules.hotpair() >= GENERATIONS_FOLLOW_TIME
@@ -324,7 +328,9 @@ public final class ReplicatedState implements ServiceContext {
       replies.onCachesChanged();
       // The reason is left out, because its wording may differ between builds.
       digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
-      if (wasAnonymous && session.naming() == Session.Naming.NAMED) {
+      if (wasClosed) {
+        output.onClosedByService(session);
+      } else if (wasAnonymous && session.naming() == Session.Naming.NAMED) {
         senders.onNamed(session, record.timestampNs());
       }
       if (!session.isClosedByService()) { // a client that is turned away must not see an open name
@@ -468,11 +474,6 @@ public final class ReplicatedState implements ServiceContext {
    */
   public long generationOf(String name) {
     return names.generationOf(name);
-  }
-
-  /** Returns the number of session names. */
-  public int nameCount() {
-    return names.entries().size();
   }
 
   /**

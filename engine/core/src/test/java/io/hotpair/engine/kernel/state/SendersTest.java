@@ -199,8 +199,9 @@ class SendersTest implements AnswerOutput {
     restoreIf(isRestored);
 
     send(1, 3, "buy");
-    requestName(2, "alice");
+    requestName(2, "bob");
     assertEquals("", state.sessionName(1));
+    assertEquals("", state.sessionName(2));
     close(1, CloseReason.CLIENT);
     open(3, "alice");
     send(3, 3, "close 2");

@@ -12,22 +12,15 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
-import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.NameAction;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The open sessions' senders. A node's state machine decides the name requests, without the user's
- * service.
- *
- * <p>From rules version 8, a node ignores the requests of a session that the service has closed,
- * and the journal does not show which those are. This table's names can then differ from the
- * node's. So a session's name is unknown unless the node must have granted it too. Not thread-safe.
+ * service, on which they do not depend. Not thread-safe.
  */
 final class SessionTable {
   private static final int SMALLEST_WINDOW = 1;
@@ -36,13 +29,6 @@ final class SessionTable {
       new ReplicatedState(new NoService(), AnswerOutput.NONE, SMALLEST_WINDOW);
   private final RecordPlayer player = new RecordPlayer();
   private final Long2ObjectHashMap<Sender> senders = new Long2ObjectHashMap<>();
-
-  /** The name that each session has tried to open, or an empty string if it has tried several. */
-  private final Map<Long, String> tried = new HashMap<>();
-
-  /** Names with a generation that may be outdated on the node. Generation 0 is a free name. */
-  private final Map<String, Long> doubted = new HashMap<>();
-
   private final boolean isComplete;
 
   /** Creates an empty table. It is complete if it starts at record 1 or from a snapshot. */
@@ -96,7 +82,6 @@ final class SessionTable {
       case SESSION_CLOSE -> {
         player.apply(state);
         senders.remove(id);
-        tried.remove(id);
       }
       case RULES -> player.apply(state);
       default -> {
@@ -106,51 +91,16 @@ final class SessionTable {
   }
 
   private void onRequest(Session session, NameRequest request) {
-    long id = session.id();
-    String name = request.name();
-    boolean isOpen = request.action() == NameAction.OPEN;
-    boolean mayGetName = isOpen && isUnused(session);
+    boolean mayGetName = request.action() == NameAction.OPEN && isUnused(session);
     player.apply(state);
-    if (isComplete && !hasCloseReasons()) { // no service can close a session yet
-      if (mayGetName) {
-        senders.put(id, new Sender(session.name(), session.clientKey()));
-      }
-      return;
-    }
-    // The node may have granted a name that this table has refused, and then refuses the next one.
-    boolean hasTriedSeveral =
-        isOpen && tried.merge(id, name, (first, next) -> first.equals(next) ? first : "").isEmpty();
     if (mayGetName) {
-      boolean isSure =
-          isComplete && session.name().equals(name) && !hasTriedSeveral && isBeyondDoubt(request);
-      senders.put(id, new Sender(isSure ? name : null, session.clientKey()));
-      if (isSure) {
-        doubted.remove(name);
-      }
-    }
-    long generation = state.generationOf(name);
-    if (generation == 0 || (hasTriedSeveral && senderOf(id).name() == null)) {
-      doubted.put(name, generation);
+      senders.put(
+          session.id(), new Sender(isComplete ? session.name() : null, session.clientKey()));
     }
   }
 
   private static boolean isUnused(Session session) {
-    return session.name().isEmpty()
-        && !session.hasLostName()
-        && !session.isClosedByService()
-        && session.lastClientSequence() == 0;
-  }
-
-  /**
-   * Returns whether the node has the generation that a granted request states. A client learns a
-   * generation only from the node. But a name that is free here may exist on the node, if its
-   * release was ignored. Such names also count towards the node's limit.
-   */
-  private boolean isBeyondDoubt(NameRequest request) {
-    Long outdated = doubted.get(request.name());
-    return (outdated == null || outdated != request.generation())
-        && (request.generation() != 0
-            || state.nameCount() + doubted.size() <= SessionName.MAX_NAMES);
+    return session.name().isEmpty() && !session.hasLostName() && session.lastClientSequence() == 0;
   }
 
   /** Accepts the records and snapshots of every service. */

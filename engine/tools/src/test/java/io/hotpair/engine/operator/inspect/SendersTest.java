@@ -16,7 +16,6 @@ import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
-import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.sbe.NameAction;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SendersTest {
   private static final String SERVICE = "--service=" + Closer.class.getName();
   private static final String ALICE = " name \"alice\" key \"desk\"";
-  private static final String DOUBTED = " name unknown key \"desk\"";
   private static final String UNKNOWN = " name unknown key unknown";
 
   @TempDir private Path temp;
@@ -163,15 +161,14 @@ class SendersTest {
     login(4, "other", "alice");
     send(4);
     assertEquals(List.of(ALICE, ALICE), senders(node, "--session-name=alice"));
-    assertContains(ToolRun.of("dump", node, "--session-name=alice").err(), "is unknown: 1");
     List<String> lines = ToolRun.of("replay", node, SERVICE, "--of-session-name=alice").lines();
     assertEquals(3, lines.size());
     assertTrue(lines.get(0).endsWith(ALICE) && lines.get(1).endsWith(ALICE), lines.toString());
   }
 
   @Test
-  void shouldShowRefusedSessionsAsAnonymousWhileNoServiceCanCloseOne() {
-    start(7, Long.MAX_VALUE);
+  void shouldShowRefusedSessionsAsAnonymous() {
+    start(8, Long.MAX_VALUE);
     login(1, "desk", "alice");
     login(2, "", "alice");
     send(2);
@@ -183,48 +180,6 @@ class SendersTest {
     login(4, "desk", "alice");
     send(1);
     assertEquals(List.of("", "", " key \"desk\"", ALICE), senders(node));
-  }
-
-  @Test
-  void shouldTakeFromSnapshotsWhatAnIgnoredRequestHasHidden() {
-    start(8, Long.MAX_VALUE);
-    maker.session(1).session(2, "other");
-    closeByService(1, 2);
-    request(2, NameAction.OPEN, "alice", 0);
-    login(3, "desk", "alice");
-    send(3);
-    assertEquals(List.of("", DOUBTED), senders(node));
-    snapshot("test");
-    login(4, "desk", "alice");
-    send(4);
-    assertEquals(List.of("", ALICE, ALICE), senders(node));
-  }
-
-  @Test
-  void shouldNotTrustAReleaseThatANodeMayHaveIgnored() {
-    start(8, Long.MAX_VALUE);
-    login(1, "other", "alice");
-    closeByService(1, 1);
-    request(1, NameAction.RELEASE, "alice", 0);
-    login(2, "desk", "alice");
-    send(2);
-    assertEquals("", state().sessionName(2));
-    assertEquals(List.of(DOUBTED), senders(node, "--session=2"));
-  }
-
-  @Test
-  void shouldCountAnIgnoredReleaseTowardsTheLimitOfNames() {
-    start(8, Long.MAX_VALUE);
-    for (int id = 1; id <= SessionName.MAX_NAMES; id++) {
-      maker.session(id);
-      request(id, NameAction.OPEN, "n" + id, 0);
-    }
-    closeByService(1, 1);
-    request(1, NameAction.RELEASE, "n1", 0);
-    login(5_000, "desk", "alice");
-    send(5_000);
-    assertEquals("", state().sessionName(5_000));
-    assertEquals(List.of(" name \"n1\"", DOUBTED), senders(node));
   }
 
   /** The clients ignore refusals, and the service closes sessions between their requests. */
@@ -244,6 +199,9 @@ class SendersTest {
         if (random.nextBoolean()) {
           learned.put(name, state().generationOf(name));
         }
+        if (random.nextInt(10) == 0) {
+          send(id);
+        }
         NameAction action = random.nextInt(4) == 0 ? NameAction.RELEASE : NameAction.OPEN;
         request(id, action, name, learned.getOrDefault(name, 0L));
       }
@@ -253,7 +211,7 @@ class SendersTest {
     }
     int named = 0;
     for (String line : ToolRun.of("dump", node).lines()) {
-      if (line.contains(" OPERATION ") && !line.contains(" name unknown")) {
+      if (line.contains(" OPERATION ")) {
         long id = Long.parseLong(line.split(" ", -1)[5]);
         Sender real = new Sender(state.session(id).name(), state.session(id).clientKey());
         assertTrue(line.endsWith("}" + real.suffix()), line + " is from " + real);
@@ -299,6 +257,7 @@ class SendersTest {
     Journals.prune(node, "00000001-e0-s1");
     assertEquals(List.of(UNKNOWN, UNKNOWN, UNKNOWN), senders(node, "--session=1"));
     assertContains(ToolRun.fine("dump", node, "--format=json"), "\"sessionName\":null,");
+    assertContains(ToolRun.of("dump", node, "--session-name=alice").err(), "is unknown: ");
     Path file = temp.resolve("out.csv");
     ToolRun.fine("export", node, "--format=csv", "--out", file);
     assertContains(Files.readString(file), "}\",?,?\n");
