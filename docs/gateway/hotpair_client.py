@@ -31,7 +31,7 @@ class Status(enum.Enum):
     OK = b"K"
     UNAVAILABLE = b"G"  # The operation was applied, but the cluster does not have its answer.
     TOO_LONG = b"L"
-    UNKNOWN = b"?"  # The cluster cannot show that this is the answer to this client's operation.
+    UNKNOWN = b"?"  # The data may be the answer to another client's operation with this number.
 
 
 @dataclass(frozen=True)
@@ -205,7 +205,7 @@ class Client:
         message = Message(self.position.next_number, Status(letter), payload[19:])
         if self._unanswered and message.number == self.next_operation - len(self._unanswered):
             if checksum == _NO_CHECKSUM:
-                message = Message(message.number, Status.UNKNOWN, b"")
+                message = Message(message.number, Status.UNKNOWN, message.data)
             elif checksum != zlib.crc32(self._unanswered[0]):
                 self.close()
                 raise SessionEndedError(

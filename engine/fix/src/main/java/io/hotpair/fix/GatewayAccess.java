@@ -2,6 +2,7 @@ package io.hotpair.fix;
 
 import io.hotpair.gateway.access.Access;
 import io.hotpair.gateway.access.FileContent;
+import io.hotpair.gateway.access.GatewayFiles;
 import io.hotpair.gateway.access.Reloader;
 import io.hotpair.gateway.access.Tls;
 import java.io.IOException;
@@ -40,20 +41,18 @@ public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword
 
   /** Reads the files, and returns what rereads them once it is started. */
   Reloader<Access> load(Consumer<String> log) throws IOException {
-    return new Reloader<>(read(), this::read, System::nanoTime, log);
+    GatewayFiles files = new GatewayFiles();
+    return new Reloader<>(read(files), () -> read(files), System::nanoTime, log);
   }
 
-  private Reloader.Reading<Access> read() {
-    FileContent hashes = content(passwords);
-    FileContent keys = content(keystore);
-    FileContent secret = content(keystorePassword);
+  private Reloader.Reading<Access> read(GatewayFiles files) {
+    FileContent hashes = passwords == null ? null : files.read("passwords", passwords);
+    FileContent keys = keystore == null ? null : files.read("keystore", keystore);
+    FileContent secret =
+        keystorePassword == null ? null : files.readSecret("secret", keystorePassword);
     return new Reloader.Reading<>(
         Arrays.asList(hashes, keys, secret),
         () -> new Access(hashes == null ? null : FixPassword.parse(hashes), tls(keys, secret)));
-  }
-
-  private static FileContent content(Path file) {
-    return file == null ? null : FileContent.of(file);
   }
 
   private Tls tls(FileContent keys, FileContent secret) throws IOException {

@@ -49,6 +49,12 @@ final class Connection implements AutoCloseable {
   /** Stays set until a read finds nothing, because TLS keeps bytes that no selector reports. */
   private boolean isReadable = true;
 
+  /**
+   * Whether reading cannot show that the client is there. Either the buffer is full, or the input
+   * has ended, which a client that still waits for its answers may do too.
+   */
+  private boolean isInputInconclusive;
+
   private long nextTickNs;
   private long closeAtNs;
 
@@ -110,6 +116,9 @@ final class Connection implements AutoCloseable {
       if (downstream.isBlocked() || packets.hasPacket() || state == State.DRAINING) {
         liveness.onHeard(nowNs);
       }
+      if (isInputInconclusive && !downstream.isAccepted()) {
+        upstream.onInconclusiveInput();
+      }
       liveness.onTick(downstream, problem(), nowNs);
       downstream.onWritable(); // the selector reports room only once there is much of it
     }
@@ -155,7 +164,8 @@ final class Connection implements AutoCloseable {
       boolean isLoggingIn = !downstream.isAccepted();
       if (state == State.SERVING && isReadable && (isLoggingIn || !packets.hasPacket())) {
         int count = packets.read(accepted.channel());
-        if (count < 0) {
+        isInputInconclusive = count < 0 || packets.isFull();
+        if (count < 0 && !(isLoggingIn && packets.hasPacket())) {
           throw new EOFException("The client has closed the connection.");
         }
         isReadable = count > 0;
@@ -164,7 +174,7 @@ final class Connection implements AutoCloseable {
           work += 1 + handlePackets(MAX_PACKETS_PER_POLL - work, nowNs);
         }
       }
-      if (state == State.SERVING && isLoggingIn && !isReadable) {
+      if (state == State.SERVING && isLoggingIn && !isReadable && !isInputInconclusive) {
         upstream.onStillConnected();
       }
     } catch (RefusedException e) {

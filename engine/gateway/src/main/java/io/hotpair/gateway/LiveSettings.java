@@ -3,6 +3,7 @@ package io.hotpair.gateway;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.gateway.access.FileContent;
+import io.hotpair.gateway.access.GatewayFiles;
 import io.hotpair.gateway.access.Reloader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ final class LiveSettings {
           Setting.GATEWAY_CLIENT_CA);
 
   private final Settings started;
+  private final GatewayFiles reader = new GatewayFiles();
 
   LiveSettings(Settings started) {
     GatewayConfig.users(started); // only a running gateway may be without users
@@ -41,7 +43,11 @@ final class LiveSettings {
     Map<Setting, FileContent> files = new EnumMap<>(Setting.class);
     for (Setting setting : FILES) {
       if (!settings.get(setting).isEmpty()) {
-        files.put(setting, FileContent.of(Path.of(settings.get(setting))));
+        Path path = Path.of(settings.get(setting));
+        boolean isSecret = setting == Setting.GATEWAY_KEYSTORE_PASSWORD_FILE;
+        files.put(
+            setting,
+            isSecret ? reader.readSecret(setting.key(), path) : reader.read(setting.key(), path));
       }
     }
     List<String> values = Stream.of(Setting.values()).map(given::get).toList();

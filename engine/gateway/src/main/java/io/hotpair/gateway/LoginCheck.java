@@ -11,10 +11,14 @@ import io.hotpair.engine.session.NameGate;
  * If the session changes hands after that, the cluster refuses the opening, and the check repeats.
  */
 final class LoginCheck implements NameGate {
+  /** Gives a reset 300 ms to arrive. */
+  private static final int PROBES = 4;
+
   private final Position from;
   private final LoginRequest.Mode mode;
   private final Downstream downstream;
   private State state = State.UNCHECKED;
+  private int probes;
 
   private enum State {
     UNCHECKED,
@@ -74,6 +78,7 @@ final class LoginCheck implements NameGate {
   private void askForSignOfLife() {
     if (!mode.isExclusive()) {
       state = State.READING;
+      probes = 0;
     } else if (isAwaitingConfirmation()) {
       state = State.OUTDATED;
     } else {
@@ -93,6 +98,17 @@ final class LoginCheck implements NameGate {
   void onStillConnected() {
     if (state == State.READING) {
       state = State.CONFIRMED;
+    }
+  }
+
+  /**
+   * A closed socket answers a heartbeat with a reset, and the next heartbeat ends the connection.
+   */
+  void probe() {
+    if (state == State.READING && probes++ < PROBES) {
+      downstream.heartbeat();
+    } else {
+      onStillConnected();
     }
   }
 

@@ -68,6 +68,11 @@ final class OrderEntry implements Upstream, AnswerListener {
   }
 
   @Override
+  public void onInconclusiveInput() {
+    check.probe();
+  }
+
+  @Override
   public boolean onConfirmation() {
     return check.onConfirmation();
   }

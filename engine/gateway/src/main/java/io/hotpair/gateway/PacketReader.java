@@ -42,6 +42,10 @@ final class PacketReader {
     return count;
   }
 
+  boolean isFull() {
+    return !bytes.hasRemaining();
+  }
+
   boolean hasPacket() {
     int available = bytes.position() - start;
     return available >= Short.BYTES && available >= Short.BYTES + bytes.getChar(start);

@@ -10,6 +10,12 @@ interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
   /** Called during the login, whenever all input has been read and the connection is still open. */
   default void onStillConnected() {}
 
+  /**
+   * Called during the login ten times a second, if the input cannot show whether the client has
+   * left.
+   */
+  default void onInconclusiveInput() {}
+
   /** Returns the number of operations that were passed to the cluster. */
   long operations();
 

@@ -69,7 +69,9 @@ final class NassauClient implements SoupBinTCPClientStatusListener, AutoCloseabl
     try {
       int count = client.receive();
       if (count >= 0) {
-        client.keepAlive();
+        if (!client.getChannel().socket().isOutputShutdown()) {
+          client.keepAlive();
+        }
         return count;
       }
       events.add("closed");

@@ -84,6 +84,23 @@ class OrderEntryTest extends GatewayFixture {
   }
 
   @Test
+  void shouldTellADeadLoginWithManyOrdersFromAClientThatOnlyStopsSending() throws IOException {
+    start(Map.of());
+    NassauClient trader = gateway.open("alice", 1);
+    try (NassauClient dead = gateway.logIn("alice", trader.token(), 1)) {
+      requestLongAnswers(dead, 3_600);
+    }
+    gateway.awaitLogged("DISCONNECTED");
+    count(trader, 1, 1);
+
+    NassauClient script = gateway.logIn("alice", trader.token(), 2);
+    script.add(2, 1);
+    script.nassau().logout();
+    script.nassau().getChannel().shutdownOutput();
+    script.expect("accepted 2", "K 2");
+  }
+
+  @Test
   void shouldEndAConnectionWhoseSessionTheServiceCloses() throws IOException {
     start(Map.of());
     NassauClient client = gateway.open("alice", 1);

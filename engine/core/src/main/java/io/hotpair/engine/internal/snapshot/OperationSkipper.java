@@ -84,7 +84,10 @@ public record OperationSkipper(
     } catch (RuntimeException | Error e) {
       if (shadow.state().failedAt() != sequence) {
         throw new SnapshotException(
-            "record " + sequence + " is not an operation, so it cannot be skipped", e);
+            "record "
+                + sequence
+                + " is not an operation that throws in onOperation, so it cannot be skipped",
+            e);
       }
       return e;
     }

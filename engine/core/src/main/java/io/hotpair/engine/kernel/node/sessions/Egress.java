@@ -171,9 +171,13 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   @Override
   public void onClosedByService(Session session) {
+    sendClosedByService(session, 0);
+  }
+
+  private void sendClosedByService(Session session, long repeated) {
     if (isAnswering()) {
       SessionEgress egress = egresses.get(session.id());
-      egress.sendClosedByService();
+      egress.sendClosedByService(repeated);
       hasBacklog |= egress.hasBacklog();
     }
   }
@@ -243,7 +247,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       return;
     }
     if (session.isClosedByService()) {
-      onClosedByService(session);
+      sendClosedByService(session, clientSequence);
     } else if (session.hasLostName()) {
       onNameLost(session); // also for a probe, because an idle client sends nothing else
     } else if (clientSequence == OperationChecksums.REQUEST) {

@@ -189,8 +189,15 @@ final class SessionEgress {
     return session.isClosedByService();
   }
 
-  /** The notice follows all answers, also the delayed ones, because it ends the client's wait. */
-  void sendClosedByService() {
+  /**
+   * The notice follows all answers, also the delayed ones, because it ends the client's wait.
+   *
+   * @param repeated the operation that the client has sent again, or 0.
+   */
+  void sendClosedByService(long repeated) {
+    if (repeated > 0 && repeated <= session.lastClientSequence() && !isClosedDue) {
+      firstUnsent = firstUnsent == 0 ? repeated : Math.min(firstUnsent, repeated);
+    }
     isClosedDue = true;
     lastDue = session.lastClientSequence();
     sendBacklog();

@@ -106,5 +106,10 @@ class SessionEndTest {
     String notice = "SESSION_CLOSED 5.2";
     assertEquals(List.of("OK 5.2", notice, notice, notice), primary.sent);
     assertEquals(List.of(CloseReason.SERVICE), reasons);
+
+    primary.sent.clear();
+    primary.offer(SESSION, 1, KEEP);
+    primary.pass(LonePrimary.TURN_NS);
+    assertEquals(List.of("OK 5.1", "OK 5.2", notice), primary.sent);
   }
 }
