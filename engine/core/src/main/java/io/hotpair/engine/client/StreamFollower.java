@@ -141,7 +141,11 @@ public final class StreamFollower implements AutoCloseable {
     try {
       int work = usedDriver.isPolled() ? 0 : driver.invokeInARow();
       work += receive(Math.min(limit, POLL_LIMIT));
-      subscriber.onTime(clock.nanoTime());
+      long nowNs = clock.nanoTime();
+      if (!deliveries.isClear()) {
+        subscriber.onListenerBlocked(nowNs);
+      }
+      subscriber.onTime(nowNs);
       storePosition();
       deliveries.throwFailure();
       return work;
@@ -159,9 +163,6 @@ public final class StreamFollower implements AutoCloseable {
 
   private int receive(int limit) {
     int count = deliveries.redeliver(limit);
-    if (!deliveries.isClear()) {
-      subscriber.onListenerBlocked();
-    }
     // A frame may hold more outputs than the limit allows, so frames are read one at a time.
     while (count < limit && deliveries.isClear()) {
       if (positionFile != null && !positionFile.hasPosition()) {

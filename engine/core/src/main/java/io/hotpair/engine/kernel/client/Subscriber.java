@@ -55,8 +55,9 @@ public final class Subscriber {
   }
 
   /** Notes that replies wait unread because of the listener, which is not the nodes' silence. */
-  public void onListenerBlocked() {
+  public void onListenerBlocked(long nowNs) {
     silence.reset();
+    subscription.merge().onNotReading(nowNs);
   }
 
   public void onTime(long nowNs) {

@@ -34,6 +34,7 @@ final class Feed {
   private AnswerChannel.Status stopped;
   private long stoppedNumber;
   private DirectBuffer stoppedText = NOTHING;
+  private volatile boolean hasSent;
   private volatile boolean isGivenUp;
 
   Feed(FollowRequest request, long streamId, AnswerChannel channel) {
@@ -51,6 +52,14 @@ final class Feed {
 
   FollowRequest request() {
     return request;
+  }
+
+  /** Returns whether a restart for this request would only repeat this feed's work. Thread-safe. */
+  boolean isAboutToServe(FollowRequest again) {
+    return !hasSent
+        && !isGivenUp
+        && again.number() == request.number()
+        && again.epoch() == request.epoch();
   }
 
   long streamId() {
@@ -141,6 +150,9 @@ final class Feed {
         send(answers == null ? channel : answers, status, last, buffer, offset, length);
     if (isSent && answers == null) {
       lastOnOwnChannel = last;
+    }
+    if (isSent && !hasSent) {
+      hasSent = true;
     }
     return isSent;
   }

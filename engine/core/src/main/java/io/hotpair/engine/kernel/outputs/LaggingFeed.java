@@ -140,7 +140,7 @@ final class LaggingFeed {
 
   /**
    * Searches the log backwards for the first output that the subscriber needs. Returns false if the
-   * feed was stopped instead, because that output was deleted or the histories differ.
+   * feed was given up, or was stopped because that output was deleted or the histories differ.
    */
   private boolean find() {
     if (lastPosition < log.first()) {
@@ -150,6 +150,9 @@ final class LaggingFeed {
     cursor = log.cursor(lastPosition);
     read(lastPosition);
     while (output.number() > feed.next()) {
+      if (feed.isGivenUp()) {
+        return false; // its outputs would move the subscriber, and so outdate the next search too
+      }
       long markNumber =
           (output.number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
       boolean isMarkBehind = output.mark() >= log.first() && markNumber >= feed.next();

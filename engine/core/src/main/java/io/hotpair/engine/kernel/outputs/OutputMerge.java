@@ -254,6 +254,11 @@ public final class OutputMerge {
     }
   }
 
+  /** Restarts the wait for missing outputs, because they may be among the unread messages. */
+  public void onNotReading(long nowNs) {
+    progressNs = nowNs;
+  }
+
   /**
    * Checks whether the wait for missing outputs has timed out. Returns true if a new request must
    * be sent to the nodes.

@@ -59,6 +59,10 @@ public final class OutputSender {
     private final AheadCheck ahead = new AheadCheck();
     private Feed feed;
     private FollowRequest latest;
+
+    /** The newest {@link FollowRequest#ask} that the feed serves. */
+    private int servedAsk;
+
     private boolean isLate;
     private String refusal;
     private long heardNs;
@@ -283,8 +287,12 @@ public final class OutputSender {
     }
     known.heardNs = nowNs;
     known.latest = request;
-    if (known.isLate && request.ask() > known.feed.request().ask()) {
-      known.feed.giveUp(); // the feed returns at once, and restarts at the new position
+    if (known.isLate && request.ask() > known.servedAsk) {
+      if (known.feed.isAboutToServe(request)) {
+        known.servedAsk = request.ask(); // a search of the log can outlast the subscriber's timeout
+      } else {
+        known.feed.giveUp(); // the feed returns at once, and restarts at the new position
+      }
     }
     settle(known);
   }
@@ -301,6 +309,7 @@ public final class OutputSender {
     Follower follower = new Follower();
     follower.heardNs = nowNs;
     follower.latest = request;
+    follower.servedAsk = request.ask();
     follower.feed =
         new Feed(
             request,
@@ -325,7 +334,8 @@ public final class OutputSender {
     follower.statusRepeats = 0;
     if (follower.refusal != null) {
       follower.feed.refuse(follower.refusal);
-    } else if (follower.latest.ask() > follower.feed.request().ask()) {
+    } else if (follower.latest.ask() > follower.servedAsk) {
+      follower.servedAsk = follower.latest.ask();
       follower.feed = follower.feed.restarted(follower.latest);
       follower.ahead.reset();
       begin(follower);

@@ -12,15 +12,21 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.journal.Journal;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordCheck;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.EmptySnapshots;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -155,6 +161,62 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     }
     assertTrue(sent.contains(4_901L));
     assertTrue(sent.size() < COUNT / 5, "it was sent " + sent.size() + " that it did not want");
+  }
+
+  @Test
+  void shouldFinishASearchThatOutlastsTheSubscribersTimeout() {
+    AtomicInteger asks = new AtomicInteger(1);
+    catchUp(() -> request(asks.incrementAndGet(), sent.size()));
+    assertSent(1, streams.lastNumber(STREAM));
+  }
+
+  @Test
+  void shouldSendNothingFromASearchThatANewPositionHasOutdated() {
+    catchUp(() -> request(2, 300));
+    assertSent(301, streams.lastNumber(STREAM));
+  }
+
+  @Test
+  void shouldRestartForTheSamePositionAfterOutputsWereLost() {
+    OutputSender sender = newSender();
+    sender.onFollow(request(1, 0));
+    turn(sender, 1);
+    sent.clear();
+    sender.onFollow(request(2, 0));
+    turn(sender, 100);
+    assertSent(1, streams.lastNumber(STREAM));
+  }
+
+  private static FollowRequest request(int ask, long number) {
+    return new FollowRequest(1, 1, ask, STREAM, "", number, 0, 1, "");
+  }
+
+  /** Serves a subscriber from the start. Another request arrives during each search of the log. */
+  private void catchUp(Supplier<FollowRequest> duringSearch) {
+    AtomicReference<OutputSender> sender = new AtomicReference<>();
+    InvocationHandler interrupted =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("cursor")) {
+            sender.get().onFollow(duringSearch.get());
+            sender.get().poll(0, true, null);
+          }
+          return method.invoke(journal, arguments);
+        };
+    Object observed =
+        Proxy.newProxyInstance(
+            Journal.class.getClassLoader(), new Class<?>[] {Journal.class}, interrupted);
+    log = new OutputLog((Journal) observed, 0, Assertions::fail);
+    log.start(COUNT);
+    sender.set(newSender());
+    sender.get().onFollow(request(1, 0));
+    turn(sender.get(), 100);
+  }
+
+  private void turn(OutputSender sender, int turns) {
+    for (int i = 0; i < turns; i++) {
+      sender.poll(0, true, null);
+      late.work();
+    }
   }
 
   @Test

@@ -59,6 +59,17 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
+  void shouldNotAskAgainForOutputsThatWaitUnread() {
+    OutputMerge merge = merge(0, 0);
+    merge.onUpTo(0, 9, nowNs);
+
+    merge.onNotReading(nowNs + 100 * MS);
+
+    assertFalse(merge.onTime(nowNs + 100 * MS));
+    assertTrue(merge.onTime(nowNs + 150 * MS));
+  }
+
+  @Test
   void shouldSkipExistingOutputsWhenStartingAtNow() {
     OutputMerge merge = new OutputMerge(OutputMerge.NOW, 0, this);
     assertEquals(0, merge.number());
