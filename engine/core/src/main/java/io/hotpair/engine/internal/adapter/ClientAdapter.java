@@ -116,7 +116,11 @@ final class ClientAdapter implements IngressHandler {
     String streamName = follow.streamName();
     String wantedName = follow.clusterName();
     long id = follow.followerId();
-    if (!unserved.rejects(id, follow.responseStreamId(), channel, wantedName, clock.nanoTime())) {
+    // A node that cannot commit still serves subscribers, but must not pass a readiness check.
+    boolean isMisleading =
+        streamName.equals(FollowRequest.PROBE) && node.sharedRole().isMemberSilent();
+    if (!unserved.rejects(id, follow.responseStreamId(), channel, wantedName, clock.nanoTime())
+        && !isMisleading) {
       node.outputs()
           .onFollow(
               new FollowRequest(

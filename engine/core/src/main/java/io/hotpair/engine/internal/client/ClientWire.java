@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.OperationChecksums;
@@ -117,15 +118,24 @@ public final class ClientWire implements SessionPort, AutoCloseable {
 
   @Override
   public boolean follow(Subscription.Request request, OutputMerge position) {
+    return follow(request, position.number(), position.epoch(), position.ask());
+  }
+
+  /** Asks the serving nodes to respond. Returns whether the request was sent. */
+  public boolean probeCluster(long id) {
+    return follow(new Subscription.Request(id, 0, 0, FollowRequest.PROBE), 0, 0, 0);
+  }
+
+  private boolean follow(Subscription.Request request, long number, long epoch, int ask) {
     streams
         .ingress()
         .beginFollow()
         .followerId(request.subscriberId())
         .startedNs(request.startedNs())
         .streamId(request.owner())
-        .number(position.number())
-        .numberEpoch(position.epoch())
-        .ask(position.ask())
+        .number(number)
+        .numberEpoch(epoch)
+        .ask(ask)
         .responseStreamId(streams.responseStreamId())
         .responseChannel(streams.responseChannel())
         .streamName(request.stream())

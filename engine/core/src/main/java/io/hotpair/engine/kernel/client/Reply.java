@@ -58,6 +58,10 @@ public final class Reply {
     return kind;
   }
 
+  public long number() {
+    return number;
+  }
+
   /** Returns whether this reply concerns the subscription with the given id. */
   public boolean isForSubscriber(long id) {
     return switch (kind) {
@@ -66,7 +70,7 @@ public final class Reply {
     };
   }
 
-  String text() {
+  public String text() {
     return buffer.getStringWithoutLengthUtf8(offset, length);
   }
 }

@@ -188,7 +188,8 @@ final class Feed {
     if (stopped == null) {
       send(channel, AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
     } else {
-      send(channel, stopped, stoppedNumber, stoppedText, 0, stoppedText.capacity());
+      long number = request.isProbe() ? last : stoppedNumber;
+      send(channel, stopped, number, stoppedText, 0, stoppedText.capacity());
     }
   }
 

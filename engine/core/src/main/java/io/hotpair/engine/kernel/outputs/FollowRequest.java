@@ -24,4 +24,14 @@ public record FollowRequest(
     long number,
     long epoch,
     int responseStreamId,
-    String responseChannel) {}
+    String responseChannel) {
+  /**
+   * The stream name with which a client probes the cluster. No service can declare this name, so a
+   * serving node of any release responds with a refusal, and repeats it while the requests last.
+   */
+  public static final String PROBE = "PROBE";
+
+  public boolean isProbe() {
+    return streamName.equals(PROBE);
+  }
+}

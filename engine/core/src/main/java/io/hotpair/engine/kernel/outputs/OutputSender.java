@@ -165,7 +165,7 @@ public final class OutputSender {
   /** Handles an output that the service has published. */
   public void onOutput(OutputRecord output) {
     log.append(output);
-    if (!followers.isEmpty()) {
+    if (following > 0) {
       recent.put(output);
     }
   }
@@ -318,6 +318,7 @@ public final class OutputSender {
     follower.refusal = noRoom == null ? whyRefused(request, follower.feed.streamId()) : noRoom;
     claim(follower);
     followers.add(follower);
+    countServed();
     byId.put(request.followerId(), follower);
     settle(follower);
     begin(follower);
@@ -359,9 +360,7 @@ public final class OutputSender {
 
   /** The configured limit comes first, because more resources would not lift it. */
   private String whyNoRoom() {
-    if (followers.size() >= maxFollowers
-        && followers.stream().filter(follower -> follower.refusal == null).count()
-            >= maxFollowers) {
+    if (following >= maxFollowers) {
       return "the node has reached its limit of "
           + maxFollowers
           + " subscribers (hotpair.clients.max). Close unused subscribers";
@@ -419,11 +418,27 @@ public final class OutputSender {
         byId.remove(follower.latest.followerId());
         giveUp(follower);
       } else if (isAnswering && !follower.isLate) {
-        follower.report(streams == null ? 0 : streams.lastNumber(follower.feed.streamId()), nowNs);
+        follower.report(statusFor(follower.feed), nowNs);
         checkHistory(follower, currentEpoch);
       }
     }
-    following = followers.size();
+    countServed();
+  }
+
+  /** Returns the stream's last number. A probe has no stream, and gets the epoch instead. */
+  private long statusFor(Feed feed) {
+    if (streams == null) {
+      return 0;
+    }
+    return feed.request().isProbe() ? streams.epoch() : streams.lastNumber(feed.streamId());
+  }
+
+  private void countServed() {
+    int count = 0;
+    for (int i = 0; i < followers.size(); i++) {
+      count += followers.get(i).refusal == null ? 1 : 0;
+    }
+    following = count;
   }
 
   /**
@@ -451,7 +466,7 @@ public final class OutputSender {
     return said.get();
   }
 
-  /** Returns the number of subscribers at the last periodic check. Thread-safe. */
+  /** Returns the number of subscribers that were not refused. Thread-safe. */
   public int following() {
     return following;
   }
@@ -477,6 +492,7 @@ public final class OutputSender {
   public void close() {
     followers.forEach(OutputSender::giveUp);
     followers.clear();
+    following = 0;
     byId.clear();
     if (log != null) {
       log.close();
