@@ -97,6 +97,20 @@ class LogonAcceptorTest {
   }
 
   @Test
+  void shouldNotLogALoadBalancersChecks() throws Exception {
+    Socket closing = connect();
+    closing.shutdownOutput();
+    assertEquals(-1, closing.getInputStream().read());
+    Socket resetting = connect();
+    resetting.setSoLinger(true, 0);
+    resetting.close();
+    connect(FixText.framed(LOGON));
+    awaitAuthenticated();
+    assertEquals(List.of(), List.copyOf(log));
+    assertEquals(0, acceptor.dropped());
+  }
+
+  @Test
   void shouldEvictIdleConnectionsForACounterpartyAndLimitTheLog() throws Exception {
     int idle = 50;
     for (int i = 0; i < idle; i++) {

@@ -295,7 +295,9 @@ public class LoginAcceptor<L extends Login> implements AutoCloseable {
   }
 
   private void drop(PendingConnection<L> connection, String reason, long nowNs) {
-    logClosed(connection.toString(), reason, connection.from(), nowNs);
+    if (!connection.isHealthCheck()) {
+      logClosed(connection.toString(), reason, connection.from(), nowNs);
+    }
     connection.close();
   }
 

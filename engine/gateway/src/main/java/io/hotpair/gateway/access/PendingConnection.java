@@ -2,6 +2,7 @@ package io.hotpair.gateway.access;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ProtocolException;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
   private @Nullable Access checkedWith;
   private String failure = "";
   private long loginNs;
+  private boolean hasSentBytes;
+  private boolean isHealthCheck;
 
   PendingConnection(ByteChannel channel, SelectionKey key, LoginReader<L> reader, long nowNs) {
     this.channel = channel;
@@ -54,7 +58,7 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
   @Nullable Accepted<L> poll(
       Access access, boolean isCurrent, PasswordChecker passwords, long nowNs) throws IOException {
     if (accepted == null) {
-      L login = reader.read(channel);
+      L login = readLogin();
       if (login == null) {
         if (nowNs - deadlineNs > 0) {
           throw new IOException("it sent no login within " + LOGIN_TIMEOUT_S + " s");
@@ -81,6 +85,24 @@ final class PendingConnection<L extends Login> implements AutoCloseable {
     }
     accepted.refuse(accepted.login().refusal());
     throw new IOException(failure);
+  }
+
+  private @Nullable L readLogin() throws IOException {
+    try {
+      hasSentBytes =
+          hasSentBytes || ((SocketChannel) key.channel()).socket().getInputStream().available() > 0;
+      return reader.read(channel);
+    } catch (IOException e) {
+      // The first bytes may have arrived between the two calls.
+      isHealthCheck =
+          !(hasSentBytes || e instanceof ProtocolException || e instanceof SSLException);
+      throw e;
+    }
+  }
+
+  /** Returns whether the peer has left without sending a byte, as a load balancer's check does. */
+  boolean isHealthCheck() {
+    return isHealthCheck;
   }
 
   private CompletableFuture<Boolean> startCheck(L login, Access access, PasswordChecker passwords)
