@@ -2,6 +2,7 @@ package io.hotpair.gateway;
 
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.ClientDriver;
+import io.hotpair.engine.client.ClusterProbe;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
@@ -49,6 +50,8 @@ public final class SoupGateway implements AutoCloseable {
   private final LoginAcceptor<LoginRequest> acceptor;
   private final Selector selector;
   private final ClientDriver driver;
+  private final ClusterProbe probe;
+  private final Readiness readiness;
   private GatewayConfig config;
 
   SoupGateway(Settings settings, Supplier<Settings> newest, NanoClock clock, Consumer<String> log)
@@ -70,6 +73,8 @@ public final class SoupGateway implements AutoCloseable {
       acceptor = new LoginAcceptor<>(options, clock, log);
       selector = Selector.open();
       driver = ClientDriver.launchPolled(settings, error -> log.accept(error.getMessage()));
+      probe = ClusterProbe.start(settings, driver);
+      readiness = new Readiness(probe, clock.nanoTime());
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -134,6 +139,7 @@ public final class SoupGateway implements AutoCloseable {
     int work = driver.poll();
     selector.selectNow(key -> ((Connection) key.attachment()).onSelected());
     long nowNs = clock.nanoTime();
+    readiness.poll(nowNs);
     GatewayConfig newest = reloader.poll();
     if (newest != null) {
       apply(newest, nowNs);
@@ -230,6 +236,7 @@ public final class SoupGateway implements AutoCloseable {
             ? context.streamName(target.value())
             : context.owner(Long.parseLong(target.value())),
         Position.of(login),
+        probe,
         downstream);
   }
 
@@ -251,11 +258,18 @@ public final class SoupGateway implements AutoCloseable {
         .copy();
   }
 
+  /**
+   * Returns why new clients should use another gateway, or null if this one is ready. Thread-safe.
+   */
+  public @Nullable String whyNotReady() {
+    return readiness.problem(clock.nanoTime());
+  }
+
   /** Closes all connections. Their clients can continue at another gateway. */
   @Override
   public void close() {
     CloseHelper.quietCloseAll(reloader, acceptor);
     CloseHelper.quietCloseAll(connections);
-    CloseHelper.quietCloseAll(selector, driver);
+    CloseHelper.quietCloseAll(selector, probe, driver);
   }
 }
