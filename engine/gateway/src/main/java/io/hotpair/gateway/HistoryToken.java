@@ -21,6 +21,9 @@ final class HistoryToken {
    */
   private static final long HISTORY_MASK = 0xFFFF_FFFFL;
 
+  /** A lost history can have later epochs. This margin covers over 100 takeovers by a watchdog. */
+  private static final long EPOCH_MARGIN = 1L << 50;
+
   private HistoryToken() {}
 
   /** Returns a session's token for another process, given 64 random bits. */
@@ -65,6 +68,16 @@ final class HistoryToken {
 
   static long epochOf(long token, int lineage, long number) {
     return (token ^ mask(lineage, number)) & Long.MAX_VALUE;
+  }
+
+  /**
+   * Returns whether a token cannot be that of the output with this number, in any history of the
+   * cluster. Such a token yields a random epoch, so about one in 8,000 goes unnoticed here.
+   *
+   * @param currentEpoch a recent epoch of the cluster, or 0 if it is unknown.
+   */
+  static boolean isOfAnotherOutput(long token, int lineage, long number, long currentEpoch) {
+    return currentEpoch > 0 && epochOf(token, lineage, number) - currentEpoch > EPOCH_MARGIN;
   }
 
   private static long mask(int lineage, long number) {

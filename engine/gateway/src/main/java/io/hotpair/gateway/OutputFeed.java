@@ -1,9 +1,11 @@
 package io.hotpair.gateway;
 
+import io.hotpair.engine.client.ClusterProbe;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.StreamFollower;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,44 +13,92 @@ import org.jspecify.annotations.Nullable;
 final class OutputFeed implements Upstream, OutputListener {
   private final Downstream downstream;
   private final Position from;
-  private final StreamFollower follower;
+  private final FollowerContext context;
+  private final ClusterProbe probe;
+  private final long responsesBeforeLogin;
+
+  /** Null until the login is checked, because subscribing stops an owner's earlier subscriber. */
+  private @Nullable StreamFollower follower;
+
+  private int lineage;
 
   /** The number of the output before the first message, or -1 until a node has responded. */
   private long last = -1;
 
-  OutputFeed(FollowerContext context, Position from, Downstream downstream) {
+  OutputFeed(FollowerContext context, Position from, ClusterProbe probe, Downstream downstream) {
     this.downstream = downstream;
     this.from = from;
-    // The token can be decoded only after the cluster has been identified.
-    follower = StreamFollower.follow(context.fromNow().listener(this));
+    this.context = context;
+    this.probe = probe;
+    responsesBeforeLogin = probe.responses();
+  }
+
+  @Override
+  public void onStillConnected() {
+    if (follower != null || downstream.ending() != null) {
+      return;
+    }
+    if (!hasToken() || (probe.responses() > 0 && !isTokenOfAnotherOutput())) {
+      subscribe();
+    } else if (probe.responses() > responsesBeforeLogin) {
+      // An older response could be from a cluster that has since been replaced.
+      onStopped(
+          "The session field does not have this cluster's token of message "
+              + (from.next() - 1)
+              + ". The token changes with each message, so log in with the token of the last"
+              + " Sequenced Data packet, not with the session from Login Accepted. If the client"
+              + " did that, its position is from another cluster.");
+    } else if (probe.standstill() != null) {
+      subscribe(); // a node that cannot commit may still send outputs, and checks the token too
+    }
+  }
+
+  private boolean hasToken() {
+    return from.next() > 0 && from.token().isPresent();
+  }
+
+  private boolean isTokenOfAnotherOutput() {
+    return HistoryToken.isOfAnotherOutput(
+        from.token().getAsLong(), probe.lineage(), from.next() - 1, probe.epoch());
+  }
+
+  private void subscribe() {
+    try {
+      // The token can be decoded only after the subscriber has identified the cluster.
+      follower = StreamFollower.follow(context.fromNow().listener(this));
+    } catch (RuntimeException e) {
+      // For example, this host has no shared memory or no file descriptors for another client.
+      downstream.end(new Ending(Ending.Code.GATEWAY_FULL, String.valueOf(e.getMessage())));
+    }
   }
 
   @Override
   public int poll() {
+    if (follower == null) {
+      return 0;
+    }
     int work = follower.poll();
     if (last < 0 && follower.isConnected() && downstream.ending() == null) {
-      seek();
+      seek(follower);
     }
     return work;
   }
 
-  private void seek() {
-    last = from.next() == 0 ? follower.number() : from.next() - 1;
-    long epoch =
-        from.next() == 0 || from.token().isEmpty()
-            ? 0
-            : HistoryToken.epochOf(from.token().getAsLong(), follower.lineage(), last);
-    if (epoch == 0 && last > 0 && last <= follower.number()) {
+  private void seek(StreamFollower connected) {
+    lineage = connected.lineage();
+    last = from.next() == 0 ? connected.number() : from.next() - 1;
+    long epoch = hasToken() ? HistoryToken.epochOf(from.token().getAsLong(), lineage, last) : 0;
+    if (epoch == 0 && last > 0 && last <= connected.number()) {
       // Read that output for its epoch, so that the client's first token identifies a history too.
-      follower.goOnBehind(last - 1, 0);
+      connected.goOnBehind(last - 1, 0);
     } else {
-      follower.goOnBehind(last, epoch);
+      connected.goOnBehind(last, epoch);
       accept(epoch);
     }
   }
 
   private void accept(long epoch) {
-    downstream.accept(HistoryToken.ofOutput(follower.lineage(), last, epoch), last + 1);
+    downstream.accept(HistoryToken.ofOutput(lineage, last, epoch), last + 1);
   }
 
   @Override
@@ -60,7 +110,7 @@ final class OutputFeed implements Upstream, OutputListener {
       throw new IllegalStateException("output " + output.number() + " is out of turn");
     }
     if (downstream.isAccepted()) {
-      long token = HistoryToken.ofOutput(follower.lineage(), output.number(), output.epoch());
+      long token = HistoryToken.ofOutput(lineage, output.number(), output.epoch());
       downstream.send(token, output.buffer(), output.offset(), output.length());
     } else {
       accept(output.epoch());
@@ -102,11 +152,11 @@ final class OutputFeed implements Upstream, OutputListener {
 
   @Override
   public @Nullable String problem() {
-    return follower.standstill();
+    return follower == null ? null : follower.standstill();
   }
 
   @Override
   public void close() {
-    follower.close();
+    CloseHelper.close(follower);
   }
 }

@@ -1,7 +1,10 @@
 package io.hotpair.gateway;
 
+import io.hotpair.engine.client.ClientDriver;
+import io.hotpair.engine.client.ClusterProbe;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.kit.TestPair;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +41,22 @@ abstract class GatewayFixture {
 
   static void expectTotals(NassauClient client, long first, long last) {
     LongStream.rangeClosed(first, last).forEach(total -> client.expect("K " + total));
+  }
+
+  /** Expects a subscriber's token to be refused for this number, or in rare cases a later one. */
+  void expectWrongToken(String user, String token, long next) throws IOException {
+    try (ClientDriver driver = ClientDriver.launch(pair.settings(), Throwable::printStackTrace);
+        ClusterProbe probe = ClusterProbe.start(pair.settings(), driver)) {
+      Await.THREADS.until(() -> "an epoch", probe::poll, () -> probe.epoch() > 0);
+      long bits = HistoryToken.parse(token).orElseThrow();
+      long last =
+          LongStream.range(next - 1, next + 9)
+              .filter(n -> HistoryToken.isOfAnotherOutput(bits, probe.lineage(), n, probe.epoch()))
+              .findFirst()
+              .orElseThrow();
+      gateway.logIn(user, token, last + 1).expect("rejected S");
+      gateway.awaitLogged("does not have this cluster's token of message " + last);
+    }
   }
 
   @AfterEach

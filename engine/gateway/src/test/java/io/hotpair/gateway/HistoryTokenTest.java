@@ -1,6 +1,7 @@
 package io.hotpair.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,17 @@ class HistoryTokenTest {
   @ValueSource(strings = {"", "TEST", "uuuuuuuuuu", "!!!!!!!!!v", "!!!! !!!!!"})
   void shouldRefuseOtherText(String text) {
     assertEquals(OptionalLong.empty(), HistoryToken.parse(text));
+  }
+
+  @Test
+  void shouldTellAnotherOutputsTokenFromThatOfALostHistory() {
+    long current = 50_000_000_000_000_000L;
+    for (long epoch : new long[] {0, 1, current, current + 30_000_000_000_000L}) {
+      long token = HistoryToken.ofOutput(-5, 7, epoch);
+      assertFalse(HistoryToken.isOfAnotherOutput(token, -5, 7, current));
+      assertTrue(HistoryToken.isOfAnotherOutput(token, -5, 8, current));
+      assertFalse(HistoryToken.isOfAnotherOutput(token, -5, 8, 0), "the epoch is unknown");
+    }
   }
 
   @Test

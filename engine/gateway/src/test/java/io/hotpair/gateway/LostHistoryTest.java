@@ -16,6 +16,7 @@ import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +95,30 @@ class LostHistoryTest extends GatewayFixture {
     count(gateway.open("alice", 1), 1, 7);
 
     gateway.logIn("alice", traderToken, 6).expect("rejected S");
-    gateway.logIn("md", tokenAfterBackup, 6).expect("accepted 6", "end");
+    expectWrongToken("md", tokenAfterBackup, 6);
+  }
+
+  @Test
+  @SuppressWarnings("try") // the node only needs to run
+  void shouldStopAnIdleSubscriberWhoseOutputsAForcedPromotionHasLost() throws Exception {
+    NassauClient idle = gateway.open("md", 6);
+    int stale = 1 - pair.primary();
+    pair.kill(stale);
+    NassauClient trader = gateway.logIn("bob", "", 1);
+    trader.expect("accepted 1");
+    trader.add(1, 1);
+    idle.expect("K 6");
+    gateway.advance(-TimeUnit.HOURS.toNanos(1)); // no timeout ends the connection instead
+    Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("cluster/watchdog"));
+    Settings node = node("cluster", stale);
+    pair.close();
+
+    try (Watchdog arbiter = Watchdog.launch(watchdog);
+        Replica promoted = launch(node)) {
+      Await.COMMANDS.until(
+          "the promotion", () -> arbiter.force(stale).handle((view, e) -> e == null).join());
+      idle.expect("end");
+      gateway.awaitLogged("SUBSCRIPTION_STOPPED: history differs from output 6 on");
+    }
   }
 }

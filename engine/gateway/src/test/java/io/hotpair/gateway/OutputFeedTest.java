@@ -1,5 +1,7 @@
 package io.hotpair.gateway;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.service.Outputs;
 import java.io.IOException;
@@ -25,7 +27,37 @@ class OutputFeedTest extends GatewayFixture {
     live.expect("K 4", "L");
     gateway.logIn("md", beforeFailover, 4).expect("accepted 4", "K 4", "L");
 
-    gateway.logIn("md", beforeFailover, 3).expect("accepted 3", "end");
+    expectWrongToken("md", beforeFailover, 5);
+  }
+
+  @Test
+  void shouldNotReportALossToAClientThatReconnectsWithTheSessionFromLoginAccepted()
+      throws IOException {
+    start(Map.of());
+    NassauClient subscriber = gateway.open("md", 1);
+    String session = subscriber.token();
+    gateway.logIn("md", session, 1).expect("accepted 1");
+    count(gateway.open("alice", 1), 1, 5);
+    expectTotals(subscriber, 1, 5);
+
+    expectWrongToken("md", session, 6);
+    assertFalse(gateway.hasLogged("history differs"));
+  }
+
+  @Test
+  void shouldKeepAnOwnersSubscriberDespiteARejectedLoginAndAnAbandonedOne() throws Exception {
+    start(Map.of());
+    NassauClient trader = gateway.open("alice", 1);
+    NassauClient live = gateway.open("fills", 1);
+
+    expectWrongToken("fills", live.token(), 2);
+    gateway.whileFrozen(() -> gateway.logIn("fills", "", 1).close());
+    gateway.awaitLogged("DISCONNECTED");
+
+    // The nodes would have seen a claim before they respond to a later subscriber.
+    gateway.open("md", 1);
+    count(trader, 1, 1);
+    live.expect("K 1");
   }
 
   @Test

@@ -9,10 +9,12 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
@@ -27,6 +29,7 @@ final class RunningGateway implements AutoCloseable {
   private final SoupGateway gateway;
   private final Thread thread = new Thread(this::run, "gateway");
   private volatile Settings newest;
+  private final ReentrantLock turn = new ReentrantLock(true);
   private volatile boolean isClosed;
 
   RunningGateway(Settings cluster) throws IOException {
@@ -44,11 +47,38 @@ final class RunningGateway implements AutoCloseable {
     IdleStrategy idle = new SleepingIdleStrategy(100_000);
     try (gateway) {
       while (!isClosed) {
-        idle.idle(gateway.poll());
+        idle.idle(poll());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private int poll() throws IOException {
+    turn.lock();
+    try {
+      return gateway.poll();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /** Suspends the gateway's thread during a step. The thread that accepts logins keeps running. */
+  void whileFrozen(Await.Step step) throws Exception {
+    turn.lock();
+    try {
+      step.run();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  String whyNotReady() {
+    return gateway.whyNotReady();
+  }
+
+  void awaitReady() {
+    Await.THREADS.state(gateway::whyNotReady, Objects::isNull);
   }
 
   InetSocketAddress address() {
