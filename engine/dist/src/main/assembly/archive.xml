@@ -40,6 +40,7 @@
         <include>*.svg</include>
         <include>paged/*.md</include>
         <include>gateway/*.py</include>
+        <include>gateway/haproxy.cfg</include>
         <include>model/*.pml</include>
         <include>results/*.json</include>
         <include>three-hosts/*.properties</include>

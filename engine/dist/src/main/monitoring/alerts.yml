@@ -154,6 +154,13 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: the watchdog suspects healthy nodes, which causes needless failovers"
           action: Give the nodes dedicated cores, or raise hotpair.patience.floor.us.
+      - alert: HotpairGatewayNotReady
+        expr: hotpair_gateway_ready == 0 or up{job="hotpair-gateway"} == 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }}: the gateway is down or reaches no serving cluster; its clients need another gateway"
+          action: Read the gateway's page /ready for the cause. If the page does not respond, restart the gateway.
       - alert: HotpairConsoleGone
         expr: up{job="hotpair"} == 0
         for: 1m

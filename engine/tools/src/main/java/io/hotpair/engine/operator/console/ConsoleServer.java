@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.process.CommandException;
@@ -24,7 +25,8 @@ import java.util.function.Supplier;
  *
  * <p>To prevent DNS rebinding, the {@code Host} header must be an IP address, {@code localhost} or
  * a host name from the settings. Cross-origin reads are allowed only for pages served by another
- * console of the same clusters.
+ * console of the same clusters. A gateway's server also accepts a request without that header,
+ * which load balancers send and browsers cannot.
  */
 public final class ConsoleServer implements AutoCloseable {
   private static final int THREADS = 4;
@@ -32,18 +34,21 @@ public final class ConsoleServer implements AutoCloseable {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int WRONG_METHOD = 405;
+  private static final int UNAVAILABLE = 503;
   private static final String SCRIPT = "<script>";
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
   private final List<String> hosts;
+  private final boolean isGateway;
 
   /** The expected URLs of the consoles on the clusters' hosts. */
   private final List<String> consoles;
 
-  private ConsoleServer(HttpServer server, List<String> hosts) {
+  private ConsoleServer(HttpServer server, List<String> hosts, boolean isGateway) {
     this.server = server;
+    this.isGateway = isGateway;
     this.hosts = hosts;
     int port = server.getAddress().getPort();
     consoles = hosts.stream().map(host -> "http://" + bracketed(host) + ":" + port).toList();
@@ -69,7 +74,8 @@ public final class ConsoleServer implements AutoCloseable {
                 address,
                 "the console",
                 "Give an address of this host with --listen, and a free port with --port"),
-            pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList());
+            pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList(),
+            false);
     Console answers = new Console(processes, pairs, console.consoles);
     byte[] page = PageParts.read(ConsoleServer.class, "console.html");
     console.serve("/", "text/html; charset=utf-8", () -> page, console.policyOf(page));
@@ -77,14 +83,33 @@ public final class ConsoleServer implements AutoCloseable {
     return console.start(answers::status, answers::metrics);
   }
 
-  /** Starts a server that has no page for browsers. */
+  /**
+   * Starts a server that has a readiness page, and no page for browsers.
+   *
+   * @param whyNotReady returns null if the gateway is ready
+   */
   static ConsoleServer startForGateway(
-      InetSocketAddress address, Supplier<byte[]> status, Supplier<byte[]> metrics) {
+      InetSocketAddress address,
+      Supplier<String> whyNotReady,
+      Supplier<byte[]> status,
+      Supplier<byte[]> metrics) {
     String remedy = "Set hotpair.gateway.status.listen to an address of this host and a free port";
-    return new ConsoleServer(
+    ConsoleServer console =
+        new ConsoleServer(
             listen(address, "the gateway's status server", remedy),
-            List.of(address.getHostString()))
-        .start(status, metrics);
+            List.of(address.getHostString()),
+            true);
+    // HAProxy's default check is "OPTIONS /".
+    for (String path : List.of("/", "/ready")) {
+      console.serve(
+          path,
+          List.of("GET", "HEAD", "OPTIONS"),
+          exchange -> {
+            String why = whyNotReady.get();
+            sendText(exchange, why == null ? OK : UNAVAILABLE, why == null ? "ready" : why);
+          });
+    }
+    return console.start(status, metrics);
   }
 
   private static HttpServer listen(InetSocketAddress address, String who, String remedy) {
@@ -134,11 +159,15 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void serve(String path, String type, Supplier<byte[]> answer, String policy) {
+    serve(path, List.of("GET", "HEAD"), exchange -> sendPage(exchange, type, answer.get(), policy));
+  }
+
+  private void serve(String path, List<String> methods, HttpHandler page) {
     server.createContext(
         path,
         exchange -> {
           try {
-            answer(exchange, path, type, answer, policy);
+            answer(exchange, path, methods, page);
           } catch (RuntimeException e) {
             sendText(exchange, 500, "this console has failed: " + e);
           } finally {
@@ -147,34 +176,37 @@ public final class ConsoleServer implements AutoCloseable {
         });
   }
 
-  private void answer(
-      HttpExchange exchange, String path, String type, Supplier<byte[]> answer, String policy)
+  private void answer(HttpExchange exchange, String path, List<String> methods, HttpHandler page)
       throws IOException {
-    Headers request = exchange.getRequestHeaders();
-    boolean isRead = List.of("GET", "HEAD").contains(exchange.getRequestMethod());
-    if (!isAllowedHost(request.getFirst("Host"))) {
+    if (!isAllowedHost(exchange.getRequestHeaders().getFirst("Host"))) {
       sendText(exchange, FORBIDDEN, "use this host's IP address, or a host name from the settings");
-    } else if (!isRead) {
+    } else if (!methods.contains(exchange.getRequestMethod())) {
       sendText(exchange, WRONG_METHOD, "this console is read-only");
     } else if (!exchange.getRequestURI().getPath().equals(path)) {
-      sendText(exchange, NOT_FOUND, "the available paths are /, /status and /metrics");
+      String first = isGateway ? "/ready" : "/";
+      sendText(exchange, NOT_FOUND, "the available paths are " + first + ", /status and /metrics");
     } else {
-      Headers response = exchange.getResponseHeaders();
-      String origin = request.getFirst("Origin");
-      if (origin != null && consoles.contains(origin)) {
-        response.set("Access-Control-Allow-Origin", origin);
-      }
-      response.set("Vary", "Origin");
-      if (!policy.isEmpty()) {
-        response.set("Content-Security-Policy", policy);
-      }
-      send(exchange, OK, type, answer.get());
+      page.handle(exchange);
     }
+  }
+
+  private void sendPage(HttpExchange exchange, String type, byte[] body, String policy)
+      throws IOException {
+    Headers response = exchange.getResponseHeaders();
+    String origin = exchange.getRequestHeaders().getFirst("Origin");
+    if (origin != null && consoles.contains(origin)) {
+      response.set("Access-Control-Allow-Origin", origin);
+    }
+    response.set("Vary", "Origin");
+    if (!policy.isEmpty()) {
+      response.set("Content-Security-Policy", policy);
+    }
+    send(exchange, OK, type, body);
   }
 
   private boolean isAllowedHost(String called) {
     if (called == null) {
-      return false;
+      return isGateway;
     }
     String host = called.replaceFirst(":\\d+$", "");
     return host.equals("localhost")

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a gateway's status and metrics over HTTP. */
+/** Shows a gateway's readiness, status and metrics over HTTP. */
 public final class GatewayMonitor {
   private static final long TIMEOUT_S = 5;
 
@@ -30,7 +30,10 @@ public final class GatewayMonitor {
     }
     GatewayMonitor monitor = new GatewayMonitor(gateway, settings.get(Setting.CLUSTER));
     return ConsoleServer.startForGateway(
-        Addresses.parse(settings, Setting.GATEWAY_STATUS_LISTEN), monitor::json, monitor::metrics);
+        Addresses.parse(settings, Setting.GATEWAY_STATUS_LISTEN),
+        gateway::whyNotReady,
+        monitor::json,
+        monitor::metrics);
   }
 
   /** Fails if the gateway's thread hangs, so that a health check notices. */
@@ -66,6 +69,7 @@ public final class GatewayMonitor {
     GatewayStatus status = status();
     Labels labels = Labels.of("cluster", cluster);
     Metrics metrics = new Metrics();
+    metrics.add(Metric.GATEWAY_READY, labels, gateway.whyNotReady() == null ? 1 : 0);
     metrics.add(Metric.GATEWAY_CONNECTIONS, labels, status.clients().size());
     long waiting = status.clients().stream().filter(client -> client.problem() != null).count();
     metrics.add(Metric.GATEWAY_WAITING, labels, (double) waiting);

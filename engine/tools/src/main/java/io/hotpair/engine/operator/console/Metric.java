@@ -147,6 +147,11 @@ public enum Metric {
       "hotpair_watchdog_node_patience_seconds",
       "Current failure-detection timeout for the node.",
       List.of("cluster", "node")),
+  GATEWAY_READY(
+      Type.GAUGE,
+      "hotpair_gateway_ready",
+      "1 if the gateway reaches a cluster that can commit, otherwise 0.",
+      List.of("cluster")),
   GATEWAY_CONNECTIONS(
       Type.GAUGE,
       "hotpair_gateway_connections",

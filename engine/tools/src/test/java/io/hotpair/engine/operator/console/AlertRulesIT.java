@@ -135,6 +135,15 @@ class AlertRulesIT {
     assertEquals(expected, firingAfter(20));
   }
 
+  @Test
+  void shouldAlertForAGatewayThatIsDownOrNotReady() throws Exception {
+    expect(running("ready").withGateway(true, true), List.of());
+    expect(running("cut-off").withGateway(true, false), List.of("GatewayNotReady"));
+    clusters.add(running("down").withGateway(false, false));
+    expected.add("null GatewayNotReady");
+    assertEquals(expected, firingAfter(4));
+  }
+
   private static ScrapedCluster running(String name) {
     return new ScrapedCluster(name, TWO_WATCHDOGS, Fault.KILLED, Set.of());
   }

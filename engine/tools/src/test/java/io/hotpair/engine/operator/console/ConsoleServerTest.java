@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.console;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,9 +54,17 @@ class ConsoleServerTest {
   }
 
   private String ask(String line, String host, String... headers) throws IOException {
+    String request = line + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n";
+    return send(
+        request + String.join("\r\n", headers) + (headers.length > 0 ? "\r\n\r\n" : "\r\n"));
+  }
+
+  private String askWithoutHost(String line) throws IOException {
+    return send(line + " HTTP/1.0\r\n\r\n");
+  }
+
+  private String send(String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      String request = line + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n";
-      request += String.join("\r\n", headers) + (headers.length > 0 ? "\r\n\r\n" : "\r\n");
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -89,6 +99,26 @@ class ConsoleServerTest {
     String answer = ask("GET /status", "evil.example:" + port);
     assertTrue(answer.startsWith("HTTP/1.1 403"), answer);
     assertTrue(answer.contains("use this host's IP address"), answer);
+  }
+
+  @Test
+  void shouldServeALoadBalancersChecksOnlyAtAGateway() throws IOException {
+    assertContains(askWithoutHost("GET /status"), "HTTP/1.1 403");
+    AtomicReference<String> why = new AtomicReference<>();
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (ConsoleServer gateway =
+        ConsoleServer.startForGateway(any, why::get, () -> new byte[1], () -> new byte[1])) {
+      port = gateway.address().getPort();
+      for (String check : List.of("OPTIONS /", "GET /ready")) {
+        why.set(null);
+        assertContains(askWithoutHost(check), "HTTP/1.1 200");
+        why.set("no cluster");
+        assertContains(askWithoutHost(check), "HTTP/1.1 503", "no cluster");
+      }
+      assertContains(askWithoutHost("GET /status"), "HTTP/1.1 200");
+      assertContains(ask("GET /status", "evil.example"), "HTTP/1.1 403");
+      assertContains(ask("GET /ready", "evil.example"), "HTTP/1.1 403");
+    }
   }
 
   @Test

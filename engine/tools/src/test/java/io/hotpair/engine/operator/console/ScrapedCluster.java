@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +48,7 @@ final class ScrapedCluster {
   private final Set<String> hit;
   private final Map<String, Map<String, Long>> overrides = new HashMap<>();
   private final Map<String, StorageStatus> storage = new HashMap<>();
+  private final Map<String, Double> gateway = new HashMap<>();
   private final long[] waits = new long[BUCKETS];
 
   ScrapedCluster(String name, List<String> hosts, Fault fault, Set<String> hit) {
@@ -78,6 +80,17 @@ final class ScrapedCluster {
     return this;
   }
 
+  ScrapedCluster withGateway(boolean isUp, boolean isReady) {
+    String instance = "{instance=\"" + name + "-gateway\",";
+    gateway.put("up" + instance + "job=\"hotpair-gateway\"}", isUp ? 1.0 : 0.0);
+    if (isUp) {
+      Metrics metrics = new Metrics();
+      metrics.add(Metric.GATEWAY_READY, Labels.of("cluster", name), isReady ? 1 : 0);
+      addSamples(new String(metrics.text(), StandardCharsets.UTF_8), instance, gateway);
+    }
+    return this;
+  }
+
   String name() {
     return name;
   }
@@ -102,19 +115,23 @@ final class ScrapedCluster {
 
   /** Returns the samples by series, including the {@code instance} label that Prometheus adds. */
   Map<String, Double> scrape() {
-    Map<String, Double> samples = new TreeMap<>();
+    Map<String, Double> samples = new TreeMap<>(gateway);
     for (String host : hosts) {
       String instance = "{instance=\"" + name + "-" + host + "\",";
       samples.put("up" + instance + "job=\"hotpair\"}", hasConsole(host) ? 1.0 : 0.0);
-      for (String line : hasConsole(host) ? metrics(host).lines().toList() : List.<String>of()) {
-        if (!line.startsWith("#")) {
-          int end = line.lastIndexOf(' ');
-          samples.put(
-              line.substring(0, end).replace("{", instance), Double.valueOf(line.substring(end)));
-        }
-      }
+      addSamples(hasConsole(host) ? metrics(host) : "", instance, samples);
     }
     return samples;
+  }
+
+  private static void addSamples(String page, String instance, Map<String, Double> samples) {
+    for (String line : page.lines().toList()) {
+      if (!line.startsWith("#")) {
+        int end = line.lastIndexOf(' ');
+        samples.put(
+            line.substring(0, end).replace("{", instance), Double.valueOf(line.substring(end)));
+      }
+    }
   }
 
   private String metrics(String host) {
