@@ -2,7 +2,6 @@ package io.hotpair.engine.backup;
 
 import static io.hotpair.engine.backup.BackupFixture.assertRefused;
 import static io.hotpair.engine.backup.BackupFixture.contents;
-import static io.hotpair.engine.backup.BackupFixture.from;
 import static io.hotpair.engine.backup.BackupFixture.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,7 +70,8 @@ class StateImportTest {
 
   private void assertRepeatable() {
     Path node = temp.resolve("node");
-    assertRefused("no complete backup", () -> Restore.run(from(backup).node(in(node))));
+    assertRefused(
+        "no complete backup", () -> Restore.run(BackupFixture.from(backup).node(in(node))));
     assertFalse(Files.exists(node));
     run(BalanceService::new);
     assertEquals(BackupFixture.ranges(1, 1), Backup.restorable(backup));
@@ -299,10 +299,11 @@ class StateImportTest {
     Path other = temp.resolve("other");
     run(BalanceService::new);
     StateImport.run(CLUSTER, other, BalanceService::new, StateImportTest::fill);
-    String id = Restore.run(from(backup).node(in(temp.resolve("a")))).restoreId();
+    String id = Restore.run(BackupFixture.from(backup).node(in(temp.resolve("a")))).restoreId();
     Settings second = in(temp.resolve("b")).with(Setting.NODE_ID, 1);
 
-    assertRefused("another backup", () -> Restore.run(from(other).restoreId(id).node(second)));
+    assertRefused(
+        "another backup", () -> Restore.run(BackupFixture.from(other).restoreId(id).node(second)));
     assertNotEquals(
         Lineage.of(BackupManifests.newest(backup).source().clusterId()),
         Lineage.of(BackupManifests.newest(other).source().clusterId()));
@@ -329,7 +330,8 @@ class StateImportTest {
     }
 
     RestoreResult result =
-        Restore.run(from(backup).system(system, List.of("a"), name -> new BalanceService()));
+        Restore.run(
+            BackupFixture.from(backup).system(system, List.of("a"), name -> new BalanceService()));
 
     assertEquals(
         List.of(1L, 1L),

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -94,9 +94,10 @@ class HungCallbackTest {
     assertEquals(version, pair.view().version());
   }
 
-  private void hangIn(String callback, AsyncClient client, Consumer<AsyncClient> trigger) {
+  private void hangIn(
+      String callback, AsyncClient client, Function<AsyncClient, CompletableFuture<?>> trigger) {
     hang = new Hang(List.of(callback));
-    trigger.accept(client);
+    CompletableFuture<?> request = trigger.apply(client);
     // With one thread, the first node to hang may keep the record from the other node.
     await(callback + " is reported", () -> reporter(callback) >= 0);
     int id = reporter(callback);
@@ -106,6 +107,7 @@ class HungCallbackTest {
     await("the health check fails", () -> troubles(id).contains("this node answers nothing"));
 
     hang.end.complete(null);
+    request.join();
     client.submit(OPERATION, TIMEOUT).join();
     await("the reports end", () -> isHealthy(0) && isHealthy(1));
   }

@@ -55,7 +55,8 @@ final class ExchangeGateway implements AutoCloseable {
   }
 
   Client logIn(String user) throws IOException {
-    Client client = new Client(new Socket("127.0.0.1", gateway.address().getPort()), user);
+    Client client =
+        new Client(new Socket(gateway.address().getAddress(), gateway.address().getPort()), user);
     clients.add(client);
     return client;
   }

@@ -38,6 +38,7 @@ public final class NodeLibraries {
         CHRONICLE.stream().filter(jar -> !jar.builtWith().equals(jar.version())).toList();
 
     /** Null if the jars fit together. */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // only ever the cause of a new exception
     static final Throwable MISMATCH =
         OTHERS.isEmpty() ? null : Interrupts.deferredDuring(NodeLibraries::findMismatch);
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceMistakesIT {
   @TempDir private Path directory;
 
+  @SuppressWarnings("EnumOrdinal") // the planted service reads the mistake by its ordinal
   private String check(Mistake mistake, int length, boolean isPassing) throws Exception {
     Path file = directory.resolve("operations");
     try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(file))) {
