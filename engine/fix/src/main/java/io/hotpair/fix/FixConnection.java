@@ -68,6 +68,7 @@ final class FixConnection implements AutoCloseable {
   private long sentNs;
   private boolean isHeartbeatDue;
   private boolean isTestDue;
+  private boolean hasReachedBound;
   private boolean isEnding;
   private volatile boolean isClosed;
 
@@ -93,7 +94,8 @@ final class FixConnection implements AutoCloseable {
    * @throws IOException if the connection has ended; the message gives the reason
    */
   int poll(long nowNs) throws IOException {
-    int work = frames.read(channel);
+    // The end of the stream must not discard messages that only the bound has left in the buffer.
+    int work = hasReachedBound ? 0 : frames.read(channel);
     if (work < 0) {
       throw new IOException("it has closed the connection");
     }
@@ -109,7 +111,9 @@ final class FixConnection implements AutoCloseable {
       offerLogon();
       return work;
     }
-    work += takeMessages(nowNs) + deliver(nowNs);
+    int taken = takeMessages(nowNs);
+    hasReachedBound = taken == MAX_MESSAGES_PER_POLL;
+    work += taken + deliver(nowNs);
     keepAlive(nowNs);
     return work;
   }

@@ -158,8 +158,8 @@ public interface ReplicatedService {
   /**
    * Called when a session has opened its durable name, after {@link #onSessionOpen} and before its
    * first operation. An earlier session with that name may still be open, but none of its
-   * operations is applied any more. The call needs Hotpair's rules version 8. The default
-   * implementation does nothing.
+   * operations is applied any more. Closing the new session does not undo that. The call needs
+   * Hotpair's rules version 8. The default implementation does nothing.
    *
    * @param name the same as {@link ServiceContext#sessionName}.
    * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
