@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.sbe.RulesDecoder;
-import java.util.Arrays;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -33,19 +32,25 @@ public final class RulesRecord {
    * @throws IllegalStateException if the names differ.
    */
   public static void requireService(Operation record, byte[] ownName) {
-    byte[] name = new byte[record.length() - RulesDecoder.BLOCK_LENGTH];
-    record.buffer().getBytes(record.offset() + RulesDecoder.BLOCK_LENGTH, name);
-    if (name.length > 0 && ownName.length > 0 && !Arrays.equals(name, ownName)) {
+    String name = serviceName(record.buffer(), record.offset(), record.length());
+    String own = new String(ownName, UTF_8);
+    if (!name.isEmpty() && !own.isEmpty() && !name.equals(own)) {
       throw new IllegalStateException(
           "the cluster runs the service '"
-              + new String(name, UTF_8)
+              + name
               + "', but this node runs '"
-              + new String(ownName, UTF_8)
+              + own
               + "', so it has stopped. Nothing is lost. "
               + SnapshotHeader.OTHER_SERVICE_REMEDY
               + ". If a new cluster was created with the wrong service, create it again in empty"
               + " directories");
     }
+  }
+
+  /** Returns the service's name in a record's payload, or an empty string. */
+  public static String serviceName(DirectBuffer buffer, int payloadOffset, int payloadLength) {
+    return buffer.getStringWithoutLengthUtf8(
+        payloadOffset + RulesDecoder.BLOCK_LENGTH, payloadLength - RulesDecoder.BLOCK_LENGTH);
   }
 
   /** Returns the rules version that takes effect with the record. */

@@ -86,6 +86,9 @@ public final class LonePrimary implements AutoCloseable {
   /** The size of {@link #live} at the last flush. */
   int flushed;
 
+  /** Whether the channels to the clients are back-pressured. */
+  public boolean areClientsFull;
+
   /** Whether the live stream is back-pressured. */
   public boolean isNetworkFull;
 
@@ -360,6 +363,9 @@ public final class LonePrimary implements AutoCloseable {
         int length) {
       if (length > MAX_PAYLOAD_LENGTH) {
         throw new IllegalArgumentException("payload of " + length + " bytes");
+      }
+      if (areClientsFull) {
+        return Result.BACK_PRESSURED;
       }
       sent.add(status + " " + sessionId + "." + clientSequence);
       if (status == Status.SESSION_REFUSED) {

@@ -1,6 +1,8 @@
 package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.kernel.state.RulesRecord;
+import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalException;
@@ -70,7 +72,30 @@ final class ServiceOption {
               + firstOfOthers(directory)
               + ", is not an order book operation. Give the journal's service with --service");
     }
+    String recorded = name != null || !classPath.isEmpty() ? "" : recordedName(directory);
+    if (!recorded.isEmpty() && !recorded.equals(OrderBookService.class.getName())) {
+      // Another service can use the book's messages, and answer them differently.
+      throw new JournalException(
+          directory
+              + ": it was written by the service '"
+              + recorded
+              + "'. Give that service with --service");
+    }
     return choice();
+  }
+
+  /** Returns the service's name from before the first operation, or an empty string. */
+  private static String recordedName(Path directory) {
+    try (JournalScan scan = JournalScan.open(directory)) {
+      while (scan.next() && scan.record().kind() != RecordKind.OPERATION) {
+        RecordFlyweight record = scan.record();
+        if (record.kind() == RecordKind.RULES && RecordText.hasForm(record)) {
+          return RulesRecord.serviceName(
+              record.buffer(), record.payloadOffset(), record.payloadLength());
+        }
+      }
+      return "";
+    }
   }
 
   /**

@@ -20,6 +20,7 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.EmptySnapshots;
 import java.io.IOException;
@@ -147,6 +148,19 @@ class SendersTest {
     Path file = temp.resolve("out.csv");
     ToolRun.fine("export", node, "--format=csv", "--out", file);
     assertContains(Files.readString(file), "}\",\"007\",\"a,\"\"b\n\"\n");
+  }
+
+  @Test
+  void shouldNotReplayAnotherServicesJournalWithTheOrderBook() {
+    node = temp.resolve("node");
+    UnsafeBuffer rules = new UnsafeBuffer(new byte[RulesEncoder.BLOCK_LENGTH + "venue".length()]);
+    new RulesEncoder().wrap(rules, 0).hotpair(8).service(1).formerHotpair(1).formerService(1);
+    rules.putStringWithoutLengthAscii(RulesEncoder.BLOCK_LENGTH, "venue");
+    maker = JournalMaker.open(node, 0).epoch().record(RecordKind.RULES, 0, rules);
+
+    ToolRun run = ToolRun.of("replay", node);
+    assertTrue(run.exitCode() != 0);
+    assertContains(run.err(), "written by the service 'venue'", "--service");
   }
 
   @Test

@@ -154,7 +154,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   @Override
   public void onRepeat(Session session, long clientSequence) {
     if (session.id() > 0 && isAnswering()) {
-      egresses.get(session.id()).sendRepeat(clientSequence);
+      SessionEgress egress = egresses.get(session.id());
+      egress.sendRepeat(clientSequence);
+      hasBacklog |= egress.hasBacklog();
     }
   }
 

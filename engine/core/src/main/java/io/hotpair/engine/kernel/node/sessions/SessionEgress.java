@@ -169,10 +169,13 @@ final class SessionEgress {
     if (hasBacklog()) {
       return;
     }
-    if (session.replies().contains(clientSequence)) {
-      sendCached(Status.REPEAT, clientSequence);
-    } else {
+    if (!session.replies().contains(clientSequence)) {
       send(Status.NO_ANSWER, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
+    } else if (sendCached(Status.REPEAT, clientSequence) == Result.BACK_PRESSURED) {
+      // A client repeats all its unanswered operations at once. Dropping this answer and the later
+      // ones would give it only one buffer of long answers for each of its timeouts.
+      firstUnsent = firstUnsent == 0 ? clientSequence : Math.min(firstUnsent, clientSequence);
+      lastDue = session.lastClientSequence();
     }
   }
 
