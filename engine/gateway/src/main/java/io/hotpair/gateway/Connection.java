@@ -113,7 +113,7 @@ final class Connection implements AutoCloseable {
     }
     if (isTick) {
       nextTickNs = nowNs + TICK_NS;
-      if (downstream.isBlocked() || packets.hasPacket() || state == State.DRAINING) {
+      if (downstream.isBlocked() || isInputInconclusive || state == State.DRAINING) {
         liveness.onHeard(nowNs);
       }
       if (isInputInconclusive && !downstream.isAccepted()) {
@@ -160,21 +160,17 @@ final class Connection implements AutoCloseable {
     int work = 0;
     try {
       work += handlePackets(MAX_PACKETS_PER_POLL, nowNs);
-      // During the login, operations that wait must not hide that the client has left.
-      boolean isLoggingIn = !downstream.isAccepted();
-      if (state == State.SERVING && isReadable && (isLoggingIn || !packets.hasPacket())) {
-        int count = packets.read(accepted.channel());
+      // Operations that wait must not hide whether the client is still there.
+      if (state == State.SERVING && isReadable) {
+        int count = read();
         isInputInconclusive = count < 0 || packets.isFull();
-        if (count < 0 && !(isLoggingIn && packets.hasPacket())) {
-          throw new EOFException("The client has closed the connection.");
-        }
-        isReadable = count > 0;
-        if (isReadable) {
+        isReadable = count > 0 || isInputInconclusive;
+        if (count > 0) {
           liveness.onHeard(nowNs);
           work += 1 + handlePackets(MAX_PACKETS_PER_POLL - work, nowNs);
         }
       }
-      if (state == State.SERVING && isLoggingIn && !isReadable && !isInputInconclusive) {
+      if (state == State.SERVING && !downstream.isAccepted() && !isReadable) {
         upstream.onStillConnected();
       }
     } catch (RefusedException e) {
@@ -182,6 +178,23 @@ final class Connection implements AutoCloseable {
       afterDraining = e.ending();
     }
     return work;
+  }
+
+  /** Returns -1 if the input has ended or failed, but packets from before that still wait. */
+  private int read() throws IOException {
+    int count;
+    try {
+      count = packets.read(accepted.channel());
+    } catch (IOException e) {
+      if (!packets.hasPacket()) {
+        throw e;
+      }
+      return -1;
+    }
+    if (count < 0 && !packets.hasPacket()) {
+      throw new EOFException("The client has closed the connection.");
+    }
+    return count;
   }
 
   private int handlePackets(int limit, long nowNs) throws RefusedException {

@@ -44,6 +44,7 @@ final class Downstream {
   private long written;
   private boolean isBlocked;
   private @Nullable Ending ending;
+  private @Nullable Ending failure;
 
   Downstream(WritableByteChannel channel, boolean isExclusive) {
     this.channel = channel;
@@ -130,20 +131,33 @@ final class Downstream {
     }
   }
 
-  /** Writes what the socket accepts. After an error, the connection has ended. */
+  /** Writes what the socket accepts. After an error, everything is discarded. */
   void flush() {
     if (isEmpty() || isBlocked) {
       return;
     }
     try {
-      written += channel.write(bytes.flip());
-      isBlocked = bytes.hasRemaining();
-      bytes.compact();
+      if (failure == null) {
+        written += channel.write(bytes.flip());
+        isBlocked = bytes.hasRemaining();
+        bytes.compact();
+        return;
+      }
     } catch (IOException e) {
-      bytes.clear(); // makes room for the packets of the ending, which nobody will read
-      end(new Ending(Ending.Code.DISCONNECTED, String.valueOf(e.getMessage())));
-      bytes.clear();
+      failure = new Ending(Ending.Code.DISCONNECTED, String.valueOf(e.getMessage()));
+      if (!isAccepted() && ending == null) {
+        ending = failure;
+      }
     }
+    bytes.clear();
+  }
+
+  /**
+   * Returns why nothing can be written any more, or null. After the login, that does not end the
+   * connection at once, because the client's last operations may still wait to be submitted.
+   */
+  @Nullable Ending failure() {
+    return failure;
   }
 
   /** Returns whether the socket is full, until {@link #onWritable} is called. */

@@ -13,6 +13,9 @@ final class Liveness {
   /** Far above a failover. After this time, the client may have more luck at another gateway. */
   static final long CLUSTER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
+  /** How long the operations of a client that has left may still be submitted. */
+  static final long LAST_OPERATIONS_NS = TimeUnit.SECONDS.toNanos(2);
+
   private long heardNs;
   private long wroteNs;
   private long servedNs;
@@ -42,7 +45,10 @@ final class Liveness {
     if (problem == null) {
       servedNs = nowNs;
     }
-    if (nowNs - wroteNs > CLIENT_TIMEOUT_NS && downstream.isBlocked()) {
+    Ending failure = downstream.failure();
+    if (failure != null && nowNs - wroteNs > LAST_OPERATIONS_NS) {
+      downstream.end(failure);
+    } else if (nowNs - wroteNs > CLIENT_TIMEOUT_NS && downstream.isBlocked()) {
       downstream.end(new Ending(Ending.Code.SLOW_READER, "The client has read nothing for 15 s."));
     } else if (nowNs - heardNs > CLIENT_TIMEOUT_NS) {
       downstream.end(

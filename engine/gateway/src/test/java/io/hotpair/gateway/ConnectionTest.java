@@ -18,6 +18,7 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One connection between a client that floods and a cluster that accepts everything. */
@@ -35,19 +36,31 @@ class ConnectionTest {
   private static final class Flood implements ByteChannel {
     byte type = Soup.UNSEQUENCED_DATA;
     boolean isReading = true;
+    boolean hasLeft;
     long number;
+    long last = Long.MAX_VALUE;
+    private final ByteBuffer packet = ByteBuffer.allocate(Soup.HEADER_LENGTH + Long.BYTES).limit(0);
 
     @Override
-    public int read(ByteBuffer to) {
+    public int read(ByteBuffer to) throws IOException {
       int start = to.position();
-      while (to.remaining() >= Soup.HEADER_LENGTH + Long.BYTES) {
-        to.putShort((short) (1 + Long.BYTES)).put(type).putLong(++number);
+      while (to.hasRemaining() && (packet.hasRemaining() || number < last)) {
+        if (!packet.hasRemaining()) {
+          packet.clear().putShort((short) (1 + Long.BYTES)).put(type).putLong(++number).flip();
+        }
+        to.put(packet.get());
+      }
+      if (hasLeft && to.position() == start) {
+        throw new IOException("Connection reset");
       }
       return to.position() - start;
     }
 
     @Override
-    public int write(ByteBuffer from) {
+    public int write(ByteBuffer from) throws IOException {
+      if (hasLeft) {
+        throw new IOException("Broken pipe");
+      }
       int count = isReading ? from.remaining() : 0;
       from.position(from.position() + count);
       return count;
@@ -119,7 +132,7 @@ class ConnectionTest {
       busyCycles += Integer.signum(connection.poll(ms * MS));
     }
     assertEquals(201, cluster.operations);
-    assertEquals(200, busyCycles);
+    assertEquals(201, busyCycles);
     assertNull(downstream.ending());
 
     connection.poll(30_000 * MS);
@@ -127,6 +140,32 @@ class ConnectionTest {
     rate.perSecond(0);
     connection.poll(30_000 * MS);
     assertEquals(203 + Connection.MAX_PACKETS_PER_POLL, cluster.operations);
+  }
+
+  @Test
+  void shouldSubmitTheLastOperationsOfAClientThatHasLeft() {
+    client.last = 2_000;
+    client.hasLeft = true;
+    for (int cycle = 0; cycle < 10 && !connection.isClosed(); cycle++) {
+      connection.poll(0);
+    }
+    assertEquals(2_000, cluster.operations);
+    assertTrue(connection.isClosed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, DISCONNECTED, 2", "false, CLIENT_SILENT, 15"})
+  void shouldNotKeepTradingForARateLimitedClientThatHasLeftOrHangs(
+      boolean hasLeft, Ending.Code code, long seconds) {
+    rate.perSecond(10);
+    client.last = 2_000;
+    client.hasLeft = hasLeft;
+    long ms = 0;
+    for (; downstream.ending() == null && ms < 60_000; ms += 100) {
+      connection.poll(ms * MS);
+    }
+    assertEquals(seconds, ms / 1_000);
+    assertEquals(code, downstream.ending().code());
   }
 
   @ParameterizedTest
