@@ -42,6 +42,11 @@
       <artifactId>slf4j-nop</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.hotpair</groupId>
+      <artifactId>hotpair-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The counterparty in tests. Its transitive dependencies are older than this project's. -->
     <dependency>
       <groupId>org.quickfixj</groupId>
