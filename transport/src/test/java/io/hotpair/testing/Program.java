@@ -11,6 +11,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -65,6 +66,14 @@ public final class Program {
 
   public Program in(Path directory) {
     builder.directory(directory.toFile());
+    return this;
+  }
+
+  /** Lets the program receive SIGHUP, which it inherits as ignored if the tests run under nohup. */
+  public Program receivingHangups() {
+    List<String> command = new ArrayList<>(List.of("env", "--default-signal=HUP"));
+    command.addAll(builder.command());
+    builder.command(command);
     return this;
   }
 

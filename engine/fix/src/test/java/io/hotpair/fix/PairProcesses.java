@@ -74,7 +74,7 @@ final class PairProcesses implements AutoCloseable {
     options.add("-Dhotpair.heartbeat.interval.us=" + HEARTBEAT_INTERVAL_US);
     options.add("-Dhotpair.port.base=" + portBase);
     options.addAll(List.of(properties));
-    return processes.start(name, Program.java(options, main));
+    return processes.start(name, Program.java(options, main).receivingHangups());
   }
 
   private void startNode(int id) throws IOException {

@@ -34,13 +34,14 @@ class GatewayReloadIT {
           processes.start(
               "gateway",
               Program.java(
-                  List.of("-Xmx256m"),
-                  Hotpair.class,
-                  "gateway",
-                  "--config=" + config,
-                  "--set=hotpair.port.base=" + Group.freePortBase(),
-                  "--set=hotpair.gateway.listen=127.0.0.1:0",
-                  "--set=hotpair.gateway.status.listen=127.0.0.1:0"));
+                      List.of("-Xmx256m"),
+                      Hotpair.class,
+                      "gateway",
+                      "--config=" + config,
+                      "--set=hotpair.port.base=" + Group.freePortBase(),
+                      "--set=hotpair.gateway.listen=127.0.0.1:0",
+                      "--set=hotpair.gateway.status.listen=127.0.0.1:0")
+                  .receivingHangups());
       String url = awaitLogged("/status").replaceAll("(?s).*status at (\\S+)/status.*", "$1");
       Program.of("sh", "-c", "kill -HUP " + gateway.pid()).expect(0);
       awaitLogged("the settings are reloaded");
