@@ -62,10 +62,11 @@ final class ManualCommands {
   }
 
   private void onLine(int number, String line) {
-    if (line.startsWith("```")) {
+    String text = line.stripLeading(); // a fence in a list is indented
+    if (text.startsWith("```")) {
       isFenced = !isFenced;
     } else if (isFenced) {
-      if (line.startsWith("./hotpair ") || line.startsWith("mvn ")) {
+      if (text.startsWith("./hotpair ") || text.startsWith("mvn ")) {
         throw new AssertionError(
             page + ":" + number + ": indent commands by four blanks, without a fence: " + line);
       }
