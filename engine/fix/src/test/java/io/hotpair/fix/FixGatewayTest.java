@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,7 @@ class FixGatewayTest {
   }
 
   private static String now() {
-    return DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS")
+    return DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS", Locale.ROOT)
         .withZone(ZoneOffset.UTC)
         .format(Instant.now());
   }
