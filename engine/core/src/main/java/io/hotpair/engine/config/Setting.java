@@ -335,13 +335,13 @@ public enum Setting {
       "hotpair.gateway.in.flight.max",
       whole(1, 1 << 20),
       "256",
-      "Maximum number of unanswered operations per connection. Later ones wait in the socket. Keep this number times the length of the longest answer within 16 MiB, or a slow reader may lose answers."),
+      "Maximum number of unanswered operations per connection. Later operations wait in the socket. Keep this number times the length of the longest answer within 16 MiB, or a slow reader may lose answers."),
   GATEWAY_RATE_MAX(
       Task.GATEWAY,
       "hotpair.gateway.rate.max",
       whole(0, 999_999_999),
       "0",
-      "Maximum number of operations per second for each user at this gateway. Later ones wait in the socket. With 0, there is no limit."),
+      "Maximum number of operations per second for each user at this gateway. Later operations wait in the socket. With 0, there is no limit."),
   GATEWAY_RATE_MAX_USERS(
       Task.GATEWAY,
       "hotpair.gateway.rate.max.users",

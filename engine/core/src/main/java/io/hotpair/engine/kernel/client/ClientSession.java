@@ -329,7 +329,7 @@ public final class ClientSession {
       lose("the cluster closed the session");
     } else if (state != State.OVER) {
       isClosedByService = true;
-      port.closeSession(sessionId); // frees its place before the timeout
+      port.closeSession(sessionId); // it would count toward the limit until its timeout
       lose(reply.text());
     }
   }

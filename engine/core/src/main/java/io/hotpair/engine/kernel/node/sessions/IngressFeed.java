@@ -118,9 +118,8 @@ public final class IngressFeed implements LinkIngress {
         && protocol.isSequencing()
         && pauseNotifier == null
         && buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN) > last) {
-      // The probe's client has answers that this journal lacks. If that is only because this node
-      // is
-      // no longer the primary, the record never commits.
+      // The probe's client has answers that this journal lacks. A deposed primary can conclude that
+      // by mistake, but its record never commits.
       return close(sessionId, last, CloseReason.HISTORY_LOST);
     }
     if (clientSequence <= last) {
