@@ -1,6 +1,7 @@
 package io.hotpair.journal.segment;
 
 import io.hotpair.journal.disk.FreeSpace;
+import io.hotpair.journal.disk.MemoryAdvice;
 import io.hotpair.journal.disk.PageReleaser;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ public final class SegmentAppender implements AutoCloseable {
   private final AtomicLong position = new AtomicLong();
   private final AtomicLong address = new AtomicLong();
   private final AtomicReference<BytesStore<?, ?>> mapped = new AtomicReference<>();
+  private final AtomicLong forcedPosition = new AtomicLong();
   private volatile Path dataPath;
   private long checkedPosition;
 
@@ -101,8 +103,19 @@ public final class SegmentAppender implements AutoCloseable {
    */
   private static void writeMetadata(ExcerptAppender appender) {
     try (DocumentContext entry = appender.writingDocument(true)) {
-      entry.wire().bytes().writeLong(0);
+      Bytes<?> bytes = entry.wire().bytes();
+      bytes.writeLong(0);
+      stopReadAhead(bytes.bytesStore());
     }
+  }
+
+  /*
+   * With read-ahead, the kernel backs a block with large folios. An fsync then writes a whole folio,
+   * often half a megabyte, for a few appended bytes.
+   */
+  private static void stopReadAhead(BytesStore<?, ?> block) {
+    MemoryAdvice.readAhead(
+        block.addressForRead(block.start()), block.capacity() - block.start(), false);
   }
 
   public void append(DirectBuffer buffer, int offset, int length) {
@@ -115,6 +128,7 @@ public final class SegmentAppender implements AutoCloseable {
         target.wrap(bytes.addressForWrite(start), length);
         target.putBytes(0, buffer, offset, length);
         if (bytes.bytesStore() != mapped.getPlain()) {
+          stopReadAhead(bytes.bytesStore());
           mapped.setRelease(bytes.bytesStore());
         }
         address.setPlain(target.addressOffset() + length);
@@ -133,6 +147,17 @@ public final class SegmentAppender implements AutoCloseable {
     }
     space.require();
     checkedPosition = end + SPACE_CHECK_BYTES;
+  }
+
+  /** Fsyncs the appended records, of which {@code lastSequence} is the last. Owner thread only. */
+  public void force(long lastSequence) throws IOException {
+    forcedPosition.setRelease(position.getPlain());
+    file.force(lastSequence);
+  }
+
+  /** Returns the position at which the owner thread last began an fsync, or 0. Thread-safe. */
+  public long forcedPosition() {
+    return forcedPosition.getAcquire();
   }
 
   /** Updates the path after the segment has been renamed. The segment's files stay open. */

@@ -13,6 +13,11 @@ import org.agrona.concurrent.Agent;
  * agent every few milliseconds on one background thread, never on the owner thread. The journal
  * works without the agent, but more appends are slow.
  *
+ * <p>While the owner thread waits for an fsync after its appends, the agent touches each page only
+ * once, and many pages together. One fsync then writes their zeros, and allocates their disk
+ * blocks. The later fsyncs overwrite those blocks, which needs no commit of the file system's
+ * journal.
+ *
  * <p>The agent uses madvise(2) with {@code MADV_POPULATE_WRITE}. That call never modifies a page,
  * so it cannot interfere with the appending thread. It returns an error if the mapping is gone or
  * the disk is full, whereas touching the page would crash the process. The agent does nothing
@@ -42,11 +47,17 @@ public final class PageToucher implements Agent {
    */
   private static final long BULK_BYTES = 512 << 10;
 
+  /** The minimum distance that is zeroed while the owner fsyncs, half of it at a time. */
+  private static final long ZEROED_BYTES = 256 << 10;
+
   private final Supplier<SegmentAppender> current;
   private final FreeSpace space;
   private SegmentAppender segment;
   private long lastPosition;
+
+  /** The position up to which pages have been pre-faulted. */
   private long readyTo;
+
   private long wanted;
   private int idleTurns;
   private long advisedFrom;
@@ -74,11 +85,15 @@ public final class PageToucher implements Agent {
     return 0;
   }
 
-  /** Pre-faults pages, and returns how many of them were not covered by the previous call. */
-  int makeReady() {
+  /** Returns the position up to which pages have been pre-faulted. */
+  long readyTo() {
+    return readyTo;
+  }
+
+  private void makeReady() {
     SegmentAppender appender = current.get();
     if (isRefused || appender == null) {
-      return 0;
+      return;
     }
     if (appender != segment) {
       segment = appender;
@@ -92,48 +107,54 @@ public final class PageToucher implements Agent {
       address = appender.address();
     } while (position != appender.position());
     if (address == 0) {
-      return 0; // nothing has been appended yet
+      return; // nothing has been appended yet
     }
     idleTurns = position == lastPosition ? idleTurns + 1 : 0;
     if (idleTurns > 1) {
       // The journal is idle. If an fsync write-protects a page meanwhile, the next append is only a
       // few microseconds slower.
-      return 0;
+      return;
     }
     // Decay slowly, because the appending thread may have been descheduled during this cycle.
     wanted = Math.max((position - lastPosition) * TURNS_AHEAD, wanted - wanted / 4);
     lastPosition = position;
     long ahead = Math.max(MIN_AHEAD_BYTES, Math.min(MAX_AHEAD_BYTES, wanted));
-    return makeReady(appender, position, address, ahead);
+    long forced = appender.forcedPosition();
+    if (forced == 0 || position - forced > ZEROED_BYTES) {
+      // Pre-fault the same pages repeatedly, because writeback write-protects them again.
+      populate(position, address, position, ahead, ahead >= BULK_BYTES);
+    } else {
+      long zeroed = Math.max(ZEROED_BYTES, ahead);
+      if (readyTo - position < zeroed / 2) {
+        populate(position, address, Math.max(position, readyTo), zeroed, false);
+      }
+    }
   }
 
-  private int makeReady(SegmentAppender appender, long position, long address, long ahead) {
-    // Pre-fault the same pages repeatedly, because writeback write-protects them again.
-    long start = address / PAGE_BYTES * PAGE_BYTES;
-    long mappedEnd = address + appender.mappedAfter(position);
+  /** Pre-faults from the position {@code from} up to {@code ahead} bytes after {@code position}. */
+  private void populate(long position, long address, long from, long ahead, boolean isFast) {
+    long start = (address + from - position) / PAGE_BYTES * PAGE_BYTES;
+    long mappedEnd = address + segment.mappedAfter(position);
     long end = Math.min(address + ahead, mappedEnd);
-    advise(start, mappedEnd, ahead >= BULK_BYTES);
+    advise(address / PAGE_BYTES * PAGE_BYTES, mappedEnd, isFast);
     try {
-      if (!space.has(end - start)) {
-        return 0;
+      if (start >= end || !space.has(end - start)) {
+        return;
       }
     } catch (IOException e) {
-      return 0; // the appending thread will hit the same error and report it
+      return; // the appending thread will hit the same error and report it
     }
     long stepBytes = isBulk ? BULK_BYTES : STEP_BYTES;
-    for (long from = start; from < end; from += stepBytes) {
-      if (from > start && !isBulk) {
+    for (long at = start; at < end; at += stepBytes) {
+      if (at > start && !isBulk) {
         Thread.yield();
       }
-      if (!MemoryAdvice.populateForWriting(from, Math.min(stepBytes, end - from))) {
+      if (!MemoryAdvice.populateForWriting(at, Math.min(stepBytes, end - at))) {
         isRefused = MemoryAdvice.isUnknown();
-        return 0;
+        return;
       }
     }
-    long to = (position + end - address) / PAGE_BYTES;
-    long more = Math.max(0, to - readyTo);
-    readyTo = Math.max(readyTo, to);
-    return (int) Math.min(more, Integer.MAX_VALUE);
+    readyTo = Math.max(readyTo, position + end - address);
   }
 
   /*

@@ -388,7 +388,7 @@ public final class WritableSegments implements AutoCloseable {
 
   void force(long lastSequence) throws IOException {
     forceBefore();
-    appender.file().force(lastSequence);
+    appender.force(lastSequence);
   }
 
   /** Returns the current segment map. Thread-safe. */

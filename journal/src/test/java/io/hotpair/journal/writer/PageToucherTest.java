@@ -55,7 +55,8 @@ class PageToucherTest {
 
   @Test
   void shouldDoNothingBeforeTheFirstAppend() {
-    assertEquals(0, toucher.makeReady());
+    toucher.doWork();
+    assertEquals(0, toucher.readyTo());
   }
 
   @Test
@@ -66,9 +67,37 @@ class PageToucherTest {
     long address = segments.appender().address();
     assertFalse(areReady(address), "they are not by themselves");
     requireLinuxThatMakesPagesReady();
-    assertTrue(toucher.makeReady() > 0);
+    toucher.doWork();
+    long readyTo = toucher.readyTo();
     assertTrue(areReady(address));
-    assertEquals(0, toucher.makeReady(), "and nothing more, as nothing came");
+    toucher.doWork();
+    assertEquals(readyTo, toucher.readyTo(), "and nothing more, as nothing came");
+  }
+
+  @Test
+  void shouldZeroPagesInLongStepsAndWithoutReadAheadWhileTheOwnerFsyncs() throws IOException {
+    requireLinuxThatMakesPagesReady();
+    appendAndForce(1);
+    long readyTo = toucher.readyTo();
+    assertEquals(256 << 10, readyTo - segments.appender().position());
+    assertTrue(areReady(segments.appender().address() + (128 << 10)));
+
+    for (int i = 0; i < 10; i++) {
+      appendAndForce(100);
+    }
+    assertEquals(readyTo, toucher.readyTo(), "most fsyncs write no zeros");
+
+    appendAndForce(10_000);
+    assertTrue(areReady(segments.appender().address() + (3 << 20)));
+    assertTrue(flags(segments.appender().address()).contains("rr"), "even at a high rate");
+  }
+
+  private void appendAndForce(int records) throws IOException {
+    for (int i = 0; i < records; i++) {
+      segments.append(record, 0, record.capacity());
+    }
+    segments.force(0);
+    toucher.doWork();
   }
 
   @Test
@@ -113,11 +142,15 @@ class PageToucherTest {
   }
 
   @Test
-  void shouldDisableReadAhead() throws IOException {
+  void shouldDisableReadAheadInEveryBlockWithoutTheAgent() throws IOException {
     segments.append(record, 0, record.capacity());
-    assertFalse(flags(segments.appender().address()).contains("rr"));
-    toucher.doWork();
     assertTrue(flags(segments.appender().address()).contains("rr"), "random reads are expected");
+
+    UnsafeBuffer longRecord = new UnsafeBuffer(new byte[1 << 20]);
+    while (segments.appender().position() < BLOCK_BYTES + 2 * longRecord.capacity()) {
+      segments.append(longRecord, 0, longRecord.capacity());
+    }
+    assertTrue(flags(segments.appender().address()).contains("rr"), "also in the second block");
   }
 
   @Test

@@ -196,10 +196,10 @@ public final class ReplicaThreads implements AutoCloseable {
 
   /** Starts the tasks that pre-touch the journal's pages and flush its records to the disk. */
   public void startJournalTasks(ChronicleJournal journal) {
+    startIsolated(journal.pageToucher(), PAGES_IDLE_NS);
     if (settings.pipeline.durability() == Durability.FORCED) {
       return; // appending waits for the disk anyway
     }
-    startIsolated(journal.pageToucher(), PAGES_IDLE_NS);
     if (settings.forceRecords > 0 || settings.forceIntervalNs > 0) {
       PeriodicForce force =
           new PeriodicForce(
