@@ -56,7 +56,7 @@
       <validValue name="NO_ANSWER" description="The operation was applied, but its response is not available. The payload is the reason in UTF-8.">7</validValue>
       <validValue name="TAKES_NOTHING" description="The primary has paused intake. Sent for an open or a requested session. The payload is the reason in UTF-8.">8</validValue>
       <validValue name="OUTPUT" description="An output for a subscriber. The payload is a record of the output log, and sessionId is the subscriber's id.">9</validValue>
-      <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output.">10</validValue>
+      <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output. From version 7, sequence is the rules version.">10</validValue>
       <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains.">11</validValue>
       <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8.">12</validValue>
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
@@ -377,7 +377,7 @@
     <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
   </sbe:message>
 
-  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes, from rules version 7: submits consecutive operations. It also shows that the client reads AnswerBatch.">
+  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes, from rules version 7: submits consecutive operations. It also shows that the client reads AnswerBatch. A batch has at most 1,344 bytes. From rules version 8, it has version 7 and at most 8,192 bytes, and the AnswerBatch may be as long.">
     <field name="sessionId" id="1" type="int64"/>
     <field name="clientSequence" id="2" type="int64" description="The first operation's number within the session."/>
     <data name="entries" id="3" type="bytes" description="For each operation: its length (uint16), and its bytes."/>
@@ -398,6 +398,11 @@
     <field name="clientSequence" id="3" type="int64" description="The first operation's number within the session."/>
     <field name="sequence" id="4" type="int64" description="The sequence number of the first operation's record."/>
     <data name="entries" id="10" type="bytes" description="For each response: its length (uint16), its record's distance from the first record (uint16), and its bytes."/>
+  </sbe:message>
+
+  <sbe:message name="Pause" id="8224" sinceVersion="7" description="Client to all nodes, from rules version 8: stops or resumes the messages to one recipient on a shared stream. A pause lapses after a second.">
+    <field name="recipientId" id="1" type="int64" description="A session id or a subscriber id."/>
+    <field name="isPaused" id="2" type="uint8" description="1 to stop the messages, or 0 to resume them."/>
   </sbe:message>
 
   <sbe:message name="Relayed" id="10280" sinceVersion="5" description="Hot standby to primary, on the catch-up stream: a client's message that the primary has not received.">

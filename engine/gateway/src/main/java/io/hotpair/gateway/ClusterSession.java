@@ -33,6 +33,8 @@ interface ClusterSession extends AutoCloseable {
 
   long checksumOf(DirectBuffer buffer, int offset, int length);
 
+  long maxIdleNs();
+
   boolean isClosedByService();
 
   @Nullable String standstill();
@@ -59,6 +61,11 @@ interface ClusterSession extends AutoCloseable {
     @Override
     public long checksumOf(DirectBuffer buffer, int offset, int length) {
       return client.checksumOf(buffer, offset, length);
+    }
+
+    @Override
+    public long maxIdleNs() {
+      return client.maxIdleNs();
     }
 
     @Override

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves one authenticated client. Used on the gateway's thread. */
 final class Connection implements AutoCloseable {
-  private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** How long the client has to read the last packets. */
   private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -55,7 +54,11 @@ final class Connection implements AutoCloseable {
    */
   private boolean isInputInconclusive;
 
-  private long nextTickNs;
+  private boolean isTickDue = true;
+
+  /** Whether the last poll has changed nothing. */
+  private boolean isQuiet;
+
   private long closeAtNs;
 
   Connection(
@@ -71,7 +74,6 @@ final class Connection implements AutoCloseable {
     this.upstream = upstream;
     this.rate = rate;
     liveness = new Liveness(nowNs);
-    nextTickNs = nowNs;
   }
 
   void onSelected() {
@@ -81,9 +83,36 @@ final class Connection implements AutoCloseable {
     }
   }
 
+  /** Has the next poll run the timers. Call this about ten times a second. */
+  void onTick() {
+    isTickDue = true;
+  }
+
+  /**
+   * Returns whether a poll would do nothing before the next tick, unless the socket is selected or
+   * the cluster sends something.
+   */
+  boolean isIdle() {
+    return isQuiet && (downstream.isBlocked() || state == State.LINGERING || isAwaitingClient());
+  }
+
+  private boolean isAwaitingClient() {
+    return state == State.SERVING
+        && downstream.isAccepted()
+        && !isReadable
+        && !packets.hasPacket()
+        && upstream.isSettled();
+  }
+
+  /** Returns the longest time between two ticks that keeps the connection's session alive. */
+  long maxIdleNs() {
+    return upstream.maxIdleNs();
+  }
+
   /** Runs one duty cycle, and returns the amount of work done. */
   int poll(long nowNs) {
     try {
+      boolean wasBlocked = downstream.isBlocked();
       int work = 0;
       if (state == State.SERVING || state == State.DRAINING) {
         work = serve(nowNs);
@@ -93,6 +122,7 @@ final class Connection implements AutoCloseable {
       if (state != State.CLOSED) {
         key.interestOps(downstream.isBlocked() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
       }
+      isQuiet = work == 0 && wasBlocked == downstream.isBlocked();
       return work;
     } catch (IOException | RuntimeException e) {
       // The TLS libraries report some malformed records with unchecked exceptions.
@@ -104,7 +134,8 @@ final class Connection implements AutoCloseable {
   }
 
   private int serve(long nowNs) throws IOException {
-    boolean isTick = nowNs - nextTickNs >= 0;
+    boolean isTick = isTickDue;
+    isTickDue = false;
     int work = 0;
     if (!downstream.isBlocked()) {
       work = receive(nowNs) + pollUpstream();
@@ -112,7 +143,7 @@ final class Connection implements AutoCloseable {
       work = pollUpstream(); // keeps a slow reader's session alive
     }
     if (isTick) {
-      nextTickNs = nowNs + TICK_NS;
+
       if (downstream.isBlocked() || isInputInconclusive || state == State.DRAINING) {
         liveness.onHeard(nowNs);
       }

@@ -1,6 +1,6 @@
 package io.hotpair.gateway;
 
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -32,7 +32,8 @@ final class GatewayCounts {
     messages += connection.downstream().messages();
   }
 
-  GatewayStatus status(List<Connection> open, Map<String, UserTarget> users, long unauthenticated) {
+  GatewayStatus status(
+      Collection<Connection> open, Map<String, UserTarget> users, long unauthenticated) {
     return new GatewayStatus(
         open.stream().map(connection -> client(connection, users)).toList(),
         logins,

@@ -202,6 +202,11 @@ final class OrderEntry implements Upstream, AnswerListener {
   }
 
   @Override
+  public long maxIdleNs() {
+    return client.maxIdleNs();
+  }
+
+  @Override
   public long operations() {
     return operations;
   }

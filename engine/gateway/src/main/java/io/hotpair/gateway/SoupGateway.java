@@ -14,9 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +39,7 @@ public final class SoupGateway implements AutoCloseable {
   private final InetSocketAddress address;
   private final NanoClock clock;
   private final Consumer<String> log;
-  private final List<Connection> connections = new ArrayList<>();
+  private final ConnectionQueue connections;
   private final Map<String, RateLimit> rates = new HashMap<>();
   private final GatewayCounts counts = new GatewayCounts();
   private final AtomicReference<@Nullable CompletableFuture<GatewayStatus>> wantedStatus =
@@ -59,6 +57,7 @@ public final class SoupGateway implements AutoCloseable {
     this.settings = settings;
     this.clock = clock;
     this.log = log;
+    connections = new ConnectionQueue(this::onClosed, clock.nanoTime());
     LiveSettings live = new LiveSettings(settings);
     reloader = new Reloader<>(live.read(settings), () -> live.read(newest.get()), clock, log);
     config = reloader.current();
@@ -137,21 +136,14 @@ public final class SoupGateway implements AutoCloseable {
    */
   public int poll() throws IOException {
     int work = driver.poll();
-    selector.selectNow(key -> ((Connection) key.attachment()).onSelected());
+    selector.selectNow(key -> ((ConnectionQueue.Entry) key.attachment()).onSelected());
     long nowNs = clock.nanoTime();
     readiness.poll(nowNs);
     GatewayConfig newest = reloader.poll();
     if (newest != null) {
       apply(newest, nowNs);
     }
-    for (int i = connections.size() - 1; i >= 0; i--) {
-      Connection connection = connections.get(i);
-      work += connection.poll(nowNs);
-      if (connection.isClosed()) {
-        counts.onRemoved(connections.remove(i));
-        onEnded(connection.accepted(), Objects.requireNonNull(connection.downstream().ending()));
-      }
-    }
+    work += connections.poll(nowNs);
     Accepted<LoginRequest> accepted = acceptor.poll();
     if (accepted != null) {
       add(accepted);
@@ -159,16 +151,22 @@ public final class SoupGateway implements AutoCloseable {
     }
     if (wantedStatus.get() != null) {
       Objects.requireNonNull(wantedStatus.getAndSet(null))
-          .complete(counts.status(connections, config.users(), acceptor.dropped()));
+          .complete(counts.status(connections.all(), config.users(), acceptor.dropped()));
     }
     return work;
   }
 
+  private void onClosed(Connection connection) {
+    counts.onRemoved(connection);
+    onEnded(connection.accepted(), Objects.requireNonNull(connection.downstream().ending()));
+  }
+
   private void apply(GatewayConfig newest, long nowNs) {
-    for (Connection connection : connections) {
+    for (Connection connection : connections.all()) {
       Ending revocation = newest.revocation(connection.accepted().login(), config);
       if (revocation != null) {
         connection.revoke(revocation, nowNs);
+        connections.wake(connection);
       }
     }
     config = newest;
@@ -198,12 +196,13 @@ public final class SoupGateway implements AutoCloseable {
       SelectionKey key = accepted.socket().register(selector, 0);
       Downstream downstream =
           new Downstream(accepted.channel(), accepted.login().mode().isExclusive());
-      Upstream upstream = open(accepted.login(), downstream);
+      ConnectionQueue.Entry entry = connections.newEntry();
+      Upstream upstream = open(accepted.login(), downstream, entry::wake);
       RateLimit rate = rateLimit(accepted.login().user());
       Connection connection =
           new Connection(accepted, key, downstream, upstream, rate, clock.nanoTime());
-      key.attach(connection);
-      connections.add(connection);
+      key.attach(entry);
+      connections.add(entry, connection, clock.nanoTime());
       log.accept(accepted.login() + " has logged in from " + accepted.address());
     } catch (RefusedException e) {
       refuse(accepted, e.ending());
@@ -215,22 +214,24 @@ public final class SoupGateway implements AutoCloseable {
 
   private boolean hasRoomFor(String user) {
     long ofStreams =
-        connections.stream()
+        connections.all().stream()
             .filter(each -> config.isOfStream(each.accepted().login().user()))
             .count();
-    return connections.size() < config.maxConnections()
+    return connections.all().size() < config.maxConnections()
         && (!config.isOfStream(user) || ofStreams < config.maxStreamConnections());
   }
 
-  private Upstream open(LoginRequest login, Downstream downstream) throws RefusedException {
+  private Upstream open(LoginRequest login, Downstream downstream, Runnable wakeUp)
+      throws RefusedException {
     UserTarget target = config.users().get(login.user());
     if (target.kind() == UserTarget.Kind.SESSION) {
-      ClientContext context = new ClientContext().settings(settings).driver(driver);
+      ClientContext context = new ClientContext().settings(settings).driver(driver).wakeUp(wakeUp);
       int maxInFlight = settings.getInt(Setting.GATEWAY_IN_FLIGHT_MAX);
       return new OrderEntry(
           ClusterSession.opener(context), target.value(), login, maxInFlight, downstream);
     }
-    FollowerContext context = new FollowerContext().settings(settings).driver(driver);
+    FollowerContext context =
+        new FollowerContext().settings(settings).driver(driver).wakeUp(wakeUp);
     return new OutputFeed(
         target.kind() == UserTarget.Kind.STREAM
             ? context.streamName(target.value())
@@ -269,7 +270,7 @@ public final class SoupGateway implements AutoCloseable {
   @Override
   public void close() {
     CloseHelper.quietCloseAll(reloader, acceptor);
-    CloseHelper.quietCloseAll(connections);
+    CloseHelper.quietCloseAll(connections.all());
     CloseHelper.quietCloseAll(selector, probe, driver);
   }
 }

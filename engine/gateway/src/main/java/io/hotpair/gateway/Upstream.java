@@ -16,6 +16,11 @@ interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
    */
   default void onInconclusiveInput() {}
 
+  /** Returns how long this may go without a poll while it is settled and receives nothing. */
+  default long maxIdleNs() {
+    return Long.MAX_VALUE;
+  }
+
   /** Returns the number of operations that were passed to the cluster. */
   long operations();
 

@@ -119,6 +119,11 @@ class ConnectionTest {
     downstream.accept(0, 1);
   }
 
+  private int poll(long nowNs) {
+    connection.onTick();
+    return connection.poll(nowNs);
+  }
+
   @AfterEach
   void close() {
     CloseHelper.closeAll(connection, selector);
@@ -129,16 +134,16 @@ class ConnectionTest {
     rate.perSecond(10);
     int busyCycles = 0;
     for (long ms = 0; ms < 20_000; ms += 10) {
-      busyCycles += Integer.signum(connection.poll(ms * MS));
+      busyCycles += Integer.signum(poll(ms * MS));
     }
     assertEquals(201, cluster.operations);
     assertEquals(201, busyCycles);
     assertNull(downstream.ending());
 
-    connection.poll(30_000 * MS);
+    poll(30_000 * MS);
     assertEquals(203, cluster.operations, "a pause saves up only 100 ms");
     rate.perSecond(0);
-    connection.poll(30_000 * MS);
+    poll(30_000 * MS);
     assertEquals(203 + Connection.MAX_PACKETS_PER_POLL, cluster.operations);
   }
 
@@ -147,7 +152,7 @@ class ConnectionTest {
     client.last = 2_000;
     client.hasLeft = true;
     for (int cycle = 0; cycle < 10 && !connection.isClosed(); cycle++) {
-      connection.poll(0);
+      poll(0);
     }
     assertEquals(2_000, cluster.operations);
     assertTrue(connection.isClosed());
@@ -162,7 +167,7 @@ class ConnectionTest {
     client.hasLeft = hasLeft;
     long ms = 0;
     for (; downstream.ending() == null && ms < 60_000; ms += 100) {
-      connection.poll(ms * MS);
+      poll(ms * MS);
     }
     assertEquals(seconds, ms / 1_000);
     assertEquals(code, downstream.ending().code());
@@ -173,7 +178,7 @@ class ConnectionTest {
   void shouldBoundTheWorkOfADutyCycle(byte type) {
     client.type = type;
     for (int i = 0; i < 50; i++) {
-      int work = connection.poll(0);
+      int work = poll(0);
       assertTrue(work > 0 && work <= Connection.MAX_PACKETS_PER_POLL + 1, "work: " + work);
     }
   }
@@ -181,13 +186,13 @@ class ConnectionTest {
   @Test
   void shouldRevokeAClientThatDoesNotRead() {
     client.isReading = false;
-    connection.poll(0);
+    poll(0);
     assertTrue(downstream.isBlocked());
     connection.revoke(new Ending(Ending.Code.ACCESS_REVOKED, ""), 0);
     assertTrue(cluster.isClosed);
-    connection.poll(400 * MS);
+    poll(400 * MS);
     assertFalse(connection.isClosed());
-    connection.poll(600 * MS);
+    poll(600 * MS);
     assertFalse(socket.isOpen());
   }
 }

@@ -4,6 +4,7 @@ import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.kernel.client.ClientSession;
 import io.hotpair.engine.kernel.client.ClientTimings;
 import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
@@ -86,7 +87,9 @@ final class SimulatedCluster implements AnswerOutput {
 
   private void reply(Session session, Reply.Kind kind, long number, DirectBuffer bytes) {
     Reply reply = new Reply().header(kind, 0, session.id(), number, sequence);
-    links.get((int) session.id() - 1).replies.add(reply.payload(bytes, 0, bytes.capacity()));
+    Link link = links.get((int) session.id() - 1);
+    link.replies.add(reply.payload(bytes, 0, bytes.capacity()));
+    link.wakeUp.run();
   }
 
   @Override
@@ -128,6 +131,7 @@ final class SimulatedCluster implements AnswerOutput {
     private final ClientSession session;
     private final AnswerListener listener;
     private long delayedUntilNs;
+    Runnable wakeUp = () -> {};
 
     Link(long id, SessionName name, NameGate gate, AnswerListener listener) {
       this.id = id;
@@ -161,6 +165,7 @@ final class SimulatedCluster implements AnswerOutput {
       return switch (method) {
         case "offer" -> true;
         case "answeringCluster", "position", "reach" -> 1L;
+        case "sendLimit" -> new SendLimit();
         case "answeringSource" -> "node";
         default -> null;
       };
@@ -184,7 +189,12 @@ final class SimulatedCluster implements AnswerOutput {
         session.onReply(replies.remove());
       }
       session.onTime();
-      return 0;
+      return replies.size();
+    }
+
+    @Override
+    public long maxIdleNs() {
+      return session.keepAliveIntervalNs();
     }
 
     @Override

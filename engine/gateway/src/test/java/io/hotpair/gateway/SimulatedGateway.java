@@ -25,7 +25,7 @@ final class SimulatedGateway implements AutoCloseable {
   private final ServerSocketChannel server = ServerSocketChannel.open();
   private final Selector selector = Selector.open();
   private final List<Arrival> arrivals = new ArrayList<>();
-  private final List<Connection> connections = new ArrayList<>();
+  private ConnectionQueue connections = new ConnectionQueue(closed -> {}, 0);
   boolean isFrozen;
 
   private record Arrival(SocketChannel socket, LongConsumer onSession) {}
@@ -53,10 +53,9 @@ final class SimulatedGateway implements AutoCloseable {
     if (!arrivals.isEmpty()) {
       accept(arrivals.remove(0), nowNs);
     }
-    connections.forEach(connection -> connection.poll(nowNs));
-    connections.removeIf(Connection::isClosed);
+    connections.poll(nowNs);
     // The next cycle begins here, so a gateway freezes with an outdated view of its sockets.
-    selector.selectNow(key -> ((Connection) key.attachment()).onSelected());
+    selector.selectNow(key -> ((ConnectionQueue.Entry) key.attachment()).onSelected());
   }
 
   private void accept(Arrival arrival, long nowNs) throws IOException, RefusedException {
@@ -65,9 +64,11 @@ final class SimulatedGateway implements AutoCloseable {
     if (login == null) {
       throw new EOFException("a client sends its login at once");
     }
+    ConnectionQueue.Entry entry = connections.newEntry();
     ClusterSession.Opener opener =
         (name, gate, listener) -> {
           SimulatedCluster.Link link = cluster.open(name, gate, listener);
+          link.wakeUp = entry::wake;
           arrival.onSession().accept(link.id);
           return link;
         };
@@ -77,16 +78,16 @@ final class SimulatedGateway implements AutoCloseable {
     Accepted<LoginRequest> accepted = new Accepted<>(socket, socket, login);
     Connection connection =
         new Connection(accepted, key, downstream, upstream, new RateLimit(nowNs), nowNs);
-    key.attach(connection);
-    connections.add(connection);
+    key.attach(entry);
+    connections.add(entry, connection, nowNs);
   }
 
   /** Ends the process without a word to the cluster, and starts a new one. */
   void kill() throws IOException {
     arrivals.forEach(arrival -> CloseHelper.quietClose(arrival.socket()));
-    connections.forEach(connection -> CloseHelper.quietClose(connection.accepted().socket()));
+    connections.all().forEach(connection -> CloseHelper.quietClose(connection.accepted().socket()));
     arrivals.clear();
-    connections.clear();
+    connections = new ConnectionQueue(closed -> {}, 0);
     selector.selectNow(key -> {}); // completes the closing of registered sockets
     isFrozen = false;
   }

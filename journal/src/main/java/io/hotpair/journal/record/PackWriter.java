@@ -1,6 +1,7 @@
 package io.hotpair.journal.record;
 
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,7 +15,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
           + 11 * PackLayout.MAX_VARINT_LENGTH
           + PackLayout.MAX_PAYLOAD_LENGTH;
 
-  final byte[] bytes;
+  byte[] bytes;
 
   /** The index at which the next byte is written. It passes {@link #length} during an add. */
   int index;
@@ -24,7 +25,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
 
   private final CRC32C crc = new CRC32C();
   private final UnsafeBuffer buffer;
-  private final int maxLength;
+  private int maxLength;
   private int length;
   private int count;
   private long firstSequence;
@@ -45,6 +46,16 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
     bytes = new byte[maxLength + MIN_LENGTH]; // a record is encoded to see whether it fits
     buffer = new UnsafeBuffer(bytes);
     buffer.putShort(0, marker, ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Lets packs grow to fill a datagram of the given payload length, up to the format's maximum. */
+  public final void growTo(int datagramLength) {
+    int wanted = Math.min(datagramLength, PackLayout.MAX_LENGTH);
+    if (wanted > maxLength) {
+      maxLength = wanted;
+      bytes = Arrays.copyOf(bytes, maxLength + MIN_LENGTH);
+      buffer.wrap(bytes);
+    }
   }
 
   /** Starts a record, and returns whether it is the pack's first. */

@@ -8,13 +8,19 @@ import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.memory.ClientCapacity;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.EpochClock;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Connects an Aeron client, and runs its duty cycle for as long as its driver is alive.
@@ -31,7 +37,13 @@ final class AeronClient implements Agent, AutoCloseable {
    * The sleep between duty cycles (Aeron: 16 ms). It delays nothing urgent, because a node opens
    * its urgent streams in advance.
    */
-  private static final long IDLE_MS = 10;
+  private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** The sleep while a task waits for the driver. */
+  private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final Queue<BooleanSupplier> tasks = new ConcurrentLinkedQueue<>();
+  private final Queue<BooleanSupplier> unfinished = new ArrayDeque<>();
 
   private final Aeron aeron;
   private final AgentInvoker invoker;
@@ -126,11 +138,50 @@ final class AeronClient implements Agent, AutoCloseable {
    * lock allows other threads to call the client concurrently.
    */
   private AgentRunner startThread(ErrorHandler onError) {
-    var started = new AgentRunner(new SleepingMillisIdleStrategy(IDLE_MS), onError, null, this);
+    var started = new AgentRunner(new Sleep(), onError, null, this);
     Thread thread = new Thread(started, roleName());
     thread.setDaemon(true);
     thread.start();
     return started;
+  }
+
+  private final class Sleep implements IdleStrategy {
+    @Override
+    public void idle(int workCount) {
+      if (workCount <= 0) {
+        idle();
+      }
+    }
+
+    @Override
+    public void idle() {
+      LockSupport.parkNanos(unfinished.isEmpty() ? IDLE_NS : BUSY_NS);
+    }
+
+    @Override
+    public void reset() {
+      // The sleep does not depend on earlier ones.
+    }
+  }
+
+  /** See {@link MediaDriverLauncher#submit}. */
+  void submit(BooleanSupplier task) {
+    tasks.add(task);
+    if (runner != null) {
+      LockSupport.unpark(runner.thread());
+    }
+  }
+
+  private void runTasks() {
+    for (BooleanSupplier task = tasks.poll(); task != null; task = tasks.poll()) {
+      unfinished.add(task);
+    }
+    for (int left = unfinished.size(); left > 0 && !isLost(); left--) {
+      BooleanSupplier task = unfinished.remove();
+      if (!task.getAsBoolean()) {
+        unfinished.add(task);
+      }
+    }
   }
 
   Aeron aeron() {
@@ -152,6 +203,7 @@ final class AeronClient implements Agent, AutoCloseable {
     if (link != null && !isLost()) {
       link.beat();
     }
+    runTasks();
     return work;
   }
 

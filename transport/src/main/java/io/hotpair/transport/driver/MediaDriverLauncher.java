@@ -12,6 +12,7 @@ import io.hotpair.transport.socket.SocketIdleStrategy;
 import io.hotpair.transport.socket.Speakers;
 import java.nio.channels.SelectableChannel;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
@@ -75,6 +76,15 @@ public final class MediaDriverLauncher implements AutoCloseable {
   /** Returns the Aeron client, which stays open until this launcher is closed. */
   public Aeron aeron() {
     return client.aeron();
+  }
+
+  /**
+   * Has the thread that runs the Aeron client call a task repeatedly, until it returns true. A duty
+   * thread can so open and close streams without waiting for files or for the client's lock.
+   * Thread-safe.
+   */
+  public void submit(BooleanSupplier task) {
+    client.submit(task);
   }
 
   /** Returns null unless this is the embedded driver of a node or watchdog. */

@@ -8,6 +8,7 @@ import io.hotpair.transport.sbe.AnswerBatchDecoder;
 import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -48,6 +49,24 @@ public final class AnswerAdapter extends MessageAdapter {
                         buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset())
                     == AnswerDecoder.TEMPLATE_ID
                 && buffer.getByte(offset + statusOffset) == AnswerStatus.SESSION_OPENED.value()));
+  }
+
+  /**
+   * Returns the id of the session or subscriber that a frame is for, or 0. The frame is not
+   * validated yet.
+   */
+  public static long recipientOf(DirectBuffer buffer, int offset, int length) {
+    if (length < FrameCheck.HEADER_LENGTH) {
+      return 0;
+    }
+    int templateId =
+        BatchFrame.uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
+    int at =
+        FrameCheck.HEADER_LENGTH
+            + (templateId == AnswerBatchDecoder.TEMPLATE_ID
+                ? AnswerBatchDecoder.sessionIdEncodingOffset()
+                : AnswerDecoder.sessionIdEncodingOffset());
+    return at + Long.BYTES <= length ? buffer.getLong(offset + at, ByteOrder.LITTLE_ENDIAN) : 0;
   }
 
   /** Returns the cluster id of the answer that the handler is processing. */

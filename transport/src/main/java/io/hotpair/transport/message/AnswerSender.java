@@ -26,6 +26,11 @@ public interface AnswerSender extends AutoCloseable {
       int offset,
       int length);
 
+  /** Returns the length of the longest payload that fits in one datagram, or 0 if it is unknown. */
+  default int datagramPayloadLength() {
+    return 0;
+  }
+
   /** Sends the answers that wait in a batch. They keep waiting unless the result is SENT. */
   SendResult flush();
 

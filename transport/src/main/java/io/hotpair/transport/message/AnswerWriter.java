@@ -10,8 +10,12 @@ import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Encodes one node's answers and writes them to an open stream. It does not allocate. */
+/**
+ * Encodes one node's messages to one session or subscriber, and writes them to an open stream. Only
+ * the first message allocates.
+ */
 @NullMarked
 public final class AnswerWriter implements AnswerSender {
   public static final int PREFIX_LENGTH =
@@ -27,9 +31,9 @@ public final class AnswerWriter implements AnswerSender {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final AnswerEncoder answer = new AnswerEncoder();
   private final AnswerBatchEncoder answerBatch = new AnswerBatchEncoder();
-  private final BatchingSessions sessions;
+  private final Recipients recipients;
   private final BatchFrame batch;
-  private boolean isBatching;
+  private Recipients.@Nullable Recipient recipient;
   private long firstSequence;
 
   /**
@@ -38,10 +42,10 @@ public final class AnswerWriter implements AnswerSender {
    * @param nodeId the node that sends the answers.
    * @param sink the client's answer stream. Closing the writer closes the sink.
    */
-  public AnswerWriter(int nodeId, FrameSink sink, BatchingSessions sessions) {
+  public AnswerWriter(int nodeId, FrameSink sink, Recipients recipients) {
     this.nodeId = nodeId;
     this.sink = sink;
-    this.sessions = sessions;
+    this.recipients = recipients;
     batch = new BatchFrame(sink, AnswerBatchEncoder.BLOCK_LENGTH, BatchFrame.ANSWER_HEADER_LENGTH);
     answerBatch.wrapAndApplyHeader(batch.buffer(), 0, header).nodeId(nodeId);
   }
@@ -55,11 +59,18 @@ public final class AnswerWriter implements AnswerSender {
       DirectBuffer payload,
       int offset,
       int length) {
-    if (status == AnswerStatus.OK && length <= BatchFrame.MAX_PAYLOAD_LENGTH) {
-      isBatching = isBatching || sessions.contains(sessionId);
-      if (isBatching) {
-        return addToBatch(sessionId, clientSequence, sequence, payload, offset, length);
+    Recipients.Recipient to = recipient(sessionId);
+    if (to.isPaused()) {
+      return SendResult.BACK_PRESSURED;
+    }
+    Recipients.Batches batches = to.batches();
+    if (status == AnswerStatus.OK
+        && length <= BatchFrame.MAX_PAYLOAD_LENGTH
+        && batches != Recipients.Batches.NONE) {
+      if (batches == Recipients.Batches.LONG) {
+        batch.fillDatagrams();
       }
+      return addToBatch(sessionId, clientSequence, sequence, payload, offset, length);
     }
     SendResult result = flush();
     if (result != SendResult.SENT) {
@@ -75,6 +86,23 @@ public final class AnswerWriter implements AnswerSender {
     FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
     return sink.offer(prefix, PREFIX_LENGTH, payload, offset, length);
+  }
+
+  private Recipients.Recipient recipient(long id) {
+    Recipients.Recipient known = recipient;
+    if (known == null || known.id != id) {
+      releaseRecipient();
+      known = recipients.acquire(id);
+      recipient = known;
+    }
+    return known;
+  }
+
+  private void releaseRecipient() {
+    if (recipient != null) {
+      recipients.release(recipient);
+      recipient = null;
+    }
   }
 
   private SendResult addToBatch(
@@ -105,6 +133,7 @@ public final class AnswerWriter implements AnswerSender {
 
   @Override
   public void close() {
+    releaseRecipient();
     sink.close();
   }
 }

@@ -3,7 +3,9 @@ package io.hotpair.transport.message;
 import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -21,13 +23,17 @@ final class BatchFrame {
   static final int MAX_PAYLOAD_LENGTH = 1024;
 
   /** A frame of this length fills one datagram at the default MTU, with a signature. */
-  private static final int MAX_LENGTH = 1344;
+  private static final int SHORT_LENGTH = 1344;
 
-  private final byte[] bytes = new byte[MAX_LENGTH];
+  /** From wire version 7, a frame may fill a jumbo datagram. */
+  private static final int MAX_LENGTH = 8192;
+
+  private byte[] bytes = new byte[SHORT_LENGTH];
   private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
   private final FrameSink sink;
   private final int prefixLength;
   private final int headerLength;
+  private boolean isLong;
   private int length;
   private long sessionId;
   private long lastClientSequence;
@@ -57,6 +63,21 @@ final class BatchFrame {
     return frame.getShort(index, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
   }
 
+  /**
+   * Lets frames grow to the stream's datagram size, and sends them as the current wire version.
+   * Call this only if every receiver has that version.
+   */
+  void fillDatagrams() {
+    if (!isLong) {
+      isLong = true;
+      bytes =
+          Arrays.copyOf(
+              bytes, Math.max(SHORT_LENGTH, Math.min(MAX_LENGTH, sink.maxPayloadLength())));
+      buffer.wrap(bytes);
+      putUint16(MessageHeaderEncoder.versionEncodingOffset(), MessageHeaderEncoder.SCHEMA_VERSION);
+    }
+  }
+
   /** Returns the frame, in which the caller encodes the message's block. */
   MutableDirectBuffer buffer() {
     return buffer;
@@ -69,7 +90,7 @@ final class BatchFrame {
     return length > 0
         && session == sessionId
         && clientSequence == lastClientSequence + 1
-        && length + headerLength + payloadLength <= MAX_LENGTH;
+        && length + headerLength + payloadLength <= bytes.length;
   }
 
   /** Adds an entry, and returns the index of its header. */
@@ -93,7 +114,9 @@ final class BatchFrame {
     if (length == 0) {
       return SendResult.SENT;
     }
-    FrameCheck.markCompatible(buffer);
+    if (!isLong) {
+      FrameCheck.markCompatible(buffer);
+    }
     FrameCheck.putDataLength(buffer, prefixLength, length - prefixLength);
     SendResult result = sink.offer(buffer, 0, length);
     if (result == SendResult.SENT) {

@@ -7,6 +7,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The receiving end of one stream, without a media driver. Each frame passes the same cluster
@@ -43,7 +44,16 @@ public final class FrameReceiver {
    * @return false if the handler is back-pressured. The caller must then deliver the frame again.
    */
   public boolean receive(long clusterId, DirectBuffer frame) {
+    return receive(clusterId, null, frame, frame.capacity());
+  }
+
+  /**
+   * Delivers a frame that was copied from an Aeron subscription to the start of a buffer.
+   *
+   * @param source the {@linkplain Header#context() context} of the frame's header.
+   */
+  public boolean receive(long clusterId, @Nullable Object source, DirectBuffer buffer, int length) {
     fields.reservedValue(clusterId);
-    return adapter.onFragment(frame, 0, frame.capacity(), header) != Action.ABORT;
+    return adapter.onFragment(buffer, 0, length, header.context(source)) != Action.ABORT;
   }
 }

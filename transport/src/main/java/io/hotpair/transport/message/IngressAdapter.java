@@ -14,6 +14,7 @@ import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferBatchDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
+import io.hotpair.transport.sbe.PauseDecoder;
 import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.SessionCheckDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
@@ -24,6 +25,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Decodes client messages and calls an {@link IngressHandler}. Invalid frames are counted and
@@ -48,6 +50,7 @@ public final class IngressAdapter extends MessageAdapter {
 
   private final IngressHandler handler;
   private final OfferBatches batches;
+  private final Recipients recipients;
 
   /** Null unless clients have their own keys. */
   private final Speakers speakers;
@@ -62,29 +65,32 @@ public final class IngressAdapter extends MessageAdapter {
   private final QueryDecoder query = new QueryDecoder();
   private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
   private final AnsweredDecoder answered = new AnsweredDecoder();
+  private final PauseDecoder pause = new PauseDecoder();
   private final FollowDecoder follow = new FollowDecoder();
   private final SessionNameDecoder sessionName = new SessionNameDecoder();
   private final SessionCloseDecoder sessionClose = new SessionCloseDecoder();
 
   public IngressAdapter(IngressHandler handler, FrameRejections rejections, ClusterId cluster) {
-    this(handler, rejections, cluster, null);
+    this(handler, rejections, cluster, null, new Recipients(SystemNanoClock.INSTANCE));
   }
 
   /**
    * Creates an adapter for a cluster whose clients may have their own keys.
    *
    * @param speakers the owners of the ingress streams, or null if no client has its own key.
+   * @param recipients the table that the node's {@link AnswerWriter}s read.
    */
   public IngressAdapter(
-      IngressHandler handler, FrameRejections rejections, ClusterId cluster, Speakers speakers) {
+      IngressHandler handler,
+      FrameRejections rejections,
+      ClusterId cluster,
+      Speakers speakers,
+      Recipients recipients) {
     super(rejections, cluster);
     this.handler = handler;
     this.speakers = speakers;
-    batches = new OfferBatches(handler, check);
-  }
-
-  public BatchingSessions batchingSessions() {
-    return batches.sessions();
+    this.recipients = recipients;
+    batches = new OfferBatches(handler, check, recipients);
   }
 
   @Override
@@ -168,6 +174,7 @@ public final class IngressAdapter extends MessageAdapter {
           case SessionNameDecoder.TEMPLATE_ID -> onSessionName(buffer, offset, length);
           case SessionCloseDecoder.TEMPLATE_ID -> onSessionClose(buffer, offset, length);
           case FollowDecoder.TEMPLATE_ID -> onFollow(buffer, offset, length);
+          case PauseDecoder.TEMPLATE_ID -> onPause(buffer, offset, length);
           default -> {
             check.unknownTemplate(templateId);
             yield true;
@@ -216,6 +223,14 @@ public final class IngressAdapter extends MessageAdapter {
     int body = offset + FrameCheck.HEADER_LENGTH;
     keepAlive.wrap(buffer, body, check.blockLength(), check.version());
     return handler.onKeepAlive(keepAlive.sessionId());
+  }
+
+  private boolean onPause(DirectBuffer buffer, int offset, int length) {
+    if (check.block(length, PauseDecoder.BLOCK_LENGTH)) {
+      pause.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+      recipients.onPause(pause.recipientId(), pause.isPaused() != 0);
+    }
+    return true;
   }
 
   private boolean onAnswered(DirectBuffer buffer, int offset, int length) {

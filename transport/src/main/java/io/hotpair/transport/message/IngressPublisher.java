@@ -10,6 +10,7 @@ import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
+import io.hotpair.transport.sbe.PauseEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
@@ -46,6 +47,7 @@ public final class IngressPublisher implements AutoCloseable {
   private final AnsweredEncoder answered = new AnsweredEncoder();
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
   private final SessionCheckEncoder sessionCheck = new SessionCheckEncoder();
+  private final PauseEncoder pause = new PauseEncoder();
   private final FollowEncoder follow = new FollowEncoder();
   private final SessionNameEncoder sessionName = new SessionNameEncoder();
   private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
@@ -135,6 +137,11 @@ public final class IngressPublisher implements AutoCloseable {
     return SendResult.SENT;
   }
 
+  /** Lets batches fill a datagram of any size. Nodes of wire version 6 drop such batches. */
+  public void fillDatagrams() {
+    batch.fillDatagrams();
+  }
+
   /** Sends the operations that wait in a batch. They keep waiting unless the result is SENT. */
   public SendResult flush() {
     return batch.flush();
@@ -217,6 +224,18 @@ public final class IngressPublisher implements AutoCloseable {
         .responseStreamId(responseStreamId)
         .responseChannel(responseChannel);
     return send(sessionCheck.encodedLength());
+  }
+
+  /**
+   * Asks all nodes to stop sending to a session or subscriber for {@link Recipients#PAUSE_NS}, or
+   * to resume. Nodes of wire version 6 reject this message.
+   */
+  public SendResult pause(long recipientId, boolean isPaused) {
+    pause
+        .wrapAndApplyHeader(scratch, 0, header)
+        .recipientId(recipientId)
+        .isPaused((short) (isPaused ? 1 : 0));
+    return send(pause.encodedLength());
   }
 
   /** Asks all nodes to close a session. */

@@ -9,9 +9,10 @@ import org.agrona.collections.Long2LongHashMap;
 final class OfferBatches {
   private static final int MAX_SPLIT = 4096;
   private static final long NONE = 0;
+  private static final int FIRST_VERSION_OF_LONG_BATCHES = 7;
 
   private final OfferBatchDecoder batch = new OfferBatchDecoder();
-  private final BatchingSessions sessions = new BatchingSessions();
+  private final Recipients recipients;
   private final IngressHandler handler;
   private final FrameCheck check;
 
@@ -21,13 +22,10 @@ final class OfferBatches {
    */
   private final Long2LongHashMap split = new Long2LongHashMap(NONE);
 
-  OfferBatches(IngressHandler handler, FrameCheck check) {
+  OfferBatches(IngressHandler handler, FrameCheck check, Recipients recipients) {
+    this.recipients = recipients;
     this.handler = handler;
     this.check = check;
-  }
-
-  BatchingSessions sessions() {
-    return sessions;
   }
 
   /** Handles a frame whose header was just checked. Returns false to receive the frame again. */
@@ -44,7 +42,8 @@ final class OfferBatches {
         number > 0 && BatchFrame.isWellFormed(buffer, at, end, BatchFrame.OFFER_HEADER_LENGTH))) {
       return true;
     }
-    sessions.add(sessionId);
+    boolean isLong = check.version() >= FIRST_VERSION_OF_LONG_BATCHES;
+    recipients.onBatch(sessionId, isLong ? Recipients.Batches.LONG : Recipients.Batches.SHORT);
     long first = split.isEmpty() ? NONE : split.remove(sessionId);
     for (; at < end; number++) {
       int operationLength = BatchFrame.uint16(buffer, at);

@@ -40,6 +40,11 @@ public final class RecordPublisher implements AutoCloseable {
     return sink.offer(buffer, offset, length);
   }
 
+  /** Returns the length of the longest frame that fits in one datagram. */
+  public int maxPayloadLength() {
+    return probe.capacity();
+  }
+
   /** Sends a probe, unless there is back pressure. Only a full-size probe reaches the handler. */
   public void probe(long token, boolean isFullSize) {
     probe.putLong(Long.BYTES, token, ByteOrder.LITTLE_ENDIAN);

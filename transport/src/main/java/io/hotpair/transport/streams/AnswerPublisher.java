@@ -1,30 +1,23 @@
 package io.hotpair.transport.streams;
 
-import io.aeron.Aeron;
-import io.aeron.ErrorCode;
-import io.aeron.ExclusivePublication;
-import io.aeron.exceptions.AeronEvent;
-import io.aeron.exceptions.RegistrationException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.DriverSettings;
-import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameCheck;
-import io.hotpair.transport.frame.PublicationSink;
+import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.memory.BufferNeed;
-import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.message.AnswerSender;
 import io.hotpair.transport.message.AnswerWriter;
-import io.hotpair.transport.message.BatchingSessions;
+import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.sbe.AnswerStatus;
-import java.io.File;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends answers to one client. The stream is opened asynchronously, so the publisher never blocks.
- * Not thread-safe. Publishing does not allocate.
+ * Sends messages to one session or subscriber, on the stream that all recipients at its address
+ * share. The stream is opened asynchronously, so the publisher never blocks. Not thread-safe.
+ * Publishing does not allocate in the steady state.
  */
 public final class AnswerPublisher implements AnswerSender {
   /** The connection state of the publisher. */
@@ -39,62 +32,41 @@ public final class AnswerPublisher implements AnswerSender {
     CLOSED
   }
 
-  /**
-   * The delay before a retry when the driver has no counter, file descriptor or memory for the
-   * stream. Other clients may have released theirs by then.
-   */
-  private static final long RETRY_NS = 1_000_000_000;
-
-  private final Aeron aeron;
-  private final ClusterId cluster;
+  private final AnswerStreams streams;
+  private final ChannelSpec address;
   private final int nodeId;
-  private final BatchingSessions sessions;
+  private final AnswerWriter writer;
 
-  /** Null if the driver's memory is not limited. */
-  private final StreamBudget budget;
+  /** Why the client's address is invalid, or null. */
+  private final String invalidAddress;
 
-  private StreamBudget.Lease lease;
-  private int termLength = DriverSettings.ANSWER_TERM_LENGTH;
-  private boolean hasWarned;
-  private ChannelSpec spec;
-  private long registrationId;
-  private boolean isReopened;
+  private AnswerStream stream;
 
-  /** Until the current stream has connected, no answer may wait in a batch and count as sent. */
+  /** The stream with longer terms that this recipient waits for, or null. */
+  private AnswerStream longer;
+
+  /** Until the stream has connected, no answer may wait in a batch and count as sent. */
   private boolean hasConnected;
 
-  private ExclusivePublication publication;
-  private AnswerWriter writer;
-  private String failure;
-  private boolean isRetryPending;
-  private long retryNs = System.nanoTime();
+  private boolean hasWarned;
+  private long nextReportNs = System.nanoTime();
   private boolean closed;
 
-  AnswerPublisher(
-      Aeron aeron,
-      int nodeId,
-      ChannelSpec spec,
-      ClusterId cluster,
-      StreamBudget budget,
-      BatchingSessions sessions) {
-    this.sessions = sessions;
-    this.aeron = aeron;
-    this.cluster = cluster;
+  AnswerPublisher(AnswerStreams streams, ChannelSpec address, int nodeId, Recipients recipients) {
+    this.streams = streams;
+    this.address = address;
     this.nodeId = nodeId;
-    this.spec = spec;
-    this.budget = budget;
-    isRetryPending = !tryOpen(termLength);
+    invalidAddress = null;
+    stream = streams.acquire(address, DriverSettings.ANSWER_TERM_LENGTH);
+    writer = new AnswerWriter(nodeId, new CurrentStream(), recipients);
   }
 
-  private AnswerPublisher(int nodeId, String failure) {
-    this.aeron = null;
-    this.sessions = null;
-    this.cluster = null;
+  private AnswerPublisher(int nodeId, String invalidAddress) {
+    streams = null;
+    address = null;
+    writer = null;
     this.nodeId = nodeId;
-    this.spec = null;
-    this.budget = null;
-    this.registrationId = Aeron.NULL_VALUE;
-    this.failure = failure;
+    this.invalidAddress = invalidAddress;
   }
 
   /** Returns a failed publisher, for a client whose response channel is invalid. */
@@ -107,18 +79,15 @@ public final class AnswerPublisher implements AnswerSender {
     if (closed) {
       return State.CLOSED;
     }
-    if (failure == null && publication == null) {
-      lookUp();
-    }
-    if (failure != null) {
+    if (failure() != null) {
       return State.FAILED;
     }
-    return publication != null && publication.isConnected() ? State.OPEN : State.CONNECTING;
+    return stream.isConnected() ? State.OPEN : State.CONNECTING;
   }
 
   /** Returns an error message that names the channel, or null if the publisher has not failed. */
   public String failure() {
-    return failure;
+    return invalidAddress != null ? invalidAddress : stream.failure();
   }
 
   /**
@@ -147,136 +116,118 @@ public final class AnswerPublisher implements AnswerSender {
     if (!hasConnected || closed) {
       State state = state();
       if (state != State.OPEN) {
-        return state == State.CONNECTING ? notYet() : SendResult.CLOSED;
+        return state == State.CONNECTING ? SendResult.NOT_CONNECTED : SendResult.CLOSED;
       }
-      isReopened = false;
       hasConnected = true;
     }
-    if (AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()) {
+    if (!stream.carries(length)) {
       SendResult result = flush();
-      return result == SendResult.SENT ? openForLong(sessionId, length) : result;
+      result = result == SendResult.SENT ? moveToLongerTerms(sessionId, length) : result;
+      if (result != SendResult.SENT) {
+        return result;
+      }
     }
     return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
   }
 
   @Override
+  public int datagramPayloadLength() {
+    return stream == null ? 0 : Math.max(0, stream.maxPayloadLength() - AnswerWriter.PREFIX_LENGTH);
+  }
+
+  @Override
   public SendResult flush() {
-    return publication == null ? SendResult.SENT : writer.flush();
+    return hasConnected && !closed ? writer.flush() : SendResult.SENT;
   }
 
   @Override
   public void close() {
-    if (closed) {
-      return;
+    if (!closed && writer != null) {
+      writer.close();
     }
     closed = true;
-    if (publication != null) {
-      publication.close();
-    } else if (failure == null && !isRetryPending) {
-      aeron.asyncRemovePublication(registrationId);
-    }
-    releaseMemory();
   }
 
   /**
-   * Switches to a stream with longer terms, which can carry longer answers. The driver still sends
-   * the rest of the old stream, possibly after answers on the new stream. This is safe because
-   * clients accept answers in any order. Until there is memory, the old stream stays open, and
-   * carries the reason for the wait.
+   * Moves this recipient to a stream that can carry a long payload, once that stream has connected.
+   * The other recipients stay where they are, and do not wait. The driver may deliver the rest of
+   * the old stream after messages on the new one. This is safe because clients accept answers in
+   * any order.
+   *
+   * @return SENT if the recipient has moved.
    */
-  private SendResult openForLong(long sessionId, int length) {
-    boolean isRetryDue = System.nanoTime() - retryNs >= 0;
-    if (tryOpen(DriverSettings.termLength(length))) {
-      publication.close();
-      publication = null;
-      isReopened = true;
-      hasConnected = false;
-      return SendResult.BACK_PRESSURED;
+  private SendResult moveToLongerTerms(long sessionId, int length) {
+    if (longer == null || !longer.carries(length)) {
+      releaseLonger();
+      longer = streams.acquire(address, DriverSettings.termLength(length));
     }
-    if (isRetryDue) {
+    if (longer.isConnected()) {
+      streams.release(address, stream);
+      stream = longer;
+      longer = null;
+      return SendResult.SENT;
+    }
+    if (longer.failure() != null) {
+      return SendResult.CLOSED;
+    }
+    if (longer.lacksMemory() && System.nanoTime() - nextReportNs >= 0) {
+      nextReportNs = System.nanoTime() + AnswerStream.RETRY_NS;
       reportShortage(sessionId, length);
     }
-    return publication.isConnected() ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
+    return stream.isConnected() ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
+  }
+
+  private void releaseLonger() {
+    if (longer != null) {
+      streams.release(address, longer);
+      longer = null;
+    }
   }
 
   private void reportShortage(long sessionId, int length) {
     String text =
         "Node %s lacks the shared memory to send %s bytes, so the %s are waiting. On that node, %s"
-            .formatted(nodeId, length, spec.purpose(), BufferNeed.WAY_OUT);
+            .formatted(nodeId, length, address.purpose(), BufferNeed.WAY_OUT);
     UnsafeBuffer reason = new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
     writer.publish(AnswerStatus.TAKES_NOTHING, sessionId, 0, 0, reason, 0, reason.capacity());
     if (!hasWarned) {
       hasWarned = true;
-      aeron.context().errorHandler().onError(new AeronEvent(text));
+      streams.warn(text);
     }
   }
 
-  /** Asks the driver for a new stream, unless a retry is not due or there is no memory. */
-  private boolean tryOpen(int newTermLength) {
-    if (System.nanoTime() - retryNs < 0) {
-      return false;
+  /** Closing this sink gives up the recipient's share of the streams. */
+  private final class CurrentStream implements FrameSink {
+    @Override
+    public SendResult offer(DirectBuffer frame, int offset, int length) {
+      return stream.offer(frame, 0, frame, offset, length);
     }
-    if (budget != null) {
-      StreamBudget.Lease next = budget.lease(StreamBudget.Pool.ANSWERS, 0, newTermLength);
-      if (next == null) {
-        retryNs = System.nanoTime() + RETRY_NS;
-        return false;
-      }
-      releaseMemory();
-      lease = next;
-    }
-    if (newTermLength != termLength) {
-      termLength = newTermLength;
-      spec = spec.withTerms(termLength);
-    }
-    registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
-    return true;
-  }
 
-  private void releaseMemory() {
-    if (lease != null) {
-      String file = "publications/" + registrationId + ".logbuffer";
-      budget.release(lease, new File(aeron.context().aeronDirectory(), file));
-      lease = null;
+    @Override
+    public SendResult offer(
+        DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
+      return stream.offer(prefix, prefixLength, payload, offset, length);
     }
-  }
 
-  /**
-   * Reports back pressure while the stream is being reopened, because the client was connected and
-   * will reconnect soon.
-   */
-  private SendResult notYet() {
-    return isReopened ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
-  }
-
-  private void lookUp() {
-    if (isRetryPending && !tryOpen(termLength)) {
-      return;
+    @Override
+    public int maxPayloadLength() {
+      return stream.maxPayloadLength();
     }
-    isRetryPending = false;
-    try {
-      publication = aeron.getExclusivePublication(registrationId);
-      if (publication != null) {
-        writer = new AnswerWriter(nodeId, new PublicationSink(publication, cluster), sessions);
-      }
-    } catch (RegistrationException e) {
-      releaseMemory();
-      if (isResourceShortage(e.errorCode())) {
-        isRetryPending = true;
-        retryNs = System.nanoTime() + RETRY_NS;
-      } else {
-        failure = "cannot answer the client: " + e.getMessage();
-      }
-    }
-  }
 
-  /**
-   * Returns whether the error means that the driver lacks a resource, rather than that the channel
-   * is invalid.
-   */
-  private static boolean isResourceShortage(ErrorCode code) {
-    return code == ErrorCode.GENERIC_ERROR
-        || code == ErrorCode.STORAGE_SPACE
-        || code == ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE;
+    @Override
+    public int termLength() {
+      return stream.termLength();
+    }
+
+    @Override
+    public long position() {
+      return stream.position();
+    }
+
+    @Override
+    public void close() {
+      releaseLonger();
+      streams.release(address, stream);
+    }
   }
 }

@@ -30,6 +30,11 @@ public interface NodeStreams {
    */
   AnswerSender openAnswers(String responseChannel, int responseStreamId);
 
+  /** Like {@link #openAnswers}, for a subscriber. Its outputs never wait in front of answers. */
+  default AnswerSender openOutputs(String responseChannel, int responseStreamId) {
+    return openAnswers(responseChannel, responseStreamId);
+  }
+
   /**
    * Delivers the live records that have arrived, and returns the number of fragments read.
    *

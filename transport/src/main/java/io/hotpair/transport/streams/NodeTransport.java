@@ -10,14 +10,15 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameSink;
-import io.hotpair.transport.memory.StreamBudget;
 import io.hotpair.transport.message.CatchUpAdapter;
 import io.hotpair.transport.message.CatchUpPublisher;
 import io.hotpair.transport.message.ControlAdapter;
 import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.message.RecordAdapter;
 import io.hotpair.transport.message.RecordPublisher;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Owns the publications and subscriptions of a node. The streams for both the primary and the
@@ -31,7 +32,6 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   /** The maximum number of bytes per poll of the clients: about a thousand batched orders. */
   private static final int POLL_BYTES = 32 << 10;
 
-  private final Aeron aeron;
   private final int nodeId;
   private final int ingressPort;
   private final int[] peerPorts;
@@ -51,9 +51,9 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   private final SubscriptionGroup recordFeeds;
   private final SubscriptionGroup catchUpFeeds;
   private final IngressSubscription ingress;
-
-  /** Makes answer streams wait for shared memory. Null if the driver has no budget. */
-  private final StreamBudget budget;
+  private final Recipients recipients = new Recipients(SystemNanoClock.INSTANCE);
+  private final AnswerStreams answers;
+  private final AnswerStreams outputs;
 
   /**
    * Opens a node's streams. Peers connect whenever they start.
@@ -73,8 +73,9 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
       FrameRejections rejections,
       ClusterId cluster) {
     topology.requireNode(nodeId);
-    aeron = driver.aeron();
-    budget = driver.budget();
+    Aeron aeron = driver.aeron();
+    answers = new AnswerStreams(driver, cluster);
+    outputs = new AnswerStreams(driver, cluster);
     this.cluster = cluster;
     this.nodeId = nodeId;
     ingressPort = topology.ingressPort(nodeId);
@@ -85,7 +86,8 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
     controlAdapter = new ControlAdapter(handlers.control(), rejections, cluster);
     recordAdapter = new RecordAdapter(handlers.records(), rejections, cluster);
     catchUpAdapter = new CatchUpAdapter(handlers.catchUp(), rejections, cluster);
-    ingressAdapter = new IngressAdapter(handlers.ingress(), rejections, cluster, driver.speakers());
+    ingressAdapter =
+        new IngressAdapter(handlers.ingress(), rejections, cluster, driver.speakers(), recipients);
     try {
       controlFeeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, nodeId));
       recordFeeds =
@@ -143,21 +145,26 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * Starts opening a client's answer stream, without blocking. Any thread that may use the Aeron
-   * client can call this.
+   * Returns a publisher on the stream to a client's address, and starts opening that stream if
+   * there is none. Never blocks. Thread-safe.
    *
    * @return a publisher that is still connecting, or a failed publisher if the channel is invalid.
    */
   @Override
   public AnswerPublisher openAnswers(String responseChannel, int responseStreamId) {
+    return open(answers, responseChannel, responseStreamId);
+  }
+
+  @Override
+  public AnswerPublisher openOutputs(String responseChannel, int responseStreamId) {
+    return open(outputs, responseChannel, responseStreamId);
+  }
+
+  private AnswerPublisher open(
+      AnswerStreams streams, String responseChannel, int responseStreamId) {
     try {
-      return new AnswerPublisher(
-          aeron,
-          nodeId,
-          channels.answerPublication(responseChannel, responseStreamId),
-          cluster,
-          budget,
-          ingressAdapter.batchingSessions());
+      ChannelSpec address = channels.answerPublication(responseChannel, responseStreamId);
+      return new AnswerPublisher(streams, address, nodeId, recipients);
     } catch (TransportException e) {
       return AnswerPublisher.failed(nodeId, e.getMessage());
     }

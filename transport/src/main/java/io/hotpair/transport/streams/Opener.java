@@ -34,10 +34,13 @@ final class Opener {
   }
 
   FrameSink publication(ChannelSpec spec, ClusterId cluster) {
+    return new PublicationSink(publication(spec), cluster);
+  }
+
+  ExclusivePublication publication(ChannelSpec spec) {
     try {
       boolean isToMany = !spec.destinations().isEmpty();
-      return new PublicationSink(
-          isToMany ? openToMany(spec) : open(spec.channel(), spec.streamId()), cluster);
+      return isToMany ? openToMany(spec) : open(spec.channel(), spec.streamId());
     } catch (AeronException | IllegalArgumentException e) {
       throw refused("publication", spec, e);
     }

@@ -184,9 +184,12 @@ class BufferNeedTest {
       assertEquals(SendResult.BACK_PRESSURED, answer(answers, 1 << 20));
       assertEquals(SendResult.SENT, answer(answers, 1));
       group.await(
-          "the client gets the reason", () -> served.answers.contains("0 TAKES_NOTHING 1 0 0"));
+          "the client gets the reason",
+          () ->
+              answer(answers, 1 << 20) == SendResult.BACK_PRESSURED
+                  && served.answers.contains("0 TAKES_NOTHING 1 0 0"));
       for (int i = 0; i < 100; i++) {
-        answersTo(node, served);
+        node.transport.openAnswers(served.transport.responseChannel(), 1_000 + i);
       }
       TestNode peer = new TestNode(group, 1);
       group.await("the peer's streams are accepted", () -> images(node.driver) == 6 + 4);

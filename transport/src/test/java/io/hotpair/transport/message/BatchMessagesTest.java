@@ -13,10 +13,13 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests OfferBatch and AnswerBatch from the sender to the handler. */
@@ -26,8 +29,10 @@ class BatchMessagesTest {
   private final List<UnsafeBuffer> frames = new ArrayList<>();
   private final List<String> received = new ArrayList<>();
   private final IngressPublisher client = new IngressPublisher(new Sink());
-  private final IngressAdapter ingress = new IngressAdapter(new Handler(), rejections, cluster);
-  private final AnswerWriter node = new AnswerWriter(1, new Sink(), ingress.batchingSessions());
+  private final Recipients recipients = new Recipients(() -> this.nowNs);
+  private final IngressAdapter ingress =
+      new IngressAdapter(new Handler(), rejections, cluster, null, recipients);
+  private final AnswerWriter node = new AnswerWriter(1, new Sink(), recipients);
   private final AnswerAdapter answers =
       new AnswerAdapter(
           (nodeId, status, session, number, sequence, buffer, offset, length) ->
@@ -43,6 +48,8 @@ class BatchMessagesTest {
           rejections,
           cluster);
   private boolean isNetworkFull;
+  private int datagramLength = 1_344;
+  private long nowNs;
   private int room = Integer.MAX_VALUE;
 
   private static UnsafeBuffer atOffsetOne(String text) {
@@ -72,6 +79,8 @@ class BatchMessagesTest {
   }
 
   private void receiveBatchFrom(long session) {
+    answer(AnswerStatus.SESSION_OPENED, 0, 0, "");
+    frames.clear();
     offer(session, 1, "a");
     client.flush();
     assertDelivers(ingress, 1, session + ".1 a");
@@ -172,6 +181,57 @@ class BatchMessagesTest {
         "1 REPEAT 7.1@10 a");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 8160, 6, 9", "true, 8160, 7, 2", "true, 32736, 7, 2", "true, 480, 7, 9"})
+  void shouldFillJumboDatagramsOnlyForAClientThatDoes(
+      boolean isNew, int datagram, short version, int frameCount) {
+    datagramLength = datagram;
+    if (isNew) {
+      client.fillDatagrams();
+    }
+    receiveBatchFrom(7);
+    String text = "x".repeat(100);
+    for (int number = 1; number <= 100; number++) {
+      offer(7, number, text);
+    }
+    client.flush();
+    assertEquals(version, frames.get(0).getShort(6));
+    assertDelivers(ingress, frameCount, hundred(number -> "7." + number + " " + text));
+
+    for (int number = 1; number <= 100; number++) {
+      answer(AnswerStatus.OK, number, number, text);
+    }
+    node.flush();
+    assertDelivers(
+        answers, frameCount, hundred(number -> "1 OK 7." + number + "@" + number + " " + text));
+  }
+
+  private static String[] hundred(IntFunction<String> line) {
+    return IntStream.rangeClosed(1, 100).mapToObj(line).toArray(String[]::new);
+  }
+
+  @Test
+  void shouldPauseOneRecipientUntilItResumesOrThePauseLapses() {
+    receiveBatchFrom(7);
+    client.pause(8, true);
+    assertDelivers(ingress, 1);
+    assertEquals(SendResult.SENT, answer(AnswerStatus.OK, 1, 1, "a"));
+
+    client.pause(7, true);
+    assertDelivers(ingress, 1);
+    assertEquals(SendResult.BACK_PRESSURED, answer(AnswerStatus.OK, 2, 2, "b"));
+    client.pause(7, false);
+    assertDelivers(ingress, 1);
+    assertEquals(SendResult.SENT, answer(AnswerStatus.OK, 2, 2, "b"));
+
+    client.pause(7, true);
+    assertDelivers(ingress, 1);
+    nowNs += Recipients.PAUSE_NS - 1;
+    assertEquals(SendResult.BACK_PRESSURED, answer(AnswerStatus.OK, 3, 3, "c"));
+    nowNs++;
+    assertEquals(SendResult.SENT, answer(AnswerStatus.OK, 3, 3, "c"));
+  }
+
   @Test
   void shouldStartAnotherBatchForADistantRecord() {
     receiveBatchFrom(7);
@@ -254,7 +314,7 @@ class BatchMessagesTest {
 
     @Override
     public int maxPayloadLength() {
-      return 1_344;
+      return datagramLength;
     }
 
     @Override

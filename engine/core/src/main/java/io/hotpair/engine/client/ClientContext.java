@@ -12,6 +12,7 @@ import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.session.NameGate;
 import io.hotpair.engine.session.SessionName;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
@@ -23,6 +24,7 @@ public final class ClientContext {
   ClientDriver driver;
   OwnerClaim claim;
   AnswerListener listener;
+  Runnable wakeUp = () -> {};
   SessionName sessionName;
   private NameGate nameGate;
   private boolean keepsChecksums;
@@ -81,6 +83,19 @@ public final class ClientContext {
    */
   public ClientContext driver(ClientDriver value) {
     driver = value;
+    return this;
+  }
+
+  /**
+   * Sets an action that {@link ClientDriver#poll} runs whenever a message has arrived for this
+   * client. An event loop then polls only the clients that are woken, opening or waiting for an
+   * answer. It must poll every other client once per {@link HotpairClient#maxIdleNs}.
+   *
+   * @param value an action that only takes a note. It must not call a client or the driver. The
+   *     poll of any client on the same driver may run it too.
+   */
+  public ClientContext wakeUp(Runnable value) {
+    wakeUp = Objects.requireNonNull(value);
     return this;
   }
 

@@ -1,17 +1,22 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.JvmOptions;
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.client.ClientWire;
+import io.hotpair.engine.internal.client.ClusterStreams;
 import io.hotpair.engine.internal.host.DriverFactory;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
+import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 
 /**
@@ -44,7 +49,9 @@ public final class ClientDriver implements AutoCloseable {
   /**
    * Whether the application calls {@link #poll}, so that a client's poll need not run the driver.
    */
-  private boolean isPolled;
+  private final boolean isPolled;
+
+  private final ClusterStreams streams;
 
   /**
    * The clients and subscribers that use the driver. The driver stops only when this set is empty,
@@ -52,11 +59,14 @@ public final class ClientDriver implements AutoCloseable {
    */
   private final Set<Object> users = new HashSet<>();
 
-  private ClientDriver(MediaDriverLauncher launcher, Object firstUser) {
-    this(launcher, firstUser, launcher::close);
+  private ClientDriver(MediaDriverLauncher launcher, Object firstUser, boolean isPolled) {
+    this(launcher, firstUser, isPolled, launcher::close);
   }
 
-  private ClientDriver(MediaDriverLauncher launcher, Object firstUser, Runnable stop) {
+  private ClientDriver(
+      MediaDriverLauncher launcher, Object firstUser, boolean isPolled, Runnable stop) {
+    this.isPolled = isPolled;
+    streams = new ClusterStreams(launcher, isPolled);
     this.stop = stop;
     this.launcher = launcher;
     users.add(firstUser == null ? this : firstUser);
@@ -75,7 +85,9 @@ public final class ClientDriver implements AutoCloseable {
     return Interrupts.deferredDuring(
         () ->
             new ClientDriver(
-                Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)), null));
+                Host.ofClient(settings).driver().forManyClients(guarded(errorHandler)),
+                null,
+                false));
   }
 
   /**
@@ -84,16 +96,17 @@ public final class ClientDriver implements AutoCloseable {
    * {@link #poll} once in each iteration. Use and close the driver and its clients only on that
    * thread. With {@code hotpair.threads = dedicated}, the driver still has its own threads.
    *
+   * <p>All clients and subscribers of one cluster share one set of streams, so an idle one costs
+   * the nodes almost nothing. One that is not polled does not block the others. With {@link
+   * ClientContext#wakeUp}, the event loop need not poll idle clients in each iteration.
+   *
    * <p>The parameters and the exception are the same as for {@link #launch}.
    */
   public static ClientDriver launchPolled(Settings settings, ErrorHandler errorHandler) {
     JvmOptions.requireBuffers();
     DriverFactory factory = Host.ofClient(settings).driver();
-    ClientDriver driver =
-        Interrupts.deferredDuring(
-            () -> new ClientDriver(factory.forPolledClients(guarded(errorHandler)), null));
-    driver.isPolled = true;
-    return driver;
+    return Interrupts.deferredDuring(
+        () -> new ClientDriver(factory.forPolledClients(guarded(errorHandler)), null, true));
   }
 
   /**
@@ -104,7 +117,7 @@ public final class ClientDriver implements AutoCloseable {
    * @throws TransportException if the driver has failed.
    */
   public synchronized int poll() {
-    return isPolled && !users.isEmpty() ? launcher.invokeInARow() : 0;
+    return isPolled && !users.isEmpty() ? launcher.invokeInARow() + streams.poll() : 0;
   }
 
   boolean isPolled() {
@@ -116,7 +129,7 @@ public final class ClientDriver implements AutoCloseable {
    */
   static ClientDriver of(Object user, ClientDriver given, Host host, ErrorHandler errorHandler) {
     if (given == null) {
-      return new ClientDriver(host.driver().forClient(guarded(errorHandler)), user);
+      return new ClientDriver(host.driver().forClient(guarded(errorHandler)), user, false);
     }
     given.add(user);
     return given;
@@ -138,7 +151,7 @@ public final class ClientDriver implements AutoCloseable {
     }
     Object user = new Object();
     given.add(user);
-    return new ClientDriver(given.launcher, null, () -> given.remove(user));
+    return new ClientDriver(given.launcher, null, false, () -> given.remove(user));
   }
 
   /**
@@ -164,6 +177,18 @@ public final class ClientDriver implements AutoCloseable {
       throw new TransportException("this process cannot open another client: " + lack);
     }
     users.add(user);
+  }
+
+  /** Adds a user's connection to the cluster that the settings describe. */
+  ClientWire connect(
+      Settings settings, Host host, boolean isOffering, Consumer<Reply> receiver, Runnable wakeUp) {
+    var use =
+        new ClusterStreams.Use(
+            host.topology(),
+            settings.get(Setting.INTERFACE),
+            ClientContext.clusterName(settings),
+            isOffering);
+    return streams.connect(use, receiver, wakeUp);
   }
 
   MediaDriverLauncher launcher() {

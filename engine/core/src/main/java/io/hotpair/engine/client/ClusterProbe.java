@@ -1,6 +1,5 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.internal.client.SilenceNotices;
@@ -9,8 +8,6 @@ import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.Silence;
 import io.hotpair.engine.kernel.model.Lineage;
-import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.streams.ClientTransport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -45,18 +42,7 @@ public final class ClusterProbe implements AutoCloseable {
     try {
       id = driver.launcher().newClientId();
       // The wire stays unbound, so that the probe also finds a restored or recreated cluster.
-      wire =
-          new ClientWire(
-              ClientContext.clusterName(settings),
-              this::onReply,
-              (handler, cluster) ->
-                  ClientTransport.launchFollower(
-                      driver.launcher().aeron(),
-                      host.topology(),
-                      settings.get(Setting.INTERFACE),
-                      handler,
-                      new FrameRejections(),
-                      cluster));
+      wire = driver.connect(settings, host, false, this::onReply, () -> {});
     } catch (RuntimeException e) {
       driver.remove(this);
       throw e;

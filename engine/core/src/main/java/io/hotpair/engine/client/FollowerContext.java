@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.agrona.ErrorHandler;
 
 /**
@@ -17,6 +18,7 @@ public final class FollowerContext {
   String stream = "";
   long owner = ClientContext.NO_OWNER;
   OutputListener listener;
+  Runnable wakeUp = () -> {};
   OwnerClaim claim;
   long lastNumber;
   long lastEpoch;
@@ -93,6 +95,15 @@ public final class FollowerContext {
    */
   public FollowerContext driver(ClientDriver value) {
     driver = value;
+    return this;
+  }
+
+  /**
+   * Like {@link ClientContext#wakeUp}. Poll a woken subscriber until the result is 0, and an idle
+   * one about ten times a second.
+   */
+  public FollowerContext wakeUp(Runnable value) {
+    wakeUp = Objects.requireNonNull(value);
     return this;
   }
 

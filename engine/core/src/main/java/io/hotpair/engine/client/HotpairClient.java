@@ -1,6 +1,5 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.internal.client.Deliveries;
 import io.hotpair.engine.internal.client.PollPace;
@@ -18,8 +17,6 @@ import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
-import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.streams.ClientTransport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -84,17 +81,7 @@ public final class HotpairClient implements AutoCloseable {
     try {
       long claimedNs = context.nextStartedNs(); // sessions may open in another order
       ClientWire port =
-          new ClientWire(
-              ClientContext.clusterName(context.settings),
-              this::onReply,
-              (handler, cluster) ->
-                  ClientTransport.launch(
-                      driver().aeron(),
-                      host.topology(),
-                      context.settings.get(Setting.INTERFACE),
-                      handler,
-                      new FrameRejections(),
-                      cluster));
+          usedDriver.connect(context.settings, host, true, this::onReply, context.wakeUp);
       wire = port;
       session =
           new ClientSession(
@@ -261,6 +248,16 @@ public final class HotpairClient implements AutoCloseable {
     } finally {
       guard.exit();
     }
+  }
+
+  /**
+   * Returns how long this client may go without a poll while it is open, has no unanswered requests
+   * and {@linkplain ClientContext#wakeUp receives nothing}.
+   *
+   * @return the time in nanoseconds: half a second, or a quarter of a shorter session timeout.
+   */
+  public long maxIdleNs() {
+    return session.keepAliveIntervalNs();
   }
 
   private void flush() {

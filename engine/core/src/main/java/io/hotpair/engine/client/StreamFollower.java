@@ -1,6 +1,5 @@
 package io.hotpair.engine.client;
 
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.internal.client.Deliveries;
 import io.hotpair.engine.internal.client.PositionFile;
@@ -16,8 +15,6 @@ import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.transport.driver.MediaDriverLauncher;
-import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.streams.ClientTransport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -76,18 +73,7 @@ public final class StreamFollower implements AutoCloseable {
     Subscription.Request request =
         new Subscription.Request(driver.newClientId(), startedNs, context.owner, context.stream);
     try {
-      wire =
-          new ClientWire(
-              ClientContext.clusterName(context.settings),
-              this::onReply,
-              (handler, cluster) ->
-                  ClientTransport.launchFollower(
-                      driver().aeron(),
-                      host.topology(),
-                      context.settings.get(Setting.INTERFACE),
-                      handler,
-                      new FrameRejections(),
-                      cluster));
+      wire = usedDriver.connect(context.settings, host, false, this::onReply, context.wakeUp);
     } catch (RuntimeException e) {
       CloseHelper.quietClose(positionFile);
       usedDriver.remove(this);

@@ -56,6 +56,11 @@ public final class TransportPeerOutput implements PeerOutput {
   }
 
   @Override
+  public AnswerChannel openOutputs(int streamId, String channel) {
+    return new ToClient(transport.openOutputs(channel, streamId));
+  }
+
+  @Override
   public boolean ack(long epoch, long held, long committed) {
     return transport.acks().ack(nodeId, protocol.incarnation(), epoch, held, committed);
   }
@@ -63,6 +68,11 @@ public final class TransportPeerOutput implements PeerOutput {
   @Override
   public boolean record(DirectBuffer buffer, int offset, int length) {
     return transport.records().offer(buffer, offset, length) != SendResult.BACK_PRESSURED;
+  }
+
+  @Override
+  public int recordDatagramLength() {
+    return transport.records().maxPayloadLength();
   }
 
   @Override
@@ -192,6 +202,11 @@ public final class TransportPeerOutput implements PeerOutput {
       return resultOf(
           publisher.publish(
               wireStatus(status), sessionId, clientSequence, sequence, buffer, offset, length));
+    }
+
+    @Override
+    public int datagramPayloadLength() {
+      return publisher.datagramPayloadLength();
     }
 
     @Override

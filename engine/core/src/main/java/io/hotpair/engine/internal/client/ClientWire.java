@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.client;
 
 import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
@@ -9,13 +10,14 @@ import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.OperationChecksums;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
-import io.hotpair.transport.streams.ClientStreams;
+import io.hotpair.transport.streams.ClientTransport;
 import java.nio.ByteOrder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -34,27 +36,46 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   private final UnsafeBuffer probePayload = new UnsafeBuffer(new byte[Long.BYTES]);
   private final Reply reply = new Reply();
   private final String clusterName;
-  private final ClientStreams streams;
+  private final ClientTransport streams;
+  private final SendLimit sendLimit;
   private IngressPublisher observer;
   private boolean isBatching;
 
+  /** Creates the port of a subscriber. */
+  public ClientWire(
+      String clusterName,
+      Consumer<Reply> receiver,
+      BiFunction<AnswerHandler, ClusterId, ClientTransport> opener) {
+    this(clusterName, receiver, opener, new SendLimit());
+  }
+
   /**
-   * Opens the streams.
+   * Creates the port of a session.
    *
    * @param clusterName the cluster to connect to, or empty for any cluster.
    * @param receiver is called by {@link #poll}.
+   * @param sendLimit the same object for all sessions on the same streams.
    */
   public ClientWire(
       String clusterName,
       Consumer<Reply> receiver,
-      BiFunction<AnswerHandler, ClusterId, ClientStreams> opener) {
+      BiFunction<AnswerHandler, ClusterId, ClientTransport> opener,
+      SendLimit sendLimit) {
     this.clusterName = clusterName;
+    this.sendLimit = sendLimit;
     AnswerHandler decoder =
         (nodeId, status, recipientId, number, sequence, buffer, offset, length) -> {
+          if (status == AnswerStatus.OUTPUTS_UP_TO) {
+            onRules(sequence);
+          }
           reply.header(kindOf(status), nodeId, recipientId, number, sequence);
           receiver.accept(reply.payload(buffer, offset, length));
         };
     streams = opener.apply(decoder, cluster);
+  }
+
+  private void onRules(long rules) {
+    streams.allowPauses(rules >= ReplicatedState.STREAMS_ARE_SHARED);
   }
 
   private static Reply.Kind kindOf(AnswerStatus status) {
@@ -127,6 +148,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   }
 
   private boolean follow(Subscription.Request request, long number, long epoch, int ask) {
+    streams.receiveFor(request.subscriberId());
     streams
         .ingress()
         .beginFollow()
@@ -148,6 +170,10 @@ public final class ClientWire implements SessionPort, AutoCloseable {
     int maxOperationLength = config.maxOperationLength();
     isBatching = config.acceptsBatches();
     streams.carryOperations(maxOperationLength);
+    onRules(config.rules());
+    if (config.rules() >= ReplicatedState.STREAMS_ARE_SHARED) {
+      streams.ingress().fillDatagrams();
+    }
     if (observerId != SessionOptions.NO_OBSERVER) {
       observer = streams.toObserver(observerId, maxOperationLength);
     }
@@ -155,6 +181,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
 
   @Override
   public void openSession(long id) {
+    streams.receiveFor(id);
     streams
         .ingress()
         .sessionOpen(id, streams.responseStreamId(), streams.responseChannel(), clusterName);
@@ -232,6 +259,11 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   @Override
   public long reach() {
     return streams.ingress().reach();
+  }
+
+  @Override
+  public SendLimit sendLimit() {
+    return sendLimit;
   }
 
   @Override

@@ -151,6 +151,17 @@ public final class ClientSession {
   public void onListenerBlocked() {
     lastAnswerNs = clock.nanoTime();
     silence.reset();
+    requests.onNotReading(lastAnswerNs);
+    if (outputs != null) {
+      outputs.merge().onNotReading(lastAnswerNs);
+    }
+  }
+
+  /**
+   * Returns the longest pause between two calls of {@link #onTime} that keeps the session alive.
+   */
+  public long keepAliveIntervalNs() {
+    return config.keepAliveIntervalNs(options.timings().keepAliveNs());
   }
 
   /** Runs the timers. */
@@ -254,7 +265,7 @@ public final class ClientSession {
     requests.acknowledge(false, nowNs);
     if (nowNs - nextKeepAliveNs >= 0) {
       ClientTimings timings = options.timings();
-      nextKeepAliveNs = nowNs + config.keepAliveIntervalNs(timings.keepAliveNs());
+      nextKeepAliveNs = nowNs + keepAliveIntervalNs();
       port.keepAlive(sessionId);
       if (!requests.hasOperationsInFlight() && silence.ns() >= timings.probeAfterNs()) {
         requests.probe();

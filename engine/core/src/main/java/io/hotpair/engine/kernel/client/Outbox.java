@@ -21,6 +21,7 @@ final class Outbox {
   private final Entry[] entries;
   private final RetransmitPolicy policy;
   private final long reach;
+  private final SendLimit limit;
   private final Sender sender;
   private final SessionListener listener;
   private final AnswerBuffers buffers = new AnswerBuffers();
@@ -48,10 +49,17 @@ final class Outbox {
   }
 
   /** {@code reach} limits how many bytes may be sent after the oldest unanswered operation. */
-  Outbox(int window, long reach, long sendAgainAfterNs, Sender sender, SessionListener listener) {
+  Outbox(
+      int window,
+      long reach,
+      SendLimit limit,
+      long sendAgainAfterNs,
+      Sender sender,
+      SessionListener listener) {
     entries = new Entry[window];
     policy = new RetransmitPolicy(sendAgainAfterNs);
     this.reach = reach;
+    this.limit = limit;
     this.sender = sender;
     this.listener = listener;
   }
@@ -91,13 +99,18 @@ final class Outbox {
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
     long position = sender.position();
     long ahead = isEmpty() ? 0 : position - entry(oldest).position;
-    boolean hasRoom = size() < entries.length && ahead <= reach && !policy.isUnderWay(oldest);
+    boolean hasRoom =
+        size() < entries.length
+            && ahead <= reach
+            && !policy.isUnderWay(oldest)
+            && limit.allows(position, reach, isEmpty(), nowNs);
     if (!hasRoom || !sender.send(next, buffer, offset, length)) {
       return ClientSession.BACK_PRESSURED;
     }
     if (isEmpty()) {
       policy.onProgress(nowNs);
     }
+    limit.onSent(position, length, reach, nowNs);
     Entry entry = entry(next);
     entry.operation = buffers.exchange(entry.operation, length);
     entry.operation.putBytes(0, buffer, offset, length);
@@ -105,6 +118,11 @@ final class Outbox {
     entry.position = position;
     entry.isAnswered = false;
     return next++;
+  }
+
+  /** Restarts the wait for answers, because they may be among the unread messages. */
+  void onNotReading(long nowNs) {
+    policy.onProgress(nowNs);
   }
 
   /** Resends overdue operations, as far as the send buffer has space. */
@@ -167,6 +185,7 @@ final class Outbox {
     assert oldest < next : "an answer without an operation";
     long clientSequence = oldest++;
     Entry done = entry(clientSequence);
+    limit.onAnswered(done.position, done.length);
     done.operation = buffers.exchange(done.operation, 0);
     if (isRefused) {
       String reason = buffer.getStringWithoutLengthUtf8(offset, length);

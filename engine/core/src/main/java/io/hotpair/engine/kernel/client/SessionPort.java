@@ -54,4 +54,7 @@ public interface SessionPort extends ClusterPort {
 
   /** Returns how many bytes may be sent ahead of a slow node without that node losing data. */
   long reach();
+
+  /** Returns the limit that this session shares with the others on its stream. */
+  SendLimit sendLimit();
 }

@@ -87,7 +87,12 @@ public final class SessionRequests {
 
   private Outbox newOutbox(int window) {
     return new Outbox(
-        window, port.reach(), sendAgainAfterNs, new Sender(port, sessionId), listener);
+        window,
+        port.reach(),
+        port.sendLimit(),
+        sendAgainAfterNs,
+        new Sender(port, sessionId),
+        listener);
   }
 
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
@@ -142,6 +147,10 @@ public final class SessionRequests {
     if (!outbox.isEmpty() && lossProbe.isDue(nowNs)) {
       probe();
     }
+  }
+
+  void onNotReading(long nowNs) {
+    outbox.onNotReading(nowNs);
   }
 
   void probe() {

@@ -174,7 +174,7 @@ public final class Node implements AutoCloseable {
         new OutputSender(
             replicated().outputStreams(),
             kept,
-            ports.network()::openAnswers,
+            ports.network()::openOutputs,
             late,
             holds,
             settings.maxSessions());

@@ -15,15 +15,18 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
-  /** A pack of this length fills one datagram at the default MTU, with a signature. */
-  private static final int MAX_PACK_LENGTH = 1303;
+  /**
+   * A pack of this length fills one datagram at the default MTU, with a signature. It grows if the
+   * MTU is larger.
+   */
+  private static final int FIRST_PACK_LENGTH = 1303;
 
   private final FollowRequest request;
   private final long streamId;
   private final AnswerChannel channel;
 
   /** The outputs that wait for {@link #flush}. */
-  private final OutputPackWriter pack = new OutputPackWriter(MAX_PACK_LENGTH);
+  private final OutputPackWriter pack = new OutputPackWriter(FIRST_PACK_LENGTH);
 
   private OutputSender.Clients shared = OutputSender.Clients.NONE;
   private long lastPacked;
@@ -95,8 +98,11 @@ final class Feed {
       return true;
     }
     if (output.isPackable()) {
-      if (!pack.add(output) && !(flush() && pack.add(output))) {
-        return false;
+      if (!pack.add(output)) {
+        pack.growTo(channel.datagramPayloadLength());
+        if (!(flush() && pack.add(output))) {
+          return false;
+        }
       }
       lastPacked = output.number();
     } else if (!flush()
@@ -183,10 +189,13 @@ final class Feed {
   /**
    * Sends the stream's last number, so that the subscriber can detect a gap. A stopped feed sends
    * the reason for the stop instead.
+   *
+   * @param rules the rules version, which tells the subscriber what the nodes can read.
    */
-  void sendStatus(long last) {
+  void sendStatus(long last, int rules) {
     if (stopped == null) {
-      send(channel, AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
+      channel.send(
+          AnswerChannel.Status.OUTPUTS_UP_TO, request.followerId(), last, rules, NOTHING, 0, 0);
     } else {
       long number = request.isProbe() ? last : stoppedNumber;
       send(channel, stopped, number, stoppedText, 0, stoppedText.capacity());

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.journal.JournalException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
@@ -67,6 +68,7 @@ public final class LaggingFeeds {
       }
     }
     if (count > 0) {
+      Collections.rotate(feeds, -1); // the first feed may have filled a stream that others share
       wake.run();
     }
     return count;

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.outputs;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class OutputSender {
   }
 
   /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
-  private static final class Follower {
+  private final class Follower extends SendQueue.Sender {
     private final AheadCheck ahead = new AheadCheck();
     private Feed feed;
     private FollowRequest latest;
@@ -64,6 +65,11 @@ public final class OutputSender {
     private int servedAsk;
 
     private boolean isLate;
+    private boolean isRemoved;
+
+    /** Whether the subscriber is listed in {@link #caughtUp}. */
+    private boolean isCaughtUp;
+
     private String refusal;
     private long heardNs;
     private long reportedNumber = -1;
@@ -79,8 +85,18 @@ public final class OutputSender {
       reportedNumber = last;
       if (statusRepeats < MAX_STATUS_REPEATS || nowNs - reportedAtNs >= IDLE_STATUS_INTERVAL_NS) {
         reportedAtNs = nowNs;
-        feed.sendStatus(last);
+        feed.sendStatus(last, rules);
       }
+    }
+
+    @Override
+    protected int takeTurn() {
+      return hasUnsent() ? send(this) : 0;
+    }
+
+    @Override
+    protected boolean hasUnsent() {
+      return !isLate && !isRemoved && !isCaughtUp && !feed.isStopped();
     }
   }
 
@@ -99,6 +115,11 @@ public final class OutputSender {
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
   private final List<Follower> followers = new ArrayList<>();
   private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
+  private final SendQueue due = new SendQueue();
+
+  /** The subscribers that have been sent all outputs, by stream id. Their feeds' positions lag. */
+  private final Long2ObjectHashMap<List<Follower>> caughtUp = new Long2ObjectHashMap<>();
+
   private final RecentOutputs recent = new RecentOutputs();
   private final AtomicLong said = new AtomicLong();
 
@@ -111,7 +132,7 @@ public final class OutputSender {
   private Clients clients = Clients.NONE;
   private volatile int following;
   private long nextStatusNs;
-  private int nextInTurn;
+  private int rules;
   private String lack;
 
   /** Creates a sender. The streams and the log are null if the service has no outputs. */
@@ -137,6 +158,7 @@ public final class OutputSender {
 
   /** Handles the version of Hotpair's rules that has taken effect. */
   public void onRules(int hotpairRules) {
+    rules = hotpairRules;
     if (log != null) {
       log.isPacking(hotpairRules >= ReplicatedState.OUTPUTS_ARE_PACKED);
     }
@@ -167,7 +189,21 @@ public final class OutputSender {
     log.append(output);
     if (following > 0) {
       recent.put(output);
+      List<Follower> waiting = caughtUp.get(output.stream());
+      if (waiting != null && !waiting.isEmpty()) {
+        wake(waiting, output.position());
+      }
     }
+  }
+
+  private void wake(List<Follower> waiting, long position) {
+    for (int i = 0; i < waiting.size(); i++) {
+      Follower follower = waiting.get(i);
+      follower.isCaughtUp = false;
+      follower.feed.position(Math.max(follower.feed.position(), position - 1));
+      due.add(follower);
+    }
+    waiting.clear();
   }
 
   /** Returns whether all published outputs are in the log. */
@@ -206,7 +242,7 @@ public final class OutputSender {
       return;
     }
     if (isAnswering) {
-      sendInTurn();
+      due.poll(MAX_PER_CYCLE);
     }
     if (nowNs - nextStatusNs >= 0) {
       nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, followers.size() * STATUS_SHARE_NS);
@@ -215,42 +251,49 @@ public final class OutputSender {
   }
 
   /**
-   * Serves the subscribers round-robin, until each has had a turn or {@link #MAX_PER_CYCLE} is
-   * reached.
+   * Sends a subscriber its new outputs, until there is back pressure. Returns the number of outputs
+   * that were examined.
    */
-  private void sendInTurn() {
-    long looked = 0;
-    for (int i = 0; i < followers.size() && looked < MAX_PER_CYCLE; i++) {
-      nextInTurn = (nextInTurn + 1) % followers.size();
-      Follower follower = followers.get(nextInTurn);
-      if (!follower.isLate && !follower.feed.isStopped()) {
-        long before = follower.feed.position();
-        send(follower);
-        looked += follower.isLate ? 1 : follower.feed.position() - before;
-      }
-    }
-  }
-
-  /** Sends a caught-up subscriber its new outputs, until there is back pressure. */
-  private void send(Follower follower) {
+  private int send(Follower follower) {
     Feed feed = follower.feed;
     feed.share(clients, follower.latest.number());
-    for (long position = feed.position() + 1; position <= streams.position(); position++) {
+    long last = streams.lastNumber(feed.streamId());
+    int count = 0;
+    for (long position = feed.position() + 1;
+        position <= streams.position() && feed.next() <= last;
+        position++) {
       OutputRecord output = recent.get(position);
       if (output == null) {
         feed.flush();
         handOver(follower);
-        return;
+        return count + 1;
       }
       if (!feed.send(output)) {
-        return;
+        return count;
       }
       feed.position(position);
+      count++;
     }
-    feed.flush();
+    if (feed.flush()) {
+      follower.isCaughtUp = true;
+      caughtUp.computeIfAbsent(feed.streamId(), id -> new ArrayList<>()).add(follower);
+    }
+    return count;
+  }
+
+  private void unlist(Follower follower) {
+    follower.isCaughtUp = false;
+    List<Follower> waiting = caughtUp.get(follower.feed.streamId());
+    if (waiting != null) {
+      waiting.remove(follower);
+      if (waiting.isEmpty()) {
+        caughtUp.remove(follower.feed.streamId());
+      }
+    }
   }
 
   private void handOver(Follower follower) {
+    unlist(follower);
     long streamId = follower.feed.streamId();
     follower.isLate = true;
     follower.feed.stopSharing();
@@ -265,14 +308,14 @@ public final class OutputSender {
   }
 
   private void onBack(Feed back) {
-    for (Follower follower : followers) {
-      if (follower.feed == back) {
-        follower.isLate = false;
-        settle(follower);
-        return;
-      }
+    Follower follower = byId.get(back.request().followerId());
+    if (follower == null || follower.feed != back) {
+      back.close(); // the subscriber was removed in the meantime
+      return;
     }
-    back.close(); // the subscriber was removed in the meantime
+    follower.isLate = false;
+    settle(follower);
+    due.add(follower);
   }
 
   private void onRequest(FollowRequest request, long nowNs) {
@@ -298,7 +341,7 @@ public final class OutputSender {
   }
 
   private void onNewSubscriber(FollowRequest request, long nowNs) {
-    String noRoom = whyNoRoom();
+    String noRoom = whyNoRoom(request);
     boolean isServed = request.ask() > 0; // another node serves it, and it can be added here later
     if (noRoom != null && (isServed || followers.size() >= maxFollowers + MAX_REFUSED)) {
       return;
@@ -359,13 +402,25 @@ public final class OutputSender {
   }
 
   /** The configured limit comes first, because more resources would not lift it. */
-  private String whyNoRoom() {
+  private String whyNoRoom(FollowRequest request) {
     if (following >= maxFollowers) {
       return "the node has reached its limit of "
           + maxFollowers
           + " subscribers (hotpair.clients.max). Close unused subscribers";
     }
-    return lack == null ? null : "this node cannot accept another subscriber: " + lack;
+    return lack == null || sharesStream(request)
+        ? null
+        : "this node cannot accept another subscriber: " + lack;
+  }
+
+  /** A subscriber needs no further resources if another one is served at its address (G3). */
+  private boolean sharesStream(FollowRequest request) {
+    return followers.stream()
+        .anyMatch(
+            other ->
+                other.refusal == null
+                    && other.latest.responseStreamId() == request.responseStreamId()
+                    && other.latest.responseChannel().equals(request.responseChannel()));
   }
 
   private String whyRefused(FollowRequest request, long streamId) {
@@ -471,7 +526,9 @@ public final class OutputSender {
     return following;
   }
 
-  private static void giveUp(Follower follower) {
+  private void giveUp(Follower follower) {
+    unlist(follower);
+    follower.isRemoved = true;
     follower.feed.giveUp();
     if (!follower.isLate) {
       follower.feed.close();
@@ -490,7 +547,7 @@ public final class OutputSender {
 
   /** Closes all channels. */
   public void close() {
-    followers.forEach(OutputSender::giveUp);
+    followers.forEach(this::giveUp);
     followers.clear();
     following = 0;
     byId.clear();

@@ -2,7 +2,10 @@ package io.hotpair.engine.kernel.state;
 
 import org.agrona.DirectBuffer;
 
-/** A channel from a node to one client. It is used only on the apply thread, and never blocks. */
+/**
+ * A channel from a node to one session or subscriber. One thread uses it at a time, and it never
+ * blocks. Channels to the same address may share a stream.
+ */
 public interface AnswerChannel extends AutoCloseable {
   @FunctionalInterface
   interface Opener {
@@ -66,6 +69,11 @@ public interface AnswerChannel extends AutoCloseable {
       DirectBuffer buffer,
       int offset,
       int length);
+
+  /** Returns the length of the longest payload that fits in one datagram, or 0 if it is unknown. */
+  default int datagramPayloadLength() {
+    return 0;
+  }
 
   /** Sends the answers that wait in a batch. Only answers with the status OK ever wait. */
   default Result flush() {

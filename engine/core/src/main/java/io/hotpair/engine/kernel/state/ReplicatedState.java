@@ -28,6 +28,11 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version that tells the service of senders, and keeps checksums (G1, G2). */
   public static final int SENDERS_ARE_KNOWN = 8;
 
+  /**
+   * The first rules version in which every node reads pauses, and batches for jumbo frames (G3).
+   */
+  public static final int STREAMS_ARE_SHARED = 8;
+
   /** The first rules version that compares the services' names, and digests more often (S4). */
   public static final int SERVICES_MUST_MATCH = 8;
 

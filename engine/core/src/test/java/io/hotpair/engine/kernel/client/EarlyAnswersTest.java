@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests an outbox with a window of four, whose answers arrive out of order. */
 class EarlyAnswersTest implements Outbox.Sender, SessionListener {
-  private final Outbox outbox = new Outbox(4, Long.MAX_VALUE, Long.MAX_VALUE, this, this);
+  private final Outbox outbox =
+      new Outbox(4, Long.MAX_VALUE, new SendLimit(), Long.MAX_VALUE, this, this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
   private final List<String> answers = new ArrayList<>();
 

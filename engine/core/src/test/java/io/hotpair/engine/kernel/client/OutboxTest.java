@@ -25,7 +25,8 @@ class OutboxTest implements Outbox.Sender, SessionListener {
 
   private static final long REACH = 1_000_000;
 
-  private final Outbox outbox = new Outbox(WINDOW, REACH, SEND_AGAIN_NS, this, this);
+  private final Outbox outbox =
+      new Outbox(WINDOW, REACH, new SendLimit(), SEND_AGAIN_NS, this, this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
   private final Queue<Long> answers = new ArrayDeque<>();
   private final Set<DirectBuffer> seenBuffers = Collections.newSetFromMap(new IdentityHashMap<>());

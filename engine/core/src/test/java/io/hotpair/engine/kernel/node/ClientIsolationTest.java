@@ -110,7 +110,7 @@ class ClientIsolationTest {
       primary.pass(LonePrimary.TURN_NS);
       primary.node.sharedRole().limitClients(() -> "no files");
       primary.open(5);
-      primary.open(6);
+      primary.hear(ingress -> ingress.onSessionOpen(6, 1, "another address"));
       primary.offer(5, 1, SHORT);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(

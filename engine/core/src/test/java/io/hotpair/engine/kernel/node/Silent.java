@@ -21,6 +21,9 @@ public final class Silent {
               if (result == null && method.getReturnType() == boolean.class) {
                 return false;
               }
+              if (result == null && method.getReturnType() == int.class) {
+                return 0;
+              }
               return result == null && method.getReturnType() == long.class ? 0L : result;
             }));
   }

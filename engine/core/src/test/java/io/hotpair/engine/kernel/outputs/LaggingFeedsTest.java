@@ -225,7 +225,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     Feed feed = follow(STREAM, 7, 3);
     assertTrue(feed.isStopped());
     assertTrue(sent.isEmpty());
-    feed.sendStatus(0);
+    feed.sendStatus(0, 0);
     // Of the first 2,000 outputs 21 were to owners.
     assertEquals(List.of(-1_980L), sent);
   }
@@ -235,7 +235,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     journal.prune(2 * SEGMENT_RECORDS);
     Feed feed = follow(SILENT_OWNER, 0, 0);
     assertTrue(feed.isStopped());
-    feed.sendStatus(0);
+    feed.sendStatus(0, 0);
     assertEquals(List.of(-2L), sent);
   }
 
@@ -243,7 +243,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   void shouldReportTheFirstNumberAtWhichHistoryDiffers() {
     Feed feed = follow(OWNER, 40, 4);
     assertTrue(feed.isStopped());
-    feed.sendStatus(0);
+    feed.sendStatus(0, 0);
     assertEquals(List.of(-26L), sent);
   }
 
@@ -251,7 +251,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   @ParameterizedTest
   @ValueSource(longs = {50, 70})
   void shouldNameTheFirstDifferentOutputToASubscriberAtOrBeyondTheEnd(long taken) {
-    follow(OWNER, taken, 4).sendStatus(0);
+    follow(OWNER, taken, 4).sendStatus(0, 0);
     assertEquals(List.of(-26L), sent);
     assertTrue(refusal.endsWith("resume after output 25"), refusal);
   }
@@ -265,7 +265,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
 
   @Test
   void shouldNotAdviseToKeepAnOutputOfADiscardedHigherEpoch() {
-    follow(OWNER, 40, 9).sendStatus(0);
+    follow(OWNER, 40, 9).sendStatus(0, 0);
     assertTrue(refusal.contains("from output 40 on, or from an earlier one"), refusal);
   }
 

@@ -74,7 +74,11 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
   }
 
   private void follow(long followerId, int ask) {
-    sender.onFollow(new FollowRequest(followerId, 1, ask, 0, STREAM, 0, 0, 1, ""));
+    follow(followerId, ask, STREAM, "address-" + followerId);
+  }
+
+  private void follow(long followerId, int ask, String stream, String address) {
+    sender.onFollow(new FollowRequest(followerId, 1, ask, followerId, stream, 0, 0, 1, address));
   }
 
   @Test
@@ -117,6 +121,41 @@ class SubscriberLimitTest implements AnswerOutput, AnswerChannel, EmptySnapshots
     follow(3, 0);
     sender.poll(2 * LATER_NS, true, null);
     assertEquals("OUTPUTS_UP_TO", told.get(3L));
+  }
+
+  @Test
+  void shouldAcceptASubscriberThatSharesAStreamWhileResourcesAreShort() {
+    follow(1, 0, STREAM, "gateway");
+    sender.poll(0, true, null);
+    follow(2, 0, STREAM, "gateway");
+    follow(3, 0, STREAM, "other");
+    follow(4, 0, STREAM, "other");
+    sender.poll(LATER_NS, true, "no memory");
+    assertEquals("OUTPUTS_UP_TO", told.get(2L));
+    assertTrue(told.get(4L).endsWith("no memory"), "a refused subscriber opens no way for others");
+  }
+
+  @Test
+  void shouldSpendNothingOnTheSubscribersOfOtherStreams() {
+    for (int id = 1; id < MOST; id++) {
+      follow(id, 1, "", "gateway"); // the owner with that id
+    }
+    follow(MOST, 1, STREAM, "gateway");
+    sender.poll(0, true, null);
+    late.work();
+    sender.poll(0, true, null);
+    state.at(1, 1, 0);
+    state.onSessionOpen(1, 1, "", 0);
+    sent = 0;
+
+    BytesOperation operation = new BytesOperation();
+    for (int round = 1; round <= 3; round++) {
+      for (int i = 0; i < 100; i++) {
+        state.onOperation(operation.wrap(new UnsafeBuffer(new byte[1]), 0, 1));
+      }
+      sender.poll(0, true, null);
+      assertEquals(100 * round, sent, "the others use none of the cycle's limit");
+    }
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.hotpair.engine.kernel.node.membership;
 
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.protocol.View;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +26,9 @@ public final class SharedRole {
   private volatile long committed;
   private volatile boolean isMemberSilent;
   private volatile boolean isWarm;
+
+  /** The number of sessions that this node answers at each address. */
+  private final Map<String, Integer> sessionsAt = new ConcurrentHashMap<>();
 
   /** A view, and this node's role in it. */
   public record Membership(NodeRole role, View view) {}
@@ -108,6 +113,23 @@ public final class SharedRole {
    */
   public String clientRefusalReason() {
     return clientRefusalReason.get();
+  }
+
+  /**
+   * Like {@link #clientRefusalReason()}, but a session that shares open streams needs no room (G3).
+   */
+  public String clientRefusalReason(int responseStreamId, String responseChannel) {
+    return sessionsAt.containsKey(responseStreamId + " " + responseChannel)
+        ? null
+        : clientRefusalReason();
+  }
+
+  /** Counts the sessions that this node answers at an address. Call this on the apply thread. */
+  public void onSessionsAt(int responseStreamId, String responseChannel, int change) {
+    sessionsAt.merge(
+        responseStreamId + " " + responseChannel,
+        change,
+        (count, more) -> count + more == 0 ? null : count + more);
   }
 
   /**

@@ -109,6 +109,7 @@ final class ReplicateStage {
    */
   private void fillBatch(long journaled) {
     batch.clear();
+    batch.growTo(output.recordDatagramLength());
     for (long at = position + 1; at <= journaled; at++) {
       RingSlot slot = ring.slot(at);
       if (slot.state() != SlotState.JOURNALED || !rules.isBatched(slot) || !batch.add(slot)) {

@@ -20,6 +20,11 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
    */
   boolean record(DirectBuffer buffer, int offset, int length);
 
+  /** Returns the length of the longest batch that fits in one datagram, or 0 if it is unknown. */
+  default int recordDatagramLength() {
+    return 0;
+  }
+
   /**
    * Sends a probe on the live stream. Replicas echo the token of a full-size probe in heartbeats.
    */
@@ -33,6 +38,13 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
 
   /** Opens a channel for answers to a client's response address. */
   AnswerChannel openAnswers(int responseStreamId, String responseChannel);
+
+  /**
+   * Like {@link #openAnswers}, for a subscriber's outputs, which must not wait in front of answers.
+   */
+  default AnswerChannel openOutputs(int responseStreamId, String responseChannel) {
+    return openAnswers(responseStreamId, responseChannel);
+  }
 
   /**
    * Passes all records that have already arrived on the live stream to {@link

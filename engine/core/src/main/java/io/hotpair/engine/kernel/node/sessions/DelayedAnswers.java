@@ -94,10 +94,10 @@ final class DelayedAnswers {
     }
   }
 
-  /** Sends the answers whose delay has expired. Returns true if any answer was back-pressured. */
-  boolean poll() {
+  /** Sends the answers whose delay has expired. */
+  void poll() {
     acks.read(handler);
-    boolean hasBacklog = false;
+
     if (!waiting.isEmpty()) {
       boolean isFirst = sharedRole.isFirstToAnswer();
       long nowNs = clock.nanoTime();
@@ -107,10 +107,8 @@ final class DelayedAnswers {
           waiting.add(egress);
           egress.waitUntil(nowNs + afterNs);
         }
-        hasBacklog |= egress.hasBacklog();
       }
     }
-    return hasBacklog;
   }
 
   /** Discards all delayed answers after a snapshot has replaced the sessions. */

@@ -10,10 +10,9 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.journal.record.OutputRecord;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -30,14 +29,14 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
   private final IntakePauseNotifier pauseNotifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
-  private final Queue<SessionEgress> unflushed = new ArrayDeque<>();
+  private final SendQueue unsent = new SendQueue();
   private final InProcessClients inProcess;
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
   private final NanoClock clock;
   private OutputSender outputs;
   private boolean isActive;
-  private boolean hasBacklog;
+
   private Iterable<Session> sessions;
 
   /**
@@ -119,8 +118,9 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     SessionEgress egress = egresses.get(session.id());
     if (egress == null && session.id() > 0) {
       AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
-      egress = new SessionEgress(session, channel, configuration, unflushed);
+      egress = new SessionEgress(session, channel, configuration, unsent);
       egresses.put(session.id(), egress);
+      sharedRole.onSessionsAt(session.responseStreamId(), session.responseChannel(), 1);
     }
     return egress;
   }
@@ -139,7 +139,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         delayedAnswers.delay(egress, clientSequence);
       } else {
         egress.sendAnswer(clientSequence, sequence, buffer, length);
-        hasBacklog |= egress.hasBacklog();
       }
     }
   }
@@ -154,9 +153,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   @Override
   public void onRepeat(Session session, long clientSequence) {
     if (session.id() > 0 && isAnswering()) {
-      SessionEgress egress = egresses.get(session.id());
-      egress.sendRepeat(clientSequence);
-      hasBacklog |= egress.hasBacklog();
+      egresses.get(session.id()).sendRepeat(clientSequence);
     }
   }
 
@@ -178,9 +175,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   private void sendClosedByService(Session session, long repeated) {
     if (isAnswering()) {
-      SessionEgress egress = egresses.get(session.id());
-      egress.sendClosedByService(repeated);
-      hasBacklog |= egress.hasBacklog();
+      egresses.get(session.id()).sendClosedByService(repeated);
     }
   }
 
@@ -202,7 +197,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       SessionEgress egress = egresses.get(session.id());
       if (egress != null) {
         egress.sendNameReply(sequence, reply);
-        hasBacklog |= egress.hasBacklog();
       }
     }
   }
@@ -223,7 +217,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       SessionEgress egress = open(session);
       if (mustNotify && !session.isClosedByService()) {
         egress.sendOpened();
-        hasBacklog = true;
       }
     }
   }
@@ -236,8 +229,14 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     SessionEgress egress = egresses.remove(session.id());
     if (egress != null) {
       egress.sendClosed();
-      egress.close();
+      close(egress);
     }
+  }
+
+  private void close(SessionEgress egress) {
+    egress.close();
+    sharedRole.onSessionsAt(
+        egress.session().responseStreamId(), egress.session().responseChannel(), -1);
   }
 
   /**
@@ -313,7 +312,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     inProcess.onStateReplaced();
     delayedAnswers.clear();
     isActive = false;
-    hasBacklog = false;
   }
 
   /**
@@ -357,38 +355,13 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   /** Sends pending messages, including answers that were back-pressured earlier. */
   public int poll() {
     boolean isSending = isAnswering();
-    hasBacklog |= delayedAnswers.poll();
-    int count = (hasBacklog ? sendBacklogs() : 0) + flush();
+    delayedAnswers.poll();
+    int count = unsent.poll(Integer.MAX_VALUE);
     if (outputs != null) {
       outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
     }
     pauseNotifier.poll(egresses.values());
     refused.poll();
-    return count;
-  }
-
-  private int flush() {
-    int count = 0;
-    for (int left = unflushed.size(); left > 0; left--) {
-      SessionEgress egress = unflushed.remove();
-      if (egress.flush()) {
-        count++;
-      } else {
-        unflushed.add(egress);
-      }
-    }
-    return count;
-  }
-
-  private int sendBacklogs() {
-    hasBacklog = false;
-    int count = 0;
-    for (SessionEgress egress : egresses.values()) {
-      if (egress.hasBacklog()) {
-        count += egress.sendBacklog();
-        hasBacklog |= egress.hasBacklog();
-      }
-    }
     return count;
   }
 
@@ -399,7 +372,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
 
   public void close() {
     pauseNotifier.close();
-    egresses.values().forEach(SessionEgress::close);
+    egresses.values().forEach(this::close);
     egresses.clear();
     refused.close();
   }

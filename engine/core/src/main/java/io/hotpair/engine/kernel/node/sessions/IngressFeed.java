@@ -64,6 +64,7 @@ public final class IngressFeed implements LinkIngress {
   private final StageObserver observer;
   private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
   private final PendingOperations.Taker pendingTaker = this::sequence;
+  private final LongPredicate pendingCloser = this::closePending;
   private long nowNs;
   private IntakePauseNotifier pauseNotifier;
 
@@ -130,7 +131,11 @@ public final class IngressFeed implements LinkIngress {
       return true;
     }
     if (pauseNotifier != null) {
-      return false;
+      // The operation must not wait in the stream, which other sessions and subscribers share (G3).
+      if (!clientSequences.onSeen(sessionId, clientSequence)) {
+        pending.add(sessionId, clientSequence, buffer, offset, length);
+      }
+      return true;
     }
     if (protocol.isSequencing()) {
       boolean isDone = sequence(sessionId, clientSequence, buffer, offset, length);
@@ -231,7 +236,7 @@ public final class IngressFeed implements LinkIngress {
       return true;
     }
     boolean isAtLimit = clientSequences.remoteSessions() >= maxSessions;
-    if (isAtLimit || sharedRole.clientRefusalReason() != null) {
+    if (isAtLimit || sharedRole.clientRefusalReason(responseStreamId, responseChannel) != null) {
       publisher.refusal(sessionId, isAtLimit, responseStreamId, responseChannel);
       return true;
     }
@@ -339,7 +344,16 @@ public final class IngressFeed implements LinkIngress {
       relay.onSessionClose(sessionId);
       return true;
     }
-    return pauseNotifier == null && close(sessionId, last, CloseReason.CLIENT);
+    if (pauseNotifier != null) {
+      pending.addClose(sessionId);
+      return true;
+    }
+    return close(sessionId, last, CloseReason.CLIENT);
+  }
+
+  private boolean closePending(long sessionId) {
+    long last = clientSequences.last(sessionId);
+    return last == ClientSequences.UNKNOWN || close(sessionId, last, CloseReason.CLIENT);
   }
 
   private boolean close(long sessionId, long last, CloseReason reason) {
@@ -408,7 +422,7 @@ public final class IngressFeed implements LinkIngress {
       return true;
     }
     if (protocol.isSequencing()) {
-      return pending.drain(pendingTaker, DRAIN_LIMIT);
+      return pending.drain(pendingTaker, pendingCloser, DRAIN_LIMIT);
     }
     pending.trim(TRIM_LIMIT);
     return true;
@@ -433,8 +447,8 @@ public final class IngressFeed implements LinkIngress {
 
   /**
    * Restarts all session timeouts, and reminds clients that intake is paused. Call this
-   * periodically during the pause. Sessions would otherwise expire, because their keep-alives are
-   * queued behind unread operations.
+   * periodically during the pause. No session may end during the pause, because that needs a
+   * record.
    */
   public void onIntakePaused() {
     onPromoted();

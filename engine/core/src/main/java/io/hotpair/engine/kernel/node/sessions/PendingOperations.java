@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.sessions;
 
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import java.nio.ByteBuffer;
+import java.util.function.LongPredicate;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -16,7 +17,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 /**
  * Queues the client messages that a standby has received but has not yet seen in a record. If the
  * standby is promoted, it sequences the queued operations immediately. {@link ClientRelay} forwards
- * messages that stay queued for too long.
+ * messages that stay queued for too long. A primary queues messages while intake is paused.
  *
  * <p>The queue is bounded. A message that does not fit is dropped, and its client retransmits it.
  * Used on the sequencing thread.
@@ -37,11 +38,12 @@ public final class PendingOperations {
   private final ControlledMessageHandler trimmer = this::onTrim;
   private final ControlledMessageHandler drainer = this::onDrain;
   private Taker taker;
+  private LongPredicate closer;
   private boolean isRefused;
 
   /**
-   * The type of a pending message. A promoted standby sequences only the operations. Queries and
-   * close requests are queued only so that they can be relayed to the primary.
+   * The type of a pending message. A primary sequences the operations and the close requests.
+   * Queries are queued only so that they can be relayed to the primary.
    */
   enum Kind {
     OPERATION(1),
@@ -183,9 +185,15 @@ public final class PendingOperations {
     return queue.producerPosition();
   }
 
-  /** Passes operations to the taker in order of arrival. Returns true if the queue is now empty. */
-  public boolean drain(Taker next, int limit) {
+  /**
+   * Passes on operations and close requests in order of arrival. Returns true if the queue is now
+   * empty.
+   *
+   * @param close closes a session, or returns false if there is no room now.
+   */
+  public boolean drain(Taker next, LongPredicate close, int limit) {
     taker = next;
+    closer = close;
     isRefused = false;
     int left = limit;
     while (queue.size() > 0 && !isRefused && left > 0) {
@@ -196,14 +204,19 @@ public final class PendingOperations {
   }
 
   private Action onDrain(int type, MutableDirectBuffer buffer, int index, int length) {
+    long sessionId = buffer.getLong(index + SESSION_OFFSET);
     boolean isTaken =
-        type != Kind.OPERATION.type
-            || taker.onPending(
-                buffer.getLong(index + SESSION_OFFSET),
-                buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
-                buffer,
-                index + BYTES_OFFSET,
-                length - BYTES_OFFSET);
+        switch (Kind.of(type)) {
+          case OPERATION ->
+              taker.onPending(
+                  sessionId,
+                  buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
+                  buffer,
+                  index + BYTES_OFFSET,
+                  length - BYTES_OFFSET);
+          case CLOSE -> closer.test(sessionId);
+          case QUERY -> true;
+        };
     isRefused = !isTaken;
     return isTaken ? Action.CONTINUE : Action.ABORT;
   }

@@ -6,9 +6,9 @@ import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import io.hotpair.engine.kernel.state.NameReply;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.ReplyCache;
+import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.engine.kernel.state.Session;
 import java.nio.charset.StandardCharsets;
-import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * cache. A client that misses answers while it is disconnected requests them again. Runs on the
  * apply thread.
  */
-final class SessionEgress {
+final class SessionEgress extends SendQueue.Sender {
   private static final UnsafeBuffer NO_LONGER_KEPT =
       new UnsafeBuffer(ReplyCache.EVICTED.getBytes(StandardCharsets.US_ASCII));
 
@@ -27,8 +27,7 @@ final class SessionEgress {
   private final AnswerChannel channel;
   private final DirectBuffer terms;
 
-  /** The egresses that need a {@link #flush}. */
-  private final Queue<SessionEgress> unflushed;
+  private final SendQueue queue;
 
   private boolean isUnflushed;
   private boolean isOpenedDue;
@@ -56,9 +55,8 @@ final class SessionEgress {
   private boolean isWaiting;
   private boolean prefersOtherNode;
 
-  SessionEgress(
-      Session session, AnswerChannel channel, DirectBuffer terms, Queue<SessionEgress> unflushed) {
-    this.unflushed = unflushed;
+  SessionEgress(Session session, AnswerChannel channel, DirectBuffer terms, SendQueue queue) {
+    this.queue = queue;
     this.session = session;
     this.channel = channel;
     this.terms = terms;
@@ -72,7 +70,7 @@ final class SessionEgress {
     return isSame ? channel : null;
   }
 
-  boolean hasBacklog() {
+  private boolean hasBacklog() {
     return isOpenedDue
         || isClosedDue
         || nameReplyDue != null
@@ -89,6 +87,10 @@ final class SessionEgress {
     if (firstUnsent != 0 && clientSequence >= firstUnsent) {
       firstUnsent = clientSequence < session.lastClientSequence() ? clientSequence + 1 : 0;
     }
+  }
+
+  Session session() {
+    return session;
   }
 
   boolean prefersOtherNode() {
@@ -122,20 +124,20 @@ final class SessionEgress {
    */
   boolean sendDelayed(boolean isAll) {
     lastDue = isAll || isClosedByService() ? session.lastClientSequence() : lastDueNext;
-    sendBacklog();
+    sendOrQueue();
     isWaiting = firstUnsent != 0 && lastDue < session.lastClientSequence();
     return isWaiting;
   }
 
   void sendOpened() {
     isOpenedDue = true;
-    sendBacklog();
+    sendOrQueue();
   }
 
   void sendNameReply(long sequence, NameReply reply) {
     nameReplySequence = sequence;
     nameReplyDue = reply.encode();
-    sendBacklog();
+    sendOrQueue();
   }
 
   void sendAnswer(long clientSequence, long sequence, DirectBuffer buffer, int length) {
@@ -150,6 +152,7 @@ final class SessionEgress {
       firstUnsent = needsRetry(result) ? clientSequence : 0;
       lastDue = clientSequence;
     }
+    queue.add(this);
   }
 
   /**
@@ -176,6 +179,7 @@ final class SessionEgress {
       // ones would give it only one buffer of long answers for each of its timeouts.
       firstUnsent = firstUnsent == 0 ? clientSequence : Math.min(firstUnsent, clientSequence);
       lastDue = session.lastClientSequence();
+      queue.add(this);
     }
   }
 
@@ -203,15 +207,37 @@ final class SessionEgress {
     }
     isClosedDue = true;
     lastDue = session.lastClientSequence();
-    sendBacklog();
+    sendOrQueue();
   }
 
   void sendClosed() {
     send(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
   }
 
+  private void sendOrQueue() {
+    sendBacklog();
+    if (hasUnsent()) {
+      queue.add(this);
+    }
+  }
+
+  @Override
+  protected int takeTurn() {
+    int count = hasBacklog() ? sendBacklog() : 0;
+    if (isUnflushed && channel.flush() != Result.BACK_PRESSURED) {
+      isUnflushed = false;
+      count++;
+    }
+    return count;
+  }
+
+  @Override
+  protected boolean hasUnsent() {
+    return isUnflushed || hasBacklog();
+  }
+
   /** Sends pending messages until the channel is back-pressured. */
-  int sendBacklog() {
+  private int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
       if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
@@ -259,17 +285,8 @@ final class SessionEgress {
    * loss is harmless, such as one that will be requested or sent again.
    */
   Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    if (status == Status.OK && !isUnflushed) {
-      isUnflushed = true;
-      unflushed.add(this);
-    }
+    isUnflushed |= status == Status.OK;
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
-  }
-
-  /** Sends the answers that wait in the channel's batch. Returns false if the caller must retry. */
-  boolean flush() {
-    isUnflushed = isUnflushed && channel.flush() == Result.BACK_PRESSURED;
-    return !isUnflushed;
   }
 
   /**
@@ -285,6 +302,9 @@ final class SessionEgress {
 
   void close() {
     isUnflushed = false;
+    isOpenedDue = false;
+    isClosedDue = false;
+    nameReplyDue = null;
     firstUnsent = 0;
     channel.close();
   }

@@ -63,6 +63,42 @@ class IngressFeedTest {
     }
   }
 
+  /** Back pressure would also stop the other sessions and the subscribers on the same stream. */
+  @Test
+  void shouldReadOnWhileIntakeIsPausedAndSequenceEverythingAfterwards() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.pass(LonePrimary.TURN_NS);
+      primary.node.sharedRole().stopIntake("the disk is full");
+      assertTrue(isTaken(primary, 1) && isTaken(primary, 1) && isTaken(primary, 2));
+      primary.hear(ingress -> assertTrue(ingress.onSessionClose(5)));
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5"), service.told);
+
+      primary.node.sharedRole().stopIntake(null);
+      primary.hear(ingress -> {});
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5", "operation 5.1", "operation 5.2", "close 5"), service.told);
+    }
+  }
+
+  @Test
+  void shouldOpenASessionWithoutRoomOnlyIfItSharesAStream() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.hear(ingress -> ingress.onSessionOpen(5, 1, "gateway"));
+      primary.pass(LonePrimary.TURN_NS);
+      primary.node.sharedRole().limitClients(() -> "no memory");
+      primary.hear(ingress -> ingress.onSessionOpen(6, 1, "gateway"));
+      primary.hear(ingress -> ingress.onSessionOpen(7, 1, "other"));
+      primary.hear(ingress -> ingress.onSessionClose(5));
+      primary.hear(ingress -> ingress.onSessionClose(6));
+      primary.pass(LonePrimary.TURN_NS);
+      primary.hear(ingress -> ingress.onSessionOpen(8, 1, "gateway"));
+      primary.pass(LonePrimary.TURN_NS);
+      assertEquals(List.of("open 5", "open 6", "close 5", "close 6"), service.told);
+    }
+  }
+
   private static boolean isTaken(LonePrimary primary, long clientSequence) {
     boolean[] isTaken = {false};
     primary.hear(

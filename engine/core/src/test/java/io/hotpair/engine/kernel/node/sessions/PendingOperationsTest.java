@@ -32,11 +32,11 @@ class PendingOperationsTest {
   @Test
   void shouldHandOverNoMoreThanTheLimitAtOnceAndAllInOrder() {
     add(1, 5);
-    assertFalse(pending.drain(this::take, 2));
+    assertFalse(pending.drain(this::take, id -> true, 2));
     assertEquals(numbers(1, 2), taken);
-    assertFalse(pending.drain(this::take, 2));
+    assertFalse(pending.drain(this::take, id -> true, 2));
     assertEquals(numbers(1, 4), taken);
-    assertTrue(pending.drain(this::take, 2));
+    assertTrue(pending.drain(this::take, id -> true, 2));
     assertEquals(numbers(1, 5), taken);
   }
 
@@ -44,11 +44,11 @@ class PendingOperationsTest {
   void shouldCountTheLimitOverTheEndOfItsBuffer() {
     // Each entry has 32 bytes, so the second batch of 20 wraps around the 1,024-byte buffer.
     add(1, 20);
-    assertTrue(pending.drain(this::take, 20));
+    assertTrue(pending.drain(this::take, id -> true, 20));
     add(21, 40);
-    assertFalse(pending.drain(this::take, 19));
+    assertFalse(pending.drain(this::take, id -> true, 19));
     assertEquals(numbers(1, 39), taken);
-    assertTrue(pending.drain(this::take, 19));
+    assertTrue(pending.drain(this::take, id -> true, 19));
     assertEquals(numbers(1, 40), taken);
   }
 
@@ -56,10 +56,10 @@ class PendingOperationsTest {
   void shouldHandOverAgainWhatWasRefused() {
     add(1, 5);
     room = 3;
-    assertFalse(pending.drain(this::take, 32));
+    assertFalse(pending.drain(this::take, id -> true, 32));
     assertEquals(numbers(1, 3), taken);
     room = 5;
-    assertTrue(pending.drain(this::take, 32));
+    assertTrue(pending.drain(this::take, id -> true, 32));
     assertEquals(numbers(1, 5), taken);
   }
 
@@ -68,14 +68,14 @@ class PendingOperationsTest {
     add(1, 5);
     clientSequences.onTaken(RecordKind.OPERATION, SESSION, 3);
     pending.trim(Integer.MAX_VALUE);
-    assertTrue(pending.drain(this::take, 32));
+    assertTrue(pending.drain(this::take, id -> true, 32));
     assertEquals(numbers(4, 5), taken);
   }
 
   @Test
   void shouldDropOperationsWhenFull() {
     add(1, 40);
-    assertTrue(pending.drain(this::take, Integer.MAX_VALUE));
+    assertTrue(pending.drain(this::take, id -> true, Integer.MAX_VALUE));
     assertTrue(!taken.isEmpty() && taken.size() <= CAPACITY / 32, "taken " + taken);
     assertEquals(numbers(1, taken.size()), taken);
   }

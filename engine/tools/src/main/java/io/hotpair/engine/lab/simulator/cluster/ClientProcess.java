@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.kernel.client.ClientSession;
 import io.hotpair.engine.kernel.client.ClientTimings;
 import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
@@ -18,17 +19,20 @@ import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.session.SessionName;
 import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.message.AnswerAdapter;
 import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferBatchDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
+import io.hotpair.transport.sbe.PauseDecoder;
 import io.hotpair.transport.sbe.SessionNameDecoder;
+import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +47,14 @@ public final class ClientProcess implements SimClientStreams.Network {
   /** The chance that a step sends the waiting operations. The other steps let batches grow. */
   private static final double FLUSH = 0.5;
 
+  /** How much faster than in production a pause is repeated and lapses. */
+  static final long PAUSE_SPEED = 25;
+
+  /** Inboxes so small that the nodes are often asked to pause, and that some frames are dropped. */
+  private static final SharedStreams.Limits SMALL_INBOXES =
+      new SharedStreams.Limits(256, 4096, 8192);
+
+  private static final double SLOW_READER = 0.02;
   private static final long MS = 1_000_000;
   private static final ClientTimings TIMINGS =
       new ClientTimings(RunParameters.DISCOVERY_NS, 10 * MS, 10 * MS, 40 * MS, 25 * MS);
@@ -63,10 +75,13 @@ public final class ClientProcess implements SimClientStreams.Network {
   private final SimRandom random;
   private final Workload workload;
   private final OutputConsumer consumer;
-  private final List<Frame> arrived = new ArrayList<>();
+  private final Deque<Frame> arrived = new ArrayDeque<>();
+  private final List<ClientWire> wires = new ArrayList<>();
   private final List<Frame> firstFrames = new ArrayList<>();
   private final Deque<Frame> lastOffers = new ArrayDeque<>();
   private SimInterface nic;
+  private SharedStreams streams;
+  private SendLimit sendLimit;
   private ClientWire wire;
   private ClientSession session;
 
@@ -103,6 +118,7 @@ public final class ClientProcess implements SimClientStreams.Network {
       isUp = true;
       nic = sim.network().join(endpoint);
       sim.network().restart(endpoint, nowNs);
+      arrived.clear();
       begin(true);
     } else if (session.isOver()) {
       sim.line(name(), "has ended its session: " + session.lostBecause());
@@ -112,10 +128,15 @@ public final class ClientProcess implements SimClientStreams.Network {
       delayLastOffers();
       begin(false);
     }
-    arrived.clear();
     sim.network().poll(endpoint, StreamType.ANSWERS, POLL_LIMIT, nowNs, arrived::add);
     if (hasForeignCluster && !isStopped && random.happens(0.3)) {
-      arrived.addAll(0, arrived.stream().map(frame -> frame.from(FOREIGN_CLUSTER_ID)).toList());
+      List<Frame> own = List.copyOf(arrived);
+      arrived.clear();
+      own.forEach(frame -> arrived.add(frame.from(FOREIGN_CLUSTER_ID)));
+      arrived.addAll(own);
+    }
+    if (random.happens(0.5)) {
+      streams.poll(POLL_LIMIT); // as a polled driver does
     }
     if (separateSubscriber != null) {
       separateSubscriber.run();
@@ -125,6 +146,7 @@ public final class ClientProcess implements SimClientStreams.Network {
     traceStall();
     if (sim.parameters().has(Fault.API_MISUSE) && random.happens(0.05)) {
       ApiMisuse.of(session, random);
+      faulty.poll();
       if (!isStopped) {
         faulty.sendOne(consumer);
       }
@@ -148,7 +170,11 @@ public final class ClientProcess implements SimClientStreams.Network {
   private void begin(boolean isNewProcess) {
     firstFrames.clear();
     lastOffers.clear();
-    channel = index + ":" + lastId + "/";
+    List<ClientWire> former = List.copyOf(wires);
+    wires.clear();
+    if (isNewProcess || random.happens(0.5)) {
+      openStreams();
+    }
     SessionName name = workload.begin(isNewProcess);
     int nodes = sim.parameters().nodes();
     int observerId =
@@ -157,9 +183,9 @@ public final class ClientProcess implements SimClientStreams.Network {
         isLink() || random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
     hasForeignCluster = sim.parameters().has(Fault.OTHER_PAIR) && random.happens(FOREIGN_CLUSTER);
     if (sim.parameters().has(Fault.API_MISUSE)) {
-      faulty = new FaultyClient(connect("faulty", reply -> {}), ++lastId, random);
+      faulty = new FaultyClient(connect(reply -> {}), ++lastId, random);
     }
-    wire = connect("session", reply -> session.onReply(reply));
+    wire = connect(reply -> session.onReply(reply));
     session =
         new ClientSession(
             new SessionOptions(
@@ -175,6 +201,19 @@ public final class ClientProcess implements SimClientStreams.Network {
             () -> newSessionId(name != null),
             workload,
             id -> separateSubscriber == null ? consumer.subscribe(id, wire) : null);
+    former.forEach(ClientWire::close);
+  }
+
+  /** Opens the streams that this process's clients share, until a later session opens others. */
+  private void openStreams() {
+    channel = index + ":" + lastId + "/";
+    sendLimit = new SendLimit();
+    streams =
+        new SharedStreams(
+            reassembly -> new SimClientStreams(this, channel),
+            sim.rejections(),
+            random.happens(0.5) ? SMALL_INBOXES : SharedStreams.Limits.DEFAULT,
+            () -> PAUSE_SPEED * sim.nowNs());
   }
 
   private long newSessionId(boolean isNamed) {
@@ -186,16 +225,21 @@ public final class ClientProcess implements SimClientStreams.Network {
     return lastId;
   }
 
-  private ClientWire connect(String purpose, Consumer<Reply> receiver) {
-    return new ClientWire(
-        RunParameters.CLUSTER_NAME,
-        receiver,
-        (handler, cluster) -> {
-          AnswerAdapter adapter =
-              new AnswerAdapter(
-                  tap(consumer.tap(workload.tap(handler))), sim.rejections(), cluster);
-          return new SimClientStreams(this, channel + purpose, cluster, adapter);
-        });
+  private ClientWire connect(Consumer<Reply> receiver) {
+    ClientWire opened =
+        new ClientWire(
+            RunParameters.CLUSTER_NAME,
+            receiver,
+            (handler, cluster) ->
+                new ClientTransport(
+                    streams,
+                    tap(consumer.tap(workload.tap(handler))),
+                    sim.rejections(),
+                    cluster,
+                    () -> {}),
+            sendLimit);
+    wires.add(opened);
+    return opened;
   }
 
   private AnswerHandler tap(AnswerHandler handler) {
@@ -207,15 +251,17 @@ public final class ClientProcess implements SimClientStreams.Network {
     };
   }
 
-  /** Runs the production {@link Subscriber} on a connection of its own. */
+  /** Runs the production {@link Subscriber} beside the session. It sometimes stops polling. */
   private final class SeparateSubscriber implements Runnable {
-    private final ClientWire port = connect("subscriber", this::onReply);
+    private final ClientWire port = connect(this::onReply);
     private final Subscription subscription =
         consumer.subscribe(
             isLink() ? LinkHolds.newFollowerId(name(), random.anyLong()) : ++lastId, port);
     private final Subscriber subscriber =
         new Subscriber(
             subscription, RunParameters.CLUSTER_ID, port, TIMINGS.discoveryNs(), sim.nowNs());
+
+    private long sleepsUntilNs;
 
     private void onReply(Reply reply) {
       subscriber.onReply(reply, sim.nowNs());
@@ -226,13 +272,18 @@ public final class ClientProcess implements SimClientStreams.Network {
 
     @Override
     public void run() {
-      port.poll(POLL_LIMIT);
-      subscriber.onTime(sim.nowNs());
+      if (!isStopped && sim.parameters().has(Fault.CLIENT_STALL) && random.happens(SLOW_READER)) {
+        sleepsUntilNs = sim.nowNs() + random.about(MEAN_LATE_NS / 2);
+      }
+      if (sim.nowNs() >= sleepsUntilNs) {
+        port.poll(POLL_LIMIT);
+        subscriber.onTime(sim.nowNs());
+      }
     }
   }
 
   @Override
-  public List<Frame> arrived() {
+  public Queue<Frame> arrived() {
     return arrived;
   }
 
@@ -256,8 +307,13 @@ public final class ClientProcess implements SimClientStreams.Network {
         lastOffers.remove();
       }
     }
+    if (frame.is(PauseDecoder.TEMPLATE_ID)) {
+      sim.count("pauses");
+    }
     boolean isOfSession =
-        !frame.is(KeepAliveDecoder.TEMPLATE_ID) && !frame.is(FollowDecoder.TEMPLATE_ID);
+        !frame.is(KeepAliveDecoder.TEMPLATE_ID)
+            && !frame.is(PauseDecoder.TEMPLATE_ID)
+            && !frame.is(FollowDecoder.TEMPLATE_ID);
     if (firstFrames.size() < FIRST_FRAMES && isOfSession) {
       firstFrames.add(frame);
     }
@@ -345,7 +401,7 @@ public final class ClientProcess implements SimClientStreams.Network {
   }
 
   boolean isListening(String responseChannel) {
-    return isUp && responseChannel.startsWith(channel);
+    return isUp && responseChannel.equals(channel);
   }
 
   OutputConsumer subscriber() {

@@ -40,6 +40,10 @@ final class FaultyClient {
     }
   }
 
+  void poll() {
+    wire.poll(Integer.MAX_VALUE);
+  }
+
   void sendOne(OutputMerge.Taker taker) {
     UnsafeBuffer oversized = new UnsafeBuffer(new byte[OVERSIZED]);
     wire.openSession(id);

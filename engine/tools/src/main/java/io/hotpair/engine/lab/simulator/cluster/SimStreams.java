@@ -14,6 +14,7 @@ import io.hotpair.transport.message.ControlAdapter;
 import io.hotpair.transport.message.ControlPublisher;
 import io.hotpair.transport.message.FrameReceiver;
 import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.message.RecordAdapter;
 import io.hotpair.transport.message.RecordPublisher;
 import io.hotpair.transport.sbe.AnswerStatus;
@@ -41,7 +42,7 @@ public final class SimStreams implements NodeStreams {
   private final CatchUpPublisher catchUps;
   private final Map<StreamType, FrameReceiver> receivers = new EnumMap<>(StreamType.class);
   private final Predicate<Frame> receiver = this::receive;
-  private final IngressAdapter ingress;
+  private final Recipients recipients;
   private boolean isReceivingClients = true;
 
   SimStreams(SimRun sim, SimNode node, ClusterId cluster, NodeHandlers handlers) {
@@ -63,7 +64,8 @@ public final class SimStreams implements NodeStreams {
     receivers.put(
         StreamType.CATCH_UP,
         new FrameReceiver(new CatchUpAdapter(handlers.catchUp(), rejections, cluster)));
-    ingress = new IngressAdapter(handlers.ingress(), rejections, cluster);
+    recipients = new Recipients(() -> ClientProcess.PAUSE_SPEED * node.localNs());
+    var ingress = new IngressAdapter(handlers.ingress(), rejections, cluster, null, recipients);
     receivers.put(StreamType.INGRESS, new FrameReceiver(ingress));
   }
 
@@ -149,9 +151,7 @@ public final class SimStreams implements NodeStreams {
     private final long connectedNs = sim.nowNs() + CONNECT_NS;
     private final AnswerWriter writer =
         new AnswerWriter(
-            node.id(),
-            new SimSink(StreamType.ANSWERS, cluster, this::send),
-            ingress.batchingSessions());
+            node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send), recipients);
 
     Answers(String channel) {
       this.channel = channel;

@@ -1,14 +1,14 @@
 package io.hotpair.engine.lab.simulator.network;
 
 import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.Reassembly;
 import io.hotpair.transport.frame.SendResult;
-import io.hotpair.transport.message.AnswerAdapter;
 import io.hotpair.transport.message.FrameReceiver;
-import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.streams.ClientStreams;
-import java.util.List;
+import java.util.Queue;
 
-/** The streams of one simulated client connection. */
+/** The streams that the sessions and subscribers of one simulated process share. */
 public final class SimClientStreams implements ClientStreams {
   /** The client's host. */
   public interface Network {
@@ -16,40 +16,31 @@ public final class SimClientStreams implements ClientStreams {
 
     SendResult toObserver(Frame frame);
 
-    /** Returns the frames that have arrived in this step. */
-    List<Frame> arrived();
+    /** Returns the frames that have arrived and were not read yet. */
+    Queue<Frame> arrived();
   }
 
   private final Network network;
   private final String channel;
-  private final ClusterId cluster;
-  private final AnswerAdapter adapter;
-  private final FrameReceiver receiver;
-  private final IngressPublisher ingress;
 
-  public SimClientStreams(
-      Network network, String channel, ClusterId cluster, AnswerAdapter adapter) {
+  public SimClientStreams(Network network, String channel) {
     this.network = network;
     this.channel = channel;
-    this.cluster = cluster;
-    this.adapter = adapter;
-    receiver = new FrameReceiver(adapter);
-    ingress = new IngressPublisher(new SimSink(StreamType.INGRESS, cluster, network::toNodes));
   }
 
   @Override
-  public IngressPublisher ingress() {
-    return ingress;
+  public FrameSink ingress(ClusterId cluster) {
+    return new SimSink(StreamType.INGRESS, cluster, network::toNodes);
+  }
+
+  @Override
+  public FrameSink toObserver(int observerId, int length, ClusterId cluster) {
+    return new SimSink(StreamType.INGRESS, cluster, network::toObserver);
   }
 
   @Override
   public void carryOperations(int length) {
-    assert length <= ingress.maxLength() : length;
-  }
-
-  @Override
-  public IngressPublisher toObserver(int observerId, int length) {
-    return new IngressPublisher(new SimSink(StreamType.INGRESS, cluster, network::toObserver));
+    throw new AssertionError("the simulated streams cannot carry " + length + " bytes");
   }
 
   @Override
@@ -63,23 +54,27 @@ public final class SimClientStreams implements ClientStreams {
   }
 
   @Override
-  public long answeringCluster() {
-    return adapter.clusterId();
+  public int poll(Reassembly handler, int limit) {
+    int count = Math.min(limit, network.arrived().size());
+    for (int i = 0; i < count; i++) {
+      Frame frame = network.arrived().remove();
+      new FrameReceiver(handler).receive(frame.clusterId(), frame.buffer());
+    }
+    return count;
   }
 
   @Override
-  public String answeringSource() {
-    return adapter.source();
+  public void onError(RuntimeException error) {
+    throw error;
   }
 
   @Override
-  public int poll(int limit) {
-    network.arrived().forEach(frame -> receiver.receive(frame.clusterId(), frame.buffer()));
-    return network.arrived().size();
+  public boolean isOneWay() {
+    return false;
   }
 
   @Override
   public void close() {
-    ingress.close();
+    // The network keeps no state for a client.
   }
 }

@@ -1,0 +1,93 @@
+package io.hotpair.engine.internal.client;
+
+import io.hotpair.engine.kernel.client.Reply;
+import io.hotpair.engine.kernel.client.SendLimit;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.streams.ClientTransport;
+import io.hotpair.transport.streams.SharedStreams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The streams on which a driver's clients reach their clusters. On a polled driver, all clients
+ * with the same addresses share one set (G3). Otherwise each client gets its own. Thread-safe.
+ */
+@NullMarked
+public final class ClusterStreams {
+  private static final int POLL_LIMIT = 1024;
+
+  private record Addresses(List<ChannelSpec> destinations, String responseHost) {}
+
+  private record Entry(Addresses addresses, SharedStreams streams, SendLimit sendLimit) {}
+
+  private final List<Entry> shared = new ArrayList<>();
+  private final MediaDriverLauncher driver;
+  private final boolean isSharing;
+
+  public ClusterStreams(MediaDriverLauncher driver, boolean isSharing) {
+    this.driver = driver;
+    this.isSharing = isSharing;
+  }
+
+  /** Where a client connects to, and what it does there. */
+  public record Use(
+      Topology topology, String responseHost, String clusterName, boolean isOffering) {}
+
+  /**
+   * Adds a client. Blocks briefly if its streams are not open yet.
+   *
+   * @param wakeUp is called whenever a message has arrived for the client.
+   */
+  public ClientWire connect(Use use, Consumer<Reply> receiver, Runnable wakeUp) {
+    Entry entry = isSharing ? findOrOpen(use) : open(use, use.isOffering());
+    return new ClientWire(
+        use.clusterName(),
+        receiver,
+        (handler, cluster) ->
+            new ClientTransport(entry.streams(), handler, new FrameRejections(), cluster, wakeUp),
+        entry.sendLimit());
+  }
+
+  private synchronized Entry findOrOpen(Use use) {
+    shared.removeIf(entry -> entry.streams().isClosed());
+    Addresses addresses = addressesOf(use);
+    for (Entry entry : shared) {
+      if (entry.addresses().equals(addresses)) {
+        return entry;
+      }
+    }
+    Entry opened = open(use, true); // a session may join a subscriber
+    shared.add(opened);
+    return opened;
+  }
+
+  private Entry open(Use use, boolean isOffering) {
+    SharedStreams streams =
+        SharedStreams.open(
+            driver.aeron(), use.topology(), use.responseHost(), new FrameRejections(), isOffering);
+    return new Entry(addressesOf(use), streams, new SendLimit());
+  }
+
+  private static Addresses addressesOf(Use use) {
+    Channels channels = new Channels(use.topology());
+    List<ChannelSpec> destinations = new ArrayList<>();
+    destinations.add(channels.ingressPublication());
+    use.topology().observerIds().forEach(id -> destinations.add(channels.observerPublication(id)));
+    return new Addresses(destinations, use.responseHost());
+  }
+
+  /** Hands what has arrived on the shared streams to its recipients, and returns the amount. */
+  public synchronized int poll() {
+    int work = 0;
+    for (int i = 0; i < shared.size(); i++) {
+      work += shared.get(i).streams().poll(POLL_LIMIT);
+    }
+    return work;
+  }
+}

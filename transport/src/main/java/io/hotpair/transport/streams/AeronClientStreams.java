@@ -1,0 +1,161 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.DriverSettings;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.PublicationSink;
+import io.hotpair.transport.frame.Reassembly;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentInvoker;
+import org.jspecify.annotations.NullMarked;
+
+/** Owns the Aeron publications and the subscription of one or more clients. Not thread-safe. */
+@NullMarked
+final class AeronClientStreams implements ClientStreams {
+  private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+  private final Opener opener;
+  private final Channels channels;
+  private final ErrorHandler errorHandler;
+  private final Subscription subscription;
+  private final String responseChannel;
+  private final Outbound ingress;
+  private final Map<Integer, Outbound> observers = new HashMap<>();
+
+  /** A publication that is replaced if a client needs longer terms. */
+  private final class Outbound {
+    private final ChannelSpec spec;
+    private ExclusivePublication publication;
+
+    Outbound(ChannelSpec spec) {
+      this.spec = spec;
+      publication = opener.publication(spec);
+    }
+
+    void carry(int length) {
+      if (DriverSettings.termLength(length) > publication.termBufferLength()) {
+        ExclusivePublication former = publication;
+        publication = opener.publication(spec.carrying(length));
+
+        former.close();
+      }
+    }
+  }
+
+  /** Opens the streams, and blocks briefly. A subscriber's need less memory. */
+  AeronClientStreams(
+      Aeron aeron,
+      Topology topology,
+      String responseHost,
+      Reassembly reassembly,
+      boolean isOffering) {
+    opener = new Opener(aeron);
+    channels = new Channels(topology);
+    errorHandler = aeron.context().subscriberErrorHandler();
+    try {
+      subscription =
+          opener.subscription(
+              channels.answerSubscription(responseHost, aeron.nextCorrelationId()), reassembly);
+      responseChannel =
+          topology.mode() == Topology.Mode.IPC
+              ? "aeron:ipc"
+              : "aeron:udp?endpoint=" + resolvedEndpoint(aeron, subscription);
+      ChannelSpec spec = channels.ingressPublication();
+      ingress =
+          new Outbound(isOffering ? spec : spec.withTerms(DriverSettings.FOLLOWER_TERM_LENGTH));
+    } catch (RuntimeException e) {
+      opener.closeAll();
+      throw e;
+    }
+  }
+
+  @Override
+  public FrameSink ingress(ClusterId cluster) {
+    return sink(ingress, cluster);
+  }
+
+  @Override
+  public FrameSink toObserver(int observerId, int length, ClusterId cluster) {
+    Outbound observer =
+        observers.computeIfAbsent(
+            observerId, id -> new Outbound(channels.observerPublication(id).carrying(length)));
+    observer.carry(length);
+    return sink(observer, cluster);
+  }
+
+  private static FrameSink sink(Outbound stream, ClusterId cluster) {
+    return new PublicationSink(() -> stream.publication, cluster);
+  }
+
+  @Override
+  public void carryOperations(int length) {
+    ingress.carry(length);
+  }
+
+  @Override
+  public String responseChannel() {
+    return responseChannel;
+  }
+
+  @Override
+  public int responseStreamId() {
+    return subscription.streamId();
+  }
+
+  @Override
+  public int poll(Reassembly handler, int limit) {
+    handler.tidy();
+    return subscription.controlledPoll(handler, limit);
+  }
+
+  @Override
+  public void onError(RuntimeException error) {
+    errorHandler.onError(error);
+  }
+
+  @Override
+  public boolean isOneWay() {
+    return ingress.publication.isConnected() && subscription.hasNoImages();
+  }
+
+  @Override
+  public void close() {
+    opener.closeAll();
+  }
+
+  private static String resolvedEndpoint(Aeron aeron, Subscription subscription) {
+    long deadlineNs = System.nanoTime() + RESOLVE_TIMEOUT_NS;
+    AgentInvoker driver = aeron.context().driverAgentInvoker();
+    AgentInvoker client = aeron.conductorAgentInvoker();
+    String endpoint = subscription.resolvedEndpoint();
+    while (endpoint == null) {
+      if (System.nanoTime() - deadlineNs > 0) {
+        throw new TransportException(
+            "the media driver gave no port for "
+                + subscription.channel()
+                + "; check the response host",
+            new TimeoutException("no local address"));
+      }
+      if (driver != null) {
+        driver.invoke();
+      }
+      if (client != null) {
+        client.invoke();
+      }
+      Thread.yield();
+      endpoint = subscription.resolvedEndpoint();
+    }
+    return endpoint;
+  }
+}

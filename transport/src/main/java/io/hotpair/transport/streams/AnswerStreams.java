@@ -1,0 +1,64 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.exceptions.AeronEvent;
+import io.hotpair.transport.channel.ChannelSpec;
+import io.hotpair.transport.driver.MediaDriverLauncher;
+import io.hotpair.transport.frame.ClusterId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A node's open {@link AnswerStream}s of one purpose, by the client's address. A stream stays open
+ * for as long as a recipient uses it. Thread-safe.
+ */
+@NullMarked
+final class AnswerStreams {
+  /** An address has one stream, and further ones only for long payloads. */
+  private record Key(ChannelSpec address, int termLength) {}
+
+  private static final class Entry {
+    private final AnswerStream stream;
+    private int users;
+
+    Entry(AnswerStream stream) {
+      this.stream = stream;
+    }
+  }
+
+  private final Map<Key, Entry> entries = new HashMap<>();
+  private final MediaDriverLauncher driver;
+  private final ClusterId cluster;
+
+  AnswerStreams(MediaDriverLauncher driver, ClusterId cluster) {
+    this.driver = driver;
+    this.cluster = cluster;
+  }
+
+  /** Returns the stream with the given term length to an address, which may still be opening. */
+  synchronized AnswerStream acquire(ChannelSpec address, int termLength) {
+    Key key = new Key(address, termLength);
+    Entry entry = entries.get(key);
+    if (entry == null) {
+      entry = new Entry(new AnswerStream(driver, cluster, address, termLength));
+      entries.put(key, entry);
+      driver.submit(entry.stream::open);
+    }
+    entry.users++;
+    return entry.stream;
+  }
+
+  synchronized void release(ChannelSpec address, AnswerStream stream) {
+    Key key = new Key(address, stream.termLength());
+    if (--Objects.requireNonNull(entries.get(key)).users == 0) {
+      entries.remove(key);
+      driver.submit(stream::close);
+    }
+  }
+
+  /** Reports a problem that the node survives. */
+  void warn(String text) {
+    driver.aeron().context().errorHandler().onError(new AeronEvent(text));
+  }
+}

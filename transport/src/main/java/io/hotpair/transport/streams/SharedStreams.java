@@ -1,0 +1,255 @@
+package io.hotpair.transport.streams;
+
+import io.aeron.Aeron;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.aeron.logbuffer.Header;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.frame.FrameRejections;
+import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.Reassembly;
+import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.message.AnswerAdapter;
+import io.hotpair.transport.message.IngressPublisher;
+import io.hotpair.transport.streams.FramePool.Frame;
+import java.util.ArrayList;
+import java.util.function.Function;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayListUtil;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One set of streams to a cluster, which any number of sessions and subscribers share (G3). Each of
+ * them is a {@link ClientTransport}. The streams close when the last one has closed.
+ *
+ * <p>Whoever polls reads the frames of all clients, and puts each into its recipient's {@link
+ * Inbox}. A client that is not polled therefore blocks no other. The nodes are asked to pause its
+ * messages. If they do not, its frames are dropped at a limit, and it requests them again later.
+ *
+ * <p>Thread-safe, because a shutdown hook may close one client while another is being polled.
+ */
+@NullMarked
+public final class SharedStreams {
+  /**
+   * The memory for the frames that wait, in bytes.
+   *
+   * @param full an inbox always takes this much, and asks the nodes to pause beyond it.
+   * @param perInbox an inbox takes no more frames beyond this.
+   * @param total a full inbox takes no more frames while all inboxes together exceed this.
+   */
+  public record Limits(long full, long perInbox, long total) {
+    /** An inbox holds two flow-control windows, and at most as much as a node's reply cache. */
+    public static final Limits DEFAULT = new Limits(256 << 10, 16 << 20, 64 << 20);
+  }
+
+  private final ClientStreams streams;
+  private final Limits limits;
+  private final NanoClock clock;
+  private final Reassembly reassembly;
+  private final FramePool pool = new FramePool();
+  private final Long2ObjectHashMap<Inbox> byRecipient = new Long2ObjectHashMap<>();
+  private final ArrayList<Inbox> regulated = new ArrayList<>();
+
+  /** The inbox of the client that is polling, or null. */
+  private @Nullable Inbox reader;
+
+  private int clients;
+  private boolean mayPause;
+  private boolean isClosed;
+
+  /**
+   * Opens the streams.
+   *
+   * @param rejections counts the fragments that form no message.
+   */
+  public SharedStreams(
+      Function<Reassembly, ClientStreams> opener,
+      FrameRejections rejections,
+      Limits limits,
+      NanoClock clock) {
+    this.limits = limits;
+    this.clock = clock;
+    reassembly = new Reassembly(rejections, this::route);
+    streams = opener.apply(reassembly);
+  }
+
+  /**
+   * Opens streams on Aeron. Blocks briefly.
+   *
+   * @param responseHost a local address to which the nodes can send.
+   * @param isOffering false if only subscribers will use the streams, which then need less memory.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
+   */
+  public static SharedStreams open(
+      Aeron aeron,
+      Topology topology,
+      String responseHost,
+      FrameRejections rejections,
+      boolean isOffering) {
+    return new SharedStreams(
+        reassembly -> new AeronClientStreams(aeron, topology, responseHost, reassembly, isOffering),
+        rejections,
+        Limits.DEFAULT,
+        SystemNanoClock.INSTANCE);
+  }
+
+  /**
+   * Moves up to {@code limit} received fragments to their recipients' inboxes, and returns their
+   * number.
+   */
+  public int poll(int limit) {
+    return receive(null, limit);
+  }
+
+  public synchronized boolean isClosed() {
+    return isClosed;
+  }
+
+  synchronized Inbox join(ClusterId cluster, Runnable wakeUp) {
+    if (isClosed) {
+      throw new IllegalStateException("the last client of these streams has closed them");
+    }
+    clients++;
+    return new Inbox(new IngressPublisher(ingress(cluster)), wakeUp, limits.full());
+  }
+
+  synchronized void leave(Inbox inbox) {
+    byRecipient.remove(inbox.recipientId, inbox);
+    regulated.remove(inbox);
+    for (Frame frame = inbox.poll(); frame != null; frame = inbox.poll()) {
+      pool.release(frame);
+    }
+    if (--clients == 0) {
+      isClosed = true;
+      streams.close();
+    }
+  }
+
+  synchronized void register(Inbox inbox, long recipientId) {
+    byRecipient.remove(inbox.recipientId, inbox);
+    inbox.recipientId = recipientId;
+    byRecipient.put(recipientId, inbox);
+  }
+
+  synchronized void allowPauses(boolean value) {
+    mayPause = value;
+  }
+
+  synchronized int receive(@Nullable Inbox ofCaller, int limit) {
+    if (isClosed) {
+      return 0;
+    }
+    // Before new frames arrive, so that a client that keeps up is never paused.
+    for (int i = regulated.size() - 1; i >= 0; i--) {
+      if (!regulated.get(i).regulate(mayPause, clock.nanoTime())) {
+        ArrayListUtil.fastUnorderedRemove(regulated, i);
+      }
+    }
+    reader = ofCaller;
+    return streams.poll(reassembly, limit);
+  }
+
+  /** A frame without a known recipient goes to the polling client, which checks and counts it. */
+  private Action route(DirectBuffer buffer, int offset, int length, Header header) {
+    Inbox known = byRecipient.get(AnswerAdapter.recipientOf(buffer, offset, length));
+    Inbox inbox = known == null ? reader : known;
+    if (inbox != null && hasRoom(inbox)) {
+      if (inbox.add(pool.copy(buffer, offset, length, header))) {
+        regulated.add(inbox);
+      }
+      inbox.wake();
+    }
+    return Action.CONTINUE;
+  }
+
+  private boolean hasRoom(Inbox inbox) {
+    return !inbox.isFull()
+        || (inbox.bytes() < limits.perInbox() && pool.usedBytes() < limits.total());
+  }
+
+  /** Removes an inbox's oldest frame. The caller must {@link #release} it. */
+  synchronized @Nullable Frame take(Inbox inbox) {
+    return inbox.poll();
+  }
+
+  synchronized void release(Frame frame) {
+    pool.release(frame);
+  }
+
+  synchronized FrameSink ingress(ClusterId cluster) {
+    return new LockedSink(streams.ingress(cluster), this);
+  }
+
+  synchronized FrameSink toObserver(int observerId, int length, ClusterId cluster) {
+    return new LockedSink(streams.toObserver(observerId, length, cluster), this);
+  }
+
+  synchronized void carryOperations(int length) {
+    streams.carryOperations(length);
+  }
+
+  synchronized boolean isOneWay() {
+    return streams.isOneWay();
+  }
+
+  String responseChannel() {
+    return streams.responseChannel();
+  }
+
+  int responseStreamId() {
+    return streams.responseStreamId();
+  }
+
+  void onError(RuntimeException error) {
+    streams.onError(error);
+  }
+
+  /** One client's use of a shared stream. */
+  private record LockedSink(FrameSink sink, SharedStreams lock) implements FrameSink {
+    @Override
+    public SendResult offer(DirectBuffer frame, int offset, int length) {
+      synchronized (lock) {
+        return sink.offer(frame, offset, length);
+      }
+    }
+
+    @Override
+    public SendResult offer(
+        DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
+      synchronized (lock) {
+        return sink.offer(prefix, prefixLength, payload, offset, length);
+      }
+    }
+
+    @Override
+    public int maxPayloadLength() {
+      return sink.maxPayloadLength();
+    }
+
+    @Override
+    public int termLength() {
+      return sink.termLength();
+    }
+
+    @Override
+    public long position() {
+      return sink.position();
+    }
+
+    @Override
+    public boolean isConnected() {
+      return sink.isConnected();
+    }
+
+    @Override
+    public void close() {
+      // Other clients may still use the stream.
+    }
+  }
+}
