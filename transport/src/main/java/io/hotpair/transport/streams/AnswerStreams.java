@@ -5,6 +5,7 @@ import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class AnswerStreams {
-  /** An address has one stream, and further ones only for long payloads. */
-  private record Key(ChannelSpec address, int termLength) {}
 
   private static final class Entry {
     private final AnswerStream stream;
@@ -27,7 +26,7 @@ final class AnswerStreams {
     }
   }
 
-  private final Map<Key, Entry> entries = new HashMap<>();
+  private final Map<List<Object>, Entry> entries = new HashMap<>();
   private final MediaDriverLauncher driver;
   private final ClusterId cluster;
 
@@ -38,7 +37,7 @@ final class AnswerStreams {
 
   /** Returns the stream with the given term length to an address, which may still be opening. */
   synchronized AnswerStream acquire(ChannelSpec address, int termLength) {
-    Key key = new Key(address, termLength);
+    List<Object> key = keyOf(address, termLength);
     Entry entry = entries.get(key);
     if (entry == null) {
       entry = new Entry(new AnswerStream(driver, cluster, address, termLength));
@@ -50,11 +49,19 @@ final class AnswerStreams {
   }
 
   synchronized void release(ChannelSpec address, AnswerStream stream) {
-    Key key = new Key(address, stream.termLength());
+    List<Object> key = keyOf(address, stream.termLength());
     if (--Objects.requireNonNull(entries.get(key)).users == 0) {
       entries.remove(key);
       driver.submit(stream::close);
     }
+  }
+
+  /**
+   * An address has one stream, and further ones only for long payloads. The key is no record,
+   * because linking a record's hashCode would stall the first session for tens of milliseconds.
+   */
+  private static List<Object> keyOf(ChannelSpec address, int termLength) {
+    return List.of(address.channel(), address.streamId(), termLength);
   }
 
   /** Reports a problem that the node survives. */

@@ -304,7 +304,7 @@ public final class Replica implements AutoCloseable {
     return new WarmUpAgent(
         stage,
         wiring.epochClock(),
-        new WarmUpAgent.RealNode(node.sharedRole(), node::applied),
+        new WarmUpAgent.RealNode(node.sharedRole(), wiring.journal()::lastSequence),
         log,
         settings.warmUp,
         dataPath::run);

@@ -109,7 +109,7 @@ public final class DataPathWarmUp implements AutoCloseable {
    * @throws IllegalStateException if the scratch cluster fails even with the stand-in service.
    */
   public Result run() {
-    load = new RealLoad(node.applied(), System.nanoTime());
+    load = new RealLoad(journal.lastSequence(), System.nanoTime());
     heap = new HeapRoom();
     HostProcess process = plan.threading().process();
     Semaphore turn = process == null ? new Semaphore(1) : process.warmUpTurn();
@@ -247,7 +247,7 @@ public final class DataPathWarmUp implements AutoCloseable {
     }
     long nowNs = System.nanoTime();
     boolean isCatchingUp = !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
-    load.sample(node.applied(), isCatchingUp, nowNs);
+    load.sample(journal.lastSequence(), isCatchingUp, nowNs);
     if (load.isEnough()) {
       return "real load";
     }

@@ -103,7 +103,8 @@ final class NodeWarmUp implements AutoCloseable {
    * at the first real promotion.
    *
    * @param directory a scratch directory, which is deleted now and on close.
-   * @param pacer runs after each duty cycle. It may sleep, or throw to cancel the warm-up.
+   * @param pacer runs after each duty cycle and each long step. It may sleep, or throw to cancel
+   *     the warm-up.
    * @throws io.hotpair.journal.JournalException if a journal cannot be created.
    */
   NodeWarmUp(Path directory, EpochNanoClock epochClock, NodeEvents events, Runnable pacer) {
@@ -114,6 +115,7 @@ final class NodeWarmUp implements AutoCloseable {
     IoUtil.delete(directory.toFile(), true);
     try {
       for (int id = 0; id < NODES; id++) {
+        pacer.run();
         start(id, directory.resolve("node-" + id));
       }
     } catch (RuntimeException e) {
@@ -176,7 +178,10 @@ final class NodeWarmUp implements AutoCloseable {
    */
   private void failOver() {
     await(this::isFullyRedundant);
-    journals.forEach(ChronicleJournal::maintain);
+    for (ChronicleJournal journal : journals) {
+      journal.maintain();
+      pacer.run(); // creating a segment takes long on a cold JVM
+    }
     client.offer(OPERATIONS);
     await(client::isAnswered);
     client.offer(PENDING_OPERATIONS);
@@ -219,7 +224,6 @@ final class NodeWarmUp implements AutoCloseable {
       for (int id = 0; id < NODES; id++) {
         turn(id);
       }
-      pacer.run();
     }
   }
 
@@ -231,6 +235,7 @@ final class NodeWarmUp implements AutoCloseable {
     client.sendTo(id, node);
     node.onDuty(nowNs);
     node.apply();
+    pacer.run();
   }
 
   /** Delivers the view as an encoded frame, as it would arrive from the watchdog. */

@@ -2,9 +2,12 @@ package io.hotpair.engine.internal.warmup;
 
 import java.util.concurrent.TimeUnit;
 
-/** Measures the real node's load, to which the warm-up yields. Not thread-safe. */
+/**
+ * Measures the real node's load, to which the warm-up yields. It counts appended records, because a
+ * cold node that competes with the warm-up applies only a few. Not thread-safe.
+ */
 final class RealLoad {
-  /** A node that applies more records a second than this is busy. */
+  /** A node that appends more records a second than this is busy. */
   static final long BUSY_RATE = 500;
 
   /** A node stays busy for this long after its load has dropped, because bursts come in groups. */
@@ -15,14 +18,17 @@ final class RealLoad {
 
   private static final long NS_PER_RECORD = TimeUnit.SECONDS.toNanos(1) / BUSY_RATE;
 
-  private long lastApplied;
+  /** A longer interval would hide a burst that began shortly before the sample. */
+  private static final long MAX_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private long lastAppended;
   private long lastNs;
   private long busyUntilNs;
   private long served;
 
-  /** Starts to measure at the given applied position. */
-  RealLoad(long applied, long nowNs) {
-    lastApplied = applied;
+  /** Starts to measure at the given append position. */
+  RealLoad(long appended, long nowNs) {
+    lastAppended = appended;
     lastNs = nowNs;
     busyUntilNs = nowNs;
   }
@@ -32,13 +38,13 @@ final class RealLoad {
    *
    * @param isCatchingUp whether the node is catching up, or is helping another node to catch up.
    */
-  void sample(long applied, boolean isCatchingUp, long nowNs) {
-    long records = Math.max(0, applied - lastApplied);
-    if (isCatchingUp || records > (nowNs - lastNs) / NS_PER_RECORD) {
+  void sample(long appended, boolean isCatchingUp, long nowNs) {
+    long records = Math.max(0, appended - lastAppended);
+    if (isCatchingUp || records > Math.min(nowNs - lastNs, MAX_INTERVAL_NS) / NS_PER_RECORD) {
       busyUntilNs = nowNs + HOLD_NS;
     }
     served += isCatchingUp ? 0 : records;
-    lastApplied = applied;
+    lastAppended = appended;
     lastNs = nowNs;
   }
 

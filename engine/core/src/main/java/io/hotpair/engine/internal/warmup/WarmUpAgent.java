@@ -33,13 +33,13 @@ public final class WarmUpAgent implements Agent {
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final SharedRole sharedRole;
-  private final LongSupplier applied;
+  private final LongSupplier appended;
   private final EventLog log;
   private final WarmUpMode mode;
   private final Supplier<DataPathWarmUp.Result> dataPath;
 
   /** What the warm-up observes of the node that serves. */
-  public record RealNode(SharedRole role, LongSupplier applied) {}
+  public record RealNode(SharedRole role, LongSupplier appended) {}
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
   public WarmUpAgent(
@@ -52,7 +52,7 @@ public final class WarmUpAgent implements Agent {
     this.directory = directory;
     this.epochClock = epochClock;
     sharedRole = node.role();
-    applied = node.applied();
+    appended = node.appended();
     this.log = log;
     this.mode = mode;
     this.dataPath = dataPath;
@@ -114,7 +114,7 @@ public final class WarmUpAgent implements Agent {
       LoggedNodeEvents events =
           new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
       Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
-      WarmUpPauses pauses = new WarmUpPauses(applied, SystemNanoClock.INSTANCE);
+      WarmUpPauses pauses = new WarmUpPauses(appended, SystemNanoClock.INSTANCE);
       try (NodeWarmUp rehearsal =
           new NodeWarmUp(
               directory.resolve("nodes"), epochClock, events, () -> pace(pacer, pauses))) {

@@ -14,16 +14,16 @@ final class WarmUpPauses {
   /** About ten seconds. The failover code must also get warm under a load that never ends. */
   static final int MAX_PAUSES = 500;
 
-  private final LongSupplier applied;
+  private final LongSupplier appended;
   private final NanoClock clock;
   private final RealLoad load;
   private long nextSampleNs;
   private int pauses;
 
-  WarmUpPauses(LongSupplier applied, NanoClock clock) {
-    this.applied = applied;
+  WarmUpPauses(LongSupplier appended, NanoClock clock) {
+    this.appended = appended;
     this.clock = clock;
-    load = new RealLoad(applied.getAsLong(), clock.nanoTime());
+    load = new RealLoad(appended.getAsLong(), clock.nanoTime());
     nextSampleNs = clock.nanoTime() + SAMPLE_NS;
   }
 
@@ -32,7 +32,7 @@ final class WarmUpPauses {
     long nowNs = clock.nanoTime();
     if (nowNs - nextSampleNs >= 0) {
       nextSampleNs = nowNs + SAMPLE_NS;
-      load.sample(applied.getAsLong(), false, nowNs);
+      load.sample(appended.getAsLong(), false, nowNs);
     }
     if (!load.isBusy() || pauses == MAX_PAUSES) {
       return false;

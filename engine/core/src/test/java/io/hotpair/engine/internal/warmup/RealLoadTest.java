@@ -31,6 +31,12 @@ class RealLoadTest {
   }
 
   @Test
+  void shouldNoticeABurstThatBeganDuringALongStepOfTheWarmUp() {
+    sample(200, false, 100 * SAMPLE_NS);
+    assertTrue(load.isBusy());
+  }
+
+  @Test
   void shouldPauseDuringACatchUpWithoutCountingItsRecords() {
     sample(0, true, SAMPLE_NS);
     assertTrue(load.isBusy());
