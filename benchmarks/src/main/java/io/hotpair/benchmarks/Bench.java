@@ -31,6 +31,7 @@ import picocli.CommandLine.Command;
       RigCommand.Stages.class,
       RateCommand.Outputs.class,
       RigCommand.Crowd.class,
+      RigCommand.Traders.class,
       BackupCommands.Latency.class,
       BackupCommands.LargeState.class,
       SetupsCommand.class,

@@ -12,6 +12,7 @@ import io.hotpair.engine.config.DurabilityMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.transport.channel.DriverSettings;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -117,7 +118,8 @@ final class LoadArguments {
   @Option(
       names = "--peer-timeout-ms",
       paramLabel = "MS",
-      description = "Aeron Cluster's leader heartbeat timeout. 0 keeps its default of 10 s.",
+      description =
+          "Aeron Cluster's leader heartbeat timeout, with its other timeouts in proportion. 0 keeps its default of 10 s.",
       defaultValue = "0")
   private long peerTimeoutMs;
 
@@ -135,6 +137,14 @@ final class LoadArguments {
               + " ${DEFAULT-VALUE}.",
       defaultValue = "shared")
   private AeronClusterTuning.Threads peerThreads;
+
+  @Option(
+      names = "--peer-also",
+      split = ",",
+      paramLabel = "IDLE/THREADS/CORES",
+      description =
+          "Further setups of Aeron Cluster to run in turn, such as sleep/invoker/any. The parts are values of --peer-idle, --peer-threads and --cores.")
+  private List<String> peerSetups = new ArrayList<>();
 
   @Option(
       names = "--dir",
@@ -215,17 +225,41 @@ final class LoadArguments {
     boolean isFsyncing =
         hotpair().pair().getEnum(Setting.DURABILITY, DurabilityMode.class) == DurabilityMode.FORCED;
     return switch (peer) {
-      case AERON_CLUSTER ->
-          List.of(
-              hotpair(both),
-              new AeronClusterSystem(
-                  size,
-                  peerTimeoutMs,
-                  new AeronClusterTuning(peerIdle, peerThreads, isFsyncing),
-                  both,
-                  cores));
+      case AERON_CLUSTER -> {
+        List<BenchSystem> systems = new ArrayList<>(List.of(hotpair(both)));
+        var tuning = new AeronClusterTuning(peerIdle, peerThreads, isFsyncing);
+        systems.add(new AeronClusterSystem(size, peerTimeoutMs, tuning, both, cores, false));
+        peerSetups.forEach(setup -> systems.add(peerVariant(setup, isFsyncing, both)));
+        yield systems;
+      }
       case RATIS -> List.of(hotpair(), new RatisSystem(size));
       case FLOOR -> List.of(hotpair(), hotpair().floor(3), hotpair().floor(4));
     };
+  }
+
+  private BenchSystem peerVariant(String setup, boolean isFsyncing, int mtuLength) {
+    String[] parts = setup.toUpperCase(Locale.ROOT).split("/", -1);
+    try {
+      if (parts.length == 3) {
+        var tuning =
+            new AeronClusterTuning(
+                AeronClusterTuning.Idle.valueOf(parts[0]),
+                AeronClusterTuning.Threads.valueOf(parts[1]),
+                isFsyncing);
+        return new AeronClusterSystem(
+            size, peerTimeoutMs, tuning, mtuLength, CorePlacement.valueOf(parts[2]), true);
+      }
+    } catch (IllegalArgumentException e) {
+      throw invalidSetup(setup, e);
+    }
+    throw invalidSetup(setup, null);
+  }
+
+  private static IllegalArgumentException invalidSetup(String setup, Exception cause) {
+    return new IllegalArgumentException(
+        "--peer-also '"
+            + setup
+            + "' must be values of --peer-idle, --peer-threads and --cores, such as sleep/invoker/any",
+        cause);
   }
 }

@@ -9,11 +9,14 @@ import io.hotpair.benchmarks.rig.IdleRig;
 import io.hotpair.benchmarks.rig.ReplayRig;
 import io.hotpair.benchmarks.rig.ResultCollector;
 import io.hotpair.benchmarks.rig.Rig;
+import io.hotpair.benchmarks.rig.TradersRig;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.GatewaySystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.trace.StageRig;
 import io.hotpair.benchmarks.trace.TracedNode;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.session.SessionName;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -183,6 +186,31 @@ abstract class RigCommand implements Runnable {
         throw new IllegalArgumentException("--count must be from 1 to " + MAX_COUNT);
       }
       measure(List.of(load.hotpair().forCrowd(count)), new CrowdRig(load.options(1), count));
+    }
+  }
+
+  @Command(
+      name = "traders",
+      description =
+          "Compares many users of one gateway with a single user at the same total rate, and then kills the primary.")
+  static final class Traders extends AtOneRate {
+    @Option(
+        names = "--users",
+        description = "Number of users. Default: ${DEFAULT-VALUE}.",
+        defaultValue = "1000")
+    private int users;
+
+    @Override
+    public void run() {
+      if (users < 1 || users > SessionName.MAX_NAMES) {
+        throw new IllegalArgumentException("--users must be from 1 to " + SessionName.MAX_NAMES);
+      }
+      HotpairSystem cluster = load.hotpair();
+      measure(
+          List.of(
+              new GatewaySystem(cluster.name(), cluster, users),
+              new GatewaySystem(cluster.name() + " one user", cluster, 1)),
+          new TradersRig(load.options(2), rate));
     }
   }
 

@@ -178,11 +178,12 @@ public final class FailoverRig implements Rig {
     int victim = target == Victim.PRIMARY ? leader : follower;
     List<ChildProcess> others = new ArrayList<>(running.processes());
     others.remove(running.node(victim));
+    Runnable injection = prepare(running, victim);
     RunQueueLatency runQueue;
     long killedAtNs;
     try (RunQueueSampler sampler = Trial.watch(others, () -> true)) {
       killedAtNs = System.nanoTime();
-      inject(running, victim);
+      injection.run();
       pause(LEAST_AFTER_MS);
       await(
           "answers after the " + fault,
@@ -239,14 +240,14 @@ public final class FailoverRig implements Rig {
     return running.leader();
   }
 
-  private void inject(RunningSystem running, int victim) {
-    switch (fault) {
-      case KILL -> running.node(victim).kill();
-      case STOP -> Signals.stop(List.of(running.node(victim)));
-      case CUT -> running.cut(victim, false);
-      case LINK -> running.cut(victim, true);
-      case MOVE -> running.move(victim);
-    }
+  private Runnable prepare(RunningSystem running, int victim) {
+    return switch (fault) {
+      case KILL -> running.node(victim)::kill;
+      case STOP -> Signals.prepareStop(running.node(victim));
+      case CUT -> () -> running.cut(victim, false);
+      case LINK -> () -> running.cut(victim, true);
+      case MOVE -> () -> running.move(victim);
+    };
   }
 
   private long rejoin(RunningSystem running, int victim, Future<LoadResult> load) {

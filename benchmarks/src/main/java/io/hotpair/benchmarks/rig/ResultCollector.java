@@ -18,6 +18,7 @@ import java.util.StringJoiner;
  */
 public final class ResultCollector {
   private static final int MAX_REPEATS = 2;
+  private static final List<String> RATES = List.of("answers/s", "answered");
 
   private final PrintStream out;
   private final List<RunResult> results = new ArrayList<>();
@@ -60,8 +61,23 @@ public final class ResultCollector {
     results.add(result);
   }
 
-  /** Stores a result and prints it. */
+  /**
+   * Stores a result and prints it. A run without answers is not stored, because a ratio to it would
+   * mean nothing. It makes {@link #requireComplete} fail instead.
+   */
   public void add(RunResult result) {
+    if (RATES.stream().anyMatch(name -> result.figures().getOrDefault(name, 1.0) < 1)) {
+      String trouble =
+          result.system()
+              + " "
+              + result.label()
+              + " run "
+              + result.run()
+              + " got no answers in time. Lower --clients or the rate, or stop other work on this machine";
+      troubles.add(trouble);
+      note(trouble);
+      return;
+    }
     keep(result);
     StringJoiner figures = new StringJoiner(",");
     result.figures().forEach((name, value) -> figures.add(" " + name + " " + Table.number(value)));

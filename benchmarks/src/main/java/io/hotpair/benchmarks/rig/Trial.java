@@ -4,12 +4,17 @@ import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
 import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadObserver;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.lab.harness.load.OpenLoop;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueSampler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -240,6 +245,22 @@ final class Trial implements LoadObserver, AutoCloseable {
   static RunQueueSampler watch(List<ChildProcess> processes, BooleanSupplier isMeasured) {
     List<Long> pids = processes.stream().map(ChildProcess::pid).toList();
     return RunQueueSampler.start(() -> pids, isMeasured);
+  }
+
+  long launchNs() {
+    return launchNs;
+  }
+
+  /** Returns the length of all files of a Hotpair node's media driver, written or not. */
+  long sharedMemoryOf(int nodeId) {
+    try (Stream<Path> files = Files.walk(scratch.memory())) {
+      return files
+          .filter(file -> file.toString().contains("-" + Site.nameOf(nodeId) + "-"))
+          .mapToLong(file -> file.toFile().length())
+          .sum();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   RunningSystem system() {

@@ -16,22 +16,24 @@ import org.agrona.CloseHelper;
  * @param size the operation length, which determines the service
  * @param heartbeatTimeoutMs the leader heartbeat timeout, from which the other timeouts are
  *     derived, or {@link #DEFAULT_TIMEOUT}
+ * @param isVariant whether another setup runs in turn, so that the name must show this one
  */
 public record AeronClusterSystem(
     int size,
     long heartbeatTimeoutMs,
     AeronClusterTuning tuning,
     int mtuLength,
-    CorePlacement cores)
+    CorePlacement cores,
+    boolean isVariant)
     implements BenchSystem {
   /** The timeout value that selects Aeron Cluster's default timeouts. */
   public static final long DEFAULT_TIMEOUT = 0;
 
   @Override
   public String name() {
-    return heartbeatTimeoutMs == DEFAULT_TIMEOUT
-        ? "aeron-cluster"
-        : "aeron-cluster-" + heartbeatTimeoutMs + "ms";
+    String timeout = heartbeatTimeoutMs == DEFAULT_TIMEOUT ? "" : "-" + heartbeatTimeoutMs + "ms";
+    String setup = isVariant ? " " + tuning.idle() + "/" + tuning.threads() + "/" + cores : "";
+    return "aeron-cluster" + timeout + setup;
   }
 
   @Override

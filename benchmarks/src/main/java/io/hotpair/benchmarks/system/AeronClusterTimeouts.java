@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Short leader and election timeouts for Aeron Cluster, in the proportions of its defaults. */
 record AeronClusterTimeouts(long timeoutMs) {
-  private static final int INTERVALS_PER_TIMEOUT = 5;
+  // The defaults are 10 s for the leader's timeout, and 200 ms, 1 s and 100 ms for these.
+  private static final int HEARTBEAT_DIVISOR = 50;
+  private static final int ELECTION_DIVISOR = 10;
+  private static final int STATUS_DIVISOR = 100;
 
   /** The time allowed at startup for all nodes to appear. */
   private static final long CANVASS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -15,9 +18,9 @@ record AeronClusterTimeouts(long timeoutMs) {
     long timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     context
         .leaderHeartbeatTimeoutNs(timeoutNs)
-        .leaderHeartbeatIntervalNs(timeoutNs / INTERVALS_PER_TIMEOUT)
-        .electionTimeoutNs(timeoutNs)
-        .electionStatusIntervalNs(timeoutNs / INTERVALS_PER_TIMEOUT)
+        .leaderHeartbeatIntervalNs(timeoutNs / HEARTBEAT_DIVISOR)
+        .electionTimeoutNs(timeoutNs / ELECTION_DIVISOR)
+        .electionStatusIntervalNs(timeoutNs / STATUS_DIVISOR)
         .startupCanvassTimeoutNs(CANVASS_TIMEOUT_NS);
   }
 
@@ -25,8 +28,10 @@ record AeronClusterTimeouts(long timeoutMs) {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "leader heartbeat %1$d ms (sent every %2$d ms), election %1$d ms (status every %2$d ms)",
+        "leader heartbeat %d ms (sent every %.1f ms), election %.1f ms (status every %.1f ms)",
         timeoutMs,
-        timeoutMs / INTERVALS_PER_TIMEOUT);
+        (double) timeoutMs / HEARTBEAT_DIVISOR,
+        (double) timeoutMs / ELECTION_DIVISOR,
+        (double) timeoutMs / STATUS_DIVISOR);
   }
 }

@@ -32,14 +32,7 @@ public final class BackupProcesses extends HotpairProcesses {
     List<String> command = site.command(name, isFirst);
     return heapMib == 0 || name.equals(Site.WATCHDOG)
         ? command
-        : withOptions(command, List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
-  }
-
-  /** Adds JVM options after the existing options, so that the new values take precedence. */
-  private static List<String> withOptions(List<String> command, List<String> options) {
-    List<String> changed = new ArrayList<>(command);
-    changed.addAll(changed.indexOf("-cp"), options);
-    return changed;
+        : ChildJava.withOptions(command, List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
   }
 
   /** Returns a node's {@code hotpair.dir}. */
@@ -104,7 +97,8 @@ public final class BackupProcesses extends HotpairProcesses {
 
   private ChildProcess startTool(List<String> prefix, List<String> arguments) {
     List<String> command = ChildJava.command(prefix, JavaCommand.MAIN_CLASS, arguments);
-    ChildProcess tool = fleet.startClient(arguments.get(0), withOptions(command, TOOL_HEAP));
+    ChildProcess tool =
+        fleet.startClient(arguments.get(0), ChildJava.withOptions(command, TOOL_HEAP));
     tools.add(tool);
     return tool;
   }

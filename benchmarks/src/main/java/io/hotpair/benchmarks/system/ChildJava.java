@@ -50,6 +50,13 @@ public final class ChildJava {
     return command;
   }
 
+  /** Adds JVM options after the existing options, so that the new values take precedence. */
+  static List<String> withOptions(List<String> command, List<String> options) {
+    List<String> changed = new ArrayList<>(command);
+    changed.addAll(changed.indexOf("-cp"), options);
+    return changed;
+  }
+
   /** Describes the options that affect performance, for the report. */
   public static String options() {
     return String.join(" ", Collector.applyTo(JavaCommand.OF_NODES))

@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -11,20 +12,39 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A Hotpair cluster whose load comes through a SoupBinTCP gateway in another process. */
-public record GatewaySystem(HotpairSystem cluster) implements BenchSystem {
+/**
+ * A Hotpair cluster whose load comes through a SoupBinTCP gateway in another process.
+ *
+ * @param users how many users share the load of one client, or 0 if each client is one user
+ */
+public record GatewaySystem(String name, HotpairSystem cluster, int users) implements BenchSystem {
   private static final String GATEWAY = "gateway";
   private static final Pattern PORT = Pattern.compile("listens on [0-9.]+:([0-9]+)");
   private static final int MAX_CLIENTS = 256;
 
-  @Override
-  public String name() {
-    return cluster.name() + " gateway";
+  /** As the manual advises for many users. The heap would otherwise grow by full collections. */
+  private static final String HEAP = "-Xms1g";
+
+  public GatewaySystem(HotpairSystem cluster) {
+    this(cluster.name() + " gateway", cluster, 0);
   }
 
   @Override
   public Map<String, String> settings() {
-    return cluster.settings();
+    Map<String, String> shown = new LinkedHashMap<>(cluster.settings());
+    if (users > 0) {
+      shown.put("users", Integer.toString(users));
+      shown.merge("jvm", HEAP + " for the nodes and the gateway", (jvm, heap) -> jvm + ", " + heap);
+    }
+    return shown;
+  }
+
+  private List<String> command(Site site, String name, boolean isFirst) {
+    List<String> command =
+        name.equals(GATEWAY) ? gatewayCommand(site) : site.command(name, isFirst);
+    return users == 0 || name.equals(Site.WATCHDOG)
+        ? command
+        : ChildJava.withOptions(command, List.of(HEAP));
   }
 
   @Override
@@ -34,29 +54,27 @@ public record GatewaySystem(HotpairSystem cluster) implements BenchSystem {
     return running;
   }
 
-  private static List<String> command(Site site) {
-    String users =
-        IntStream.range(0, MAX_CLIENTS)
+  private List<String> gatewayCommand(Site site) {
+    String targets =
+        IntStream.range(0, users > 0 ? users : MAX_CLIENTS)
             .mapToObj(id -> "u" + id + "=session:bench-" + id)
             .collect(Collectors.joining(","));
     return site.clientCommand(
         GATEWAY,
         "--end-with-stdin",
-        "--set=hotpair.gateway.users=" + users,
+        "--set=hotpair.gateway.users=" + targets,
         "--set=hotpair.gateway.in.flight.max=4096", // as for the Java client
+        "--set=hotpair.gateway.connections.max=" + Math.max(users, MAX_CLIENTS),
         "--set=hotpair.gateway.listen=127.0.0.1:0",
         "--set=hotpair.gateway.status.listen=off");
   }
 
-  private static final class RunningGateway extends HotpairProcesses {
+  private final class RunningGateway extends HotpairProcesses {
     private int port;
     private int clients;
 
     RunningGateway(Scratch scratch, Site site) {
-      super(
-          scratch,
-          site,
-          (name, isFirst) -> name.equals(GATEWAY) ? command(site) : site.command(name, isFirst));
+      super(scratch, site, (name, isFirst) -> command(site, name, isFirst));
     }
 
     @Override
@@ -75,7 +93,12 @@ public record GatewaySystem(HotpairSystem cluster) implements BenchSystem {
     @Override
     public LoadTarget connect(LoadTarget.AnswerSink sink) {
       int window = site.clientSettings().getInt(Setting.SESSION_WINDOW);
-      return new GatewayTarget(port, "u" + clients++ % MAX_CLIENTS, window, sink);
+      if (users > 0) {
+        return new GatewayUsers(port, users, window, sink);
+      }
+      GatewayTarget target = new GatewayTarget(port, "u" + clients++ % MAX_CLIENTS, window, sink);
+      await("the login", START_TIMEOUT_S, target::isLoggedIn, target::poll);
+      return target;
     }
   }
 }

@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -46,7 +48,19 @@ final class GatewayTarget implements LoadTarget {
     }
     String login = String.format(Locale.ROOT, "L%-26s%20d", user, 0);
     out.putShort((short) login.length()).put(login.getBytes(StandardCharsets.US_ASCII));
-    RunningSystem.await("the login", RunningSystem.START_TIMEOUT_S, () -> first > 0, this::poll);
+  }
+
+  boolean isLoggedIn() {
+    return first > 0;
+  }
+
+  boolean hasUnwritten() {
+    return out.position() > 0;
+  }
+
+  /** Has a selector report when there is something to read. The key's attachment is this target. */
+  void register(Selector selector) throws IOException {
+    socket.register(selector, SelectionKey.OP_READ, this);
   }
 
   @Override
@@ -81,7 +95,7 @@ final class GatewayTarget implements LoadTarget {
     }
   }
 
-  private int write() throws IOException {
+  int write() throws IOException {
     long nowNs = System.nanoTime();
     if (out.position() == 0 && nowNs - wroteNs > HEARTBEAT_NS) {
       out.putShort((short) 1).put((byte) 'R');

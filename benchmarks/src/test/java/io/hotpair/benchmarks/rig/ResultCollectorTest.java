@@ -76,6 +76,17 @@ class ResultCollectorTest {
   }
 
   @Test
+  void shouldFailAndKeepNoFiguresOfARunWithoutAnswers() {
+    findings.add(result("hotpair"));
+    findings.add(
+        new RunResult(
+            "peer", "1/s", 1, Map.of("answers/s", 0.0, "p50 µs", 9e6), List.of(), List.of()));
+    CommandException e = assertThrows(CommandException.class, findings::requireComplete);
+    assertTrue(e.getMessage().startsWith("peer 1/s run 1 got no answers"), e.getMessage());
+    assertEquals(List.of("hotpair"), systems(findings.results()));
+  }
+
+  @Test
   void shouldNotSwallowAnUnexpectedException() {
     assertThrows(
         IllegalStateException.class,

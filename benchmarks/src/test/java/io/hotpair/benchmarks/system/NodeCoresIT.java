@@ -54,8 +54,33 @@ class NodeCoresIT {
             new AeronClusterTuning(
                 AeronClusterTuning.Idle.BACKOFF, AeronClusterTuning.Threads.SHARED, false),
             MTU,
-            CorePlacement.SPREAD);
+            CorePlacement.SPREAD,
+            false);
     assertEquals(List.of(core(0), core(1), core(2)), coresOf(peer, 3, PEER_THREAD));
+  }
+
+  @Test
+  void shouldPinADedicatedDriversThreads() {
+    BenchSystem system =
+        HotpairSystem.of(
+            SIZE,
+            CorePlacement.ANY,
+            Map.of(
+                "hotpair.threads",
+                "dedicated",
+                "hotpair.idle",
+                "wait",
+                "hotpair.cpu.sender",
+                core(0).iterator().next(),
+                "hotpair.cpu.receiver",
+                core(1).iterator().next()));
+    try (Scratch scratch = Scratch.create(directory, system.name());
+        RunningSystem running = system.start(scratch)) {
+      assertEquals(core(0), coresOf(running.node(0), "sender"));
+      assertEquals(core(1), coresOf(running.node(0), "receiver"));
+      assertEquals(
+          Set.of(allowed(Path.of("/proc/self"))), coresOf(running.node(0), "driver-conduct"));
+    }
   }
 
   private static Set<String> core(int nodeId) {

@@ -89,19 +89,20 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Returns whether a poll would do nothing before the next tick, unless the socket is selected or
-   * the cluster sends something.
+   * Returns whether a poll would only run timers, unless the socket is selected or the cluster
+   * sends something.
    */
   boolean isIdle() {
-    return isQuiet && (downstream.isBlocked() || state == State.LINGERING || isAwaitingClient());
+    return isQuiet && (downstream.isBlocked() || state == State.LINGERING || hasReadAll());
   }
 
-  private boolean isAwaitingClient() {
-    return state == State.SERVING
-        && downstream.isAccepted()
-        && !isReadable
-        && !packets.hasPacket()
-        && upstream.isSettled();
+  private boolean hasReadAll() {
+    return state == State.SERVING && downstream.isAccepted() && !isReadable && !packets.hasPacket();
+  }
+
+  /** Returns whether an answer is due, so that the session's timers must run between the ticks. */
+  boolean isAwaitingCluster() {
+    return state == State.SERVING && !downstream.isBlocked() && !upstream.isSettled();
   }
 
   /** Returns the longest time between two ticks that keeps the connection's session alive. */
@@ -195,7 +196,7 @@ final class Connection implements AutoCloseable {
       if (state == State.SERVING && isReadable) {
         int count = read();
         isInputInconclusive = count < 0 || packets.isFull();
-        isReadable = count > 0 || isInputInconclusive;
+        isReadable = (count > 0 && !isSelectorEnough()) || isInputInconclusive;
         if (count > 0) {
           liveness.onHeard(nowNs);
           work += 1 + handlePackets(MAX_PACKETS_PER_POLL - work, nowNs);
@@ -209,6 +210,11 @@ final class Connection implements AutoCloseable {
       afterDraining = e.ending();
     }
     return work;
+  }
+
+  /** Without TLS, and after the login, a further read could only find what the selector reports. */
+  private boolean isSelectorEnough() {
+    return accepted.channel().equals(accepted.socket()) && downstream.isAccepted();
   }
 
   /** Returns -1 if the input has ended or failed, but packets from before that still wait. */

@@ -22,12 +22,19 @@ final class ConnectionQueue {
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
+   * How often the timers of a connection that waits for an answer run. The answer itself wakes it.
+   */
+  private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /**
    * A connection's place in the queue. It exists first, because the connection's client needs it.
    */
   final class Entry {
     private @Nullable Connection connection;
     private boolean isDue;
+    private boolean isWaiting;
     private long tickedNs;
+    private long waitingSinceNs;
 
     void wake() {
       if (!isDue && connection != null) {
@@ -46,6 +53,9 @@ final class ConnectionQueue {
 
   private final Map<Connection, Entry> entries = new LinkedHashMap<>();
   private final Queue<Entry> due = new ArrayDeque<>();
+
+  /** The entries that have begun to wait for an answer, in that order. */
+  private final Queue<Entry> waiting = new ArrayDeque<>();
 
   /** All entries, in the order of their last ticks. */
   private final Queue<Entry> ticks = new ArrayDeque<>();
@@ -86,6 +96,13 @@ final class ConnectionQueue {
       nextRoundNs = nowNs + ROUND_NS;
       tick(nowNs);
     }
+    while (!waiting.isEmpty() && nowNs - waiting.element().waitingSinceNs >= WAIT_NS) {
+      Entry entry = waiting.remove();
+      entry.isWaiting = false;
+      if (entry.connection != null && entry.connection.isAwaitingCluster()) {
+        entry.wake();
+      }
+    }
     int work = 0;
     for (int left = due.size(); left > 0; left--) {
       Entry entry = due.remove();
@@ -103,6 +120,11 @@ final class ConnectionQueue {
       onClosed.accept(connection);
     } else if (connection.isIdle()) {
       tickNs = Math.min(tickNs, connection.maxIdleNs());
+      if (connection.isAwaitingCluster() && !entry.isWaiting) {
+        entry.isWaiting = true;
+        entry.waitingSinceNs = nowNs;
+        waiting.add(entry);
+      }
     } else {
       entry.wake();
     }

@@ -119,7 +119,7 @@ class ConnectionQueueTest {
     User waiting = new User();
     waiting.isSettled = false;
     run(1_000);
-    assertEquals(List.of(10, 1_000), List.of(idle.polls, waiting.polls));
+    assertEquals(List.of(10, 500), List.of(idle.polls, waiting.polls));
 
     run(5);
     idle.entry.wake();

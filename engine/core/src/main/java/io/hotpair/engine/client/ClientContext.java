@@ -88,8 +88,9 @@ public final class ClientContext {
 
   /**
    * Sets an action that {@link ClientDriver#poll} runs whenever a message has arrived for this
-   * client. An event loop then polls only the clients that are woken, opening or waiting for an
-   * answer. It must poll every other client once per {@link HotpairClient#maxIdleNs}.
+   * client. An event loop then polls a client after it was woken and after an offer, until the
+   * result is 0. For its timers, the loop must also poll it every few milliseconds while it opens
+   * or waits for an answer, and otherwise once per {@link HotpairClient#maxIdleNs}.
    *
    * @param value an action that only takes a note. It must not call a client or the driver. The
    *     poll of any client on the same driver may run it too.

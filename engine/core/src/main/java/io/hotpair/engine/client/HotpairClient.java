@@ -67,6 +67,7 @@ public final class HotpairClient implements AutoCloseable {
   private final Deliveries deliveries = new Deliveries(guard::isShut);
   private final SessionOptions options;
   private final IdleStrategy idle;
+  private final Runnable wakeUp;
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final PollPace pace = new PollPace(clock.nanoTime());
   private final ClientDriver usedDriver;
@@ -75,6 +76,7 @@ public final class HotpairClient implements AutoCloseable {
 
   private HotpairClient(ClientContext context) {
     options = context.sessionOptions();
+    wakeUp = context.wakeUp;
     Host host = Host.ofClient(context.settings);
     idle = host.threads().idle().newStrategy();
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
@@ -227,6 +229,9 @@ public final class HotpairClient implements AutoCloseable {
    */
   public int poll() {
     boolean isDue = pace.isDue(session.requests().operationsInFlight(), clock.nanoTime());
+    if (!isDue) {
+      wakeUp.run(); // messages may be waiting
+    }
     if ((!isDue && driver().isInvoked()) || !guard.enter()) {
       return 0;
     }

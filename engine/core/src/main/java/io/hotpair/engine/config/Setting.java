@@ -386,6 +386,24 @@ public enum Setting {
       whole(-1, 1023),
       "-1",
       "Core to pin the apply thread to, with dedicated threads. -1 disables pinning."),
+  CPU_RECEIVER(
+      Task.EXPERT,
+      "hotpair.cpu.receiver",
+      whole(-1, 1023),
+      "-1",
+      "Core to pin the media driver's receiver thread to, on a node with dedicated threads. -1 disables pinning."),
+  CPU_SENDER(
+      Task.EXPERT,
+      "hotpair.cpu.sender",
+      whole(-1, 1023),
+      "-1",
+      "Core to pin the media driver's sender thread to, on a node with dedicated threads. -1 disables pinning."),
+  CPU_CONDUCTOR(
+      Task.EXPERT,
+      "hotpair.cpu.conductor",
+      whole(-1, 1023),
+      "-1",
+      "Core to pin the media driver's conductor thread to, on a node with dedicated threads. -1 disables pinning."),
   WARM_UP(
       Task.EXPERT,
       "hotpair.warm.up",

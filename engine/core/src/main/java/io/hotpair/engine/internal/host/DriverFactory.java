@@ -10,6 +10,7 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.memory.BufferNeed;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
@@ -36,7 +37,8 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
     return launch(
-        serving("node-" + nodeId, onError, CLIENTS).bufferNeed(BufferNeed.ofNode(topology)));
+        pinned(serving("node-" + nodeId, onError, CLIENTS), onError)
+            .bufferNeed(BufferNeed.ofNode(topology)));
   }
 
   /** Launches the driver for a node of the warm-up, with room for only a few clients. */
@@ -47,7 +49,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   /** Launches the driver for a process that hosts replicas of several components. */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);
-    return launch(serving("host", onError, components * CLIENTS).bufferNeed(need));
+    return launch(pinned(serving("host", onError, components * CLIENTS), onError).bufferNeed(need));
   }
 
   /** Launches the driver for a process that hosts the watchdogs of several components. */
@@ -124,6 +126,32 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
     return areClientsKnown()
         ? context.knownClients(reader(Setting.CLIENT_KEYS, ClientKeysFile::read))
         : context;
+  }
+
+  /** Other processes may read the same settings, so only a node's real driver is pinned. */
+  private MediaDriverContext pinned(MediaDriverContext context, ErrorHandler onError) {
+    return context.driverAdjustment(
+        driver ->
+            driver
+                .receiverThreadFactory(pinning(Setting.CPU_RECEIVER, onError))
+                .senderThreadFactory(pinning(Setting.CPU_SENDER, onError))
+                .conductorThreadFactory(pinning(Setting.CPU_CONDUCTOR, onError)));
+  }
+
+  private ThreadFactory pinning(Setting setting, ErrorHandler onError) {
+    int core = settings.getInt(setting);
+    return agent ->
+        new Thread(
+            () -> {
+              try {
+                PinnedAgent.pin(core);
+              } catch (RuntimeException e) {
+                // The agent must still run, or closing the driver would wait for it.
+                onError.onError(
+                    settings.refuse(setting, "names a core that this process cannot use"));
+              }
+              agent.run();
+            });
   }
 
   private boolean areClientsKnown() {

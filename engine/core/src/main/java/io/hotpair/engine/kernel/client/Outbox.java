@@ -1,6 +1,8 @@
 package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.state.AnswerBuffers;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -19,6 +21,7 @@ final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
 
   private final Entry[] entries;
+  private final Deque<Entry> spare = new ArrayDeque<>();
   private final RetransmitPolicy policy;
   private final long reach;
   private final SendLimit limit;
@@ -65,16 +68,21 @@ final class Outbox {
   }
 
   /**
-   * Returns the slot for an operation. Slots are created on first use, because a full set takes 0.7
-   * MB and many clients need only a few slots.
+   * Returns the slot for an operation. Slots are reused, because a full set takes 0.7 MB, and most
+   * sessions of a gateway have only one operation in flight.
    */
   private Entry entry(long clientSequence) {
     int index = (int) clientSequence & (entries.length - 1);
     if (entries[index] == null) {
-      entries[index] = new Entry();
-      entries[index].operation = buffers.exchange(null, 0);
+      entries[index] = spare.isEmpty() ? newEntry() : spare.pop();
     }
     return entries[index];
+  }
+
+  private Entry newEntry() {
+    Entry entry = new Entry();
+    entry.operation = buffers.exchange(null, 0);
+    return entry;
   }
 
   /**
@@ -116,7 +124,6 @@ final class Outbox {
     entry.operation.putBytes(0, buffer, offset, length);
     entry.length = length;
     entry.position = position;
-    entry.isAnswered = false;
     return next++;
   }
 
@@ -170,8 +177,10 @@ final class Outbox {
     deliver(reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length, isRefused);
     while (!isEmpty() && entry(oldest).isAnswered) {
       Entry kept = entry(oldest);
-      deliver(kept.sequence, kept.nodeId, kept.answer, 0, kept.answerLength, kept.isRefused);
-      kept.answer = buffers.exchange(kept.answer, 0);
+      UnsafeBuffer answer = kept.answer;
+      kept.answer = null; // the listener may offer an operation that gets this slot
+      deliver(kept.sequence, kept.nodeId, answer, 0, kept.answerLength, kept.isRefused);
+      buffers.release(answer);
     }
     return true;
   }
@@ -187,6 +196,9 @@ final class Outbox {
     Entry done = entry(clientSequence);
     limit.onAnswered(done.position, done.length);
     done.operation = buffers.exchange(done.operation, 0);
+    done.isAnswered = false;
+    entries[(int) clientSequence & (entries.length - 1)] = null;
+    spare.push(done);
     if (isRefused) {
       String reason = buffer.getStringWithoutLengthUtf8(offset, length);
       listener.onNoAnswer(clientSequence, sequence, nodeId, reason);

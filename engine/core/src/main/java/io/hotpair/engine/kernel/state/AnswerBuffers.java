@@ -59,7 +59,7 @@ public final class AnswerBuffers {
    * Returns a buffer to the pool. The buffer is discarded if the pool would exceed {@link
    * ReplyCache#MAX_BYTES}.
    */
-  void release(UnsafeBuffer held) {
+  public void release(UnsafeBuffer held) {
     if (freeBytes + held.capacity() <= ReplyCache.MAX_BYTES) {
       freeBytes += held.capacity();
       sizeClass(held.capacity()).free.add(held);

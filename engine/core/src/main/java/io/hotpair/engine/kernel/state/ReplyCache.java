@@ -2,6 +2,8 @@ package io.hotpair.engine.kernel.state;
 
 import io.hotpair.engine.service.ReplicatedService;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -15,8 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are long, the oldest are evicted sooner, and {@link ReplyBudget} bounds all caches together. An
  * answer that cannot be sent is replaced by an error text.
  *
- * <p>The cache starts small, because most clients send few operations. It stops allocating once its
- * buffers are large enough. Used only on the apply thread.
+ * <p>The cache grows by one small page at a time, because most clients send few operations, and
+ * because a thousand caches must not pause the node when they grow together. It stops allocating
+ * once its buffers are large enough. Used only on the apply thread.
  */
 public final class ReplyCache {
   /** The text that a client receives instead of an evicted answer. */
@@ -31,23 +34,41 @@ public final class ReplyCache {
   /** What an entry adds to {@link #size} besides its answer. Empty answers take memory too. */
   static final int ENTRY_BYTES = 64;
 
-  private static final int FIRST_CAPACITY = 64;
+  private static final int PAGE_SHIFT = 6;
+  private static final int PAGE_SLOTS = 1 << PAGE_SHIFT;
 
   /** Answers up to this length share one array, which is faster than a buffer for each. */
   public static final int SHORT = 64;
 
+  /** Consecutive slots of the window. A slot is empty if its client sequence is 0. */
+  private static final class Page {
+    final long[] clientSequences;
+    final long[] sequences;
+    final int[] lengths;
+    final boolean[] isRefusal;
+    final byte[] shortAnswers;
+
+    /** The longer answers. An element is null if its answer is short. */
+    final UnsafeBuffer[] answers;
+
+    int count;
+
+    Page(int slots) {
+      clientSequences = new long[slots];
+      sequences = new long[slots];
+      lengths = new int[slots];
+      isRefusal = new boolean[slots];
+      answers = new UnsafeBuffer[slots];
+      shortAnswers = new byte[slots * SHORT];
+    }
+  }
+
   private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
-
   private final int window;
-  private int mask;
-  private long[] clientSequences;
-  private long[] sequences;
-  private int[] lengths;
-  private boolean[] isRefusal;
-  private byte[] shortAnswers;
+  private final int slotMask;
 
-  /** The longer answers. An element is null if its answer is short. */
-  private UnsafeBuffer[] answers;
+  /** An element is null until one of its slots is used. */
+  private final Page[] pages;
 
   private long oldest = 1;
   private long newest;
@@ -60,44 +81,16 @@ public final class ReplyCache {
       throw new IllegalArgumentException("the session window must be a power of two: " + window);
     }
     this.window = window;
-    makeRoom(Math.min(window, FIRST_CAPACITY));
+    slotMask = Math.min(window, PAGE_SLOTS) - 1;
+    pages = new Page[Math.max(1, window >> PAGE_SHIFT)];
   }
 
-  private void makeRoom(int capacity) {
-    mask = capacity - 1;
-    clientSequences = new long[capacity];
-    sequences = new long[capacity];
-    lengths = new int[capacity];
-    isRefusal = new boolean[capacity];
-    answers = new UnsafeBuffer[capacity];
-    shortAnswers = new byte[capacity * SHORT];
+  private int pageOf(long clientSequence) {
+    return (int) (clientSequence >> PAGE_SHIFT) & (pages.length - 1);
   }
 
-  /** Rehashes the entries, which must all have different slots at the new capacity. */
-  private void resize(int capacity) {
-    final long[] oldClientSequences = clientSequences;
-    final long[] oldSequences = sequences;
-    final int[] oldLengths = lengths;
-    final boolean[] wasRefusal = isRefusal;
-    final UnsafeBuffer[] oldAnswers = answers;
-    final byte[] oldShortAnswers = shortAnswers;
-    makeRoom(capacity);
-    for (int i = 0; i < oldAnswers.length; i++) {
-      int index = (int) oldClientSequences[i] & mask;
-      if (oldClientSequences[i] != 0) {
-        clientSequences[index] = oldClientSequences[i];
-        sequences[index] = oldSequences[i];
-        lengths[index] = oldLengths[i];
-        isRefusal[index] = wasRefusal[i];
-        answers[index] = oldAnswers[i];
-        System.arraycopy(oldShortAnswers, i * SHORT, shortAnswers, index * SHORT, SHORT);
-      }
-    }
-  }
-
-  private boolean collides(long clientSequence) {
-    long there = clientSequences[(int) clientSequence & mask];
-    return there != 0 && there != clientSequence;
+  private int slotOf(long clientSequence) {
+    return (int) clientSequence & slotMask;
   }
 
   /**
@@ -131,23 +124,28 @@ public final class ReplyCache {
       int length,
       boolean isRefused,
       AnswerBuffers buffers) {
-    while (answers.length < window && collides(clientSequence)) {
-      resize(2 * answers.length);
+    Page page = pages[pageOf(clientSequence)];
+    if (page == null) {
+      page = new Page(slotMask + 1);
+      pages[pageOf(clientSequence)] = page;
     }
-    int index = (int) clientSequence & mask;
+    int slot = slotOf(clientSequence);
     if (length <= SHORT) {
-      releaseBuffer(index, buffers);
-      buffer.getBytes(0, shortAnswers, index * SHORT, length);
+      releaseBuffer(page, slot, buffers);
+      buffer.getBytes(0, page.shortAnswers, slot * SHORT, length);
     } else {
-      answers[index] = buffers.exchange(answers[index], length);
-      answers[index].putBytes(0, buffer, 0, length);
+      page.answers[slot] = buffers.exchange(page.answers[slot], length);
+      page.answers[slot].putBytes(0, buffer, 0, length);
     }
-    bytes += length - lengths[index];
-    lengths[index] = length;
-    isRefusal[index] = isRefused;
-    sequences[index] = sequence;
-    count += clientSequences[index] == 0 ? 1 : 0;
-    clientSequences[index] = clientSequence;
+    bytes += length - page.lengths[slot];
+    page.lengths[slot] = length;
+    page.isRefusal[slot] = isRefused;
+    page.sequences[slot] = sequence;
+    if (page.clientSequences[slot] == 0) {
+      page.count++;
+      count++;
+    }
+    page.clientSequences[slot] = clientSequence;
     newest = clientSequence;
     oldest = Math.max(oldest, clientSequence - window + 1);
     while (bytes > MAX_BYTES && oldest < newest) {
@@ -160,44 +158,40 @@ public final class ReplyCache {
     while (size() > size && oldest < newest) {
       evictOldest(buffers);
     }
-    if (size() > size) {
-      for (int i = 0; i < answers.length; i++) {
-        evict(i, buffers);
+    boolean isEmptied = size() > size;
+    for (int i = 0; i < pages.length; i++) {
+      for (int slot = 0; isEmptied && pages[i] != null && slot <= slotMask; slot++) {
+        evict(pages[i], slot, buffers);
+      }
+      // With a large window, the empty slots could take more memory than the answers.
+      if (pages[i] != null && pages[i].count == 0) {
+        pages[i] = null;
       }
     }
-    // With a large window, the empty slots could take more memory than the answers.
-    int capacity = BitUtil.findNextPositivePowerOfTwo(Math.max(FIRST_CAPACITY, 4 * count));
-    if (capacity < answers.length && isWithinLast(capacity)) {
-      resize(capacity);
-    }
-  }
-
-  /** Only gaps in the client sequences can spread the entries further than their count. */
-  private boolean isWithinLast(int operations) {
-    return LongStream.of(clientSequences).allMatch(kept -> kept == 0 || kept > newest - operations);
   }
 
   private void evictOldest(AnswerBuffers buffers) {
     if (contains(oldest)) {
-      evict((int) oldest & mask, buffers);
+      evict(pages[pageOf(oldest)], slotOf(oldest), buffers);
     }
     oldest++;
   }
 
-  private void evict(int index, AnswerBuffers buffers) {
-    if (clientSequences[index] != 0) {
+  private void evict(Page page, int slot, AnswerBuffers buffers) {
+    if (page.clientSequences[slot] != 0) {
+      page.count--;
       count--;
-      bytes -= lengths[index];
-      lengths[index] = 0;
-      clientSequences[index] = 0;
-      releaseBuffer(index, buffers);
+      bytes -= page.lengths[slot];
+      page.lengths[slot] = 0;
+      page.clientSequences[slot] = 0;
+      releaseBuffer(page, slot, buffers);
     }
   }
 
-  private void releaseBuffer(int index, AnswerBuffers buffers) {
-    if (answers[index] != null) {
-      buffers.release(answers[index]);
-      answers[index] = null;
+  private static void releaseBuffer(Page page, int slot, AnswerBuffers buffers) {
+    if (page.answers[slot] != null) {
+      buffers.release(page.answers[slot]);
+      page.answers[slot] = null;
     }
   }
 
@@ -213,36 +207,46 @@ public final class ReplyCache {
 
   /** Returns whether an operation's answer is still cached. */
   public boolean contains(long clientSequence) {
-    return clientSequence > 0 && clientSequences[(int) clientSequence & mask] == clientSequence;
+    Page page = pages[pageOf(clientSequence)];
+    return clientSequence > 0
+        && page != null
+        && page.clientSequences[slotOf(clientSequence)] == clientSequence;
   }
 
   /** Returns whether a cached entry holds a UTF-8 error text instead of the service's answer. */
   public boolean isRefusal(long clientSequence) {
-    return isRefusal[(int) clientSequence & mask];
+    return contains(clientSequence)
+        && pages[pageOf(clientSequence)].isRefusal[slotOf(clientSequence)];
   }
 
   /** Returns the record sequence of an operation whose answer is cached. */
   public long sequence(long clientSequence) {
-    return sequences[(int) clientSequence & mask];
+    return pages[pageOf(clientSequence)].sequences[slotOf(clientSequence)];
   }
 
   /** Returns the buffer that holds a cached answer at index 0, until the next call. */
   public DirectBuffer buffer(long clientSequence) {
-    int index = (int) clientSequence & mask;
-    if (answers[index] != null) {
-      return answers[index];
+    Page page = pages[pageOf(clientSequence)];
+    int slot = slotOf(clientSequence);
+    if (page.answers[slot] != null) {
+      return page.answers[slot];
     }
-    view.wrap(shortAnswers, index * SHORT, SHORT);
+    view.wrap(page.shortAnswers, slot * SHORT, SHORT);
     return view;
   }
 
   /** Returns the length of a cached answer. */
   public int length(long clientSequence) {
-    return lengths[(int) clientSequence & mask];
+    return pages[pageOf(clientSequence)].lengths[slotOf(clientSequence)];
   }
 
   /** Returns the client sequences of all cached answers, in ascending order. */
   long[] keptSorted() {
-    return LongStream.of(clientSequences).filter(kept -> kept > 0).sorted().toArray();
+    return Arrays.stream(pages)
+        .filter(Objects::nonNull)
+        .flatMapToLong(page -> LongStream.of(page.clientSequences))
+        .filter(kept -> kept > 0)
+        .sorted()
+        .toArray();
   }
 }

@@ -27,6 +27,7 @@ public final class ServiceInput implements Operation {
 
   private final IntFunction<ByteBuffer> allocator;
   private final UnsafeBuffer copy = new UnsafeBuffer();
+  private final byte[] zeros = new byte[MIN_SLACK];
   private ByteBuffer memory;
   private volatile @Nullable Consumer<String> onOutsideRead;
   private DirectBuffer exposed = copy;
@@ -74,7 +75,7 @@ public final class ServiceInput implements Operation {
   /** Copies bytes to {@link #offset} in {@link #buffer}. */
   void load(String kind, DirectBuffer source, int offset, int nextLength) {
     if (nextLength < length) {
-      copy.setMemory(OFFSET + nextLength, length - nextLength, (byte) 0);
+      clear(OFFSET + nextLength, length - nextLength);
     }
     int capacity =
         Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(OFFSET + nextLength + MIN_SLACK));
@@ -87,6 +88,15 @@ public final class ServiceInput implements Operation {
     Consumer<String> listener = onOutsideRead;
     if (listener != null) {
       exposed = new WatchedBuffer(copy, kind, OFFSET, length, listener);
+    }
+  }
+
+  /** A short copy is compiled inline, whereas filling memory calls into the JVM. */
+  private void clear(int index, int count) {
+    if (count <= zeros.length) {
+      copy.putBytes(index, zeros, 0, count);
+    } else {
+      copy.setMemory(index, count, (byte) 0);
     }
   }
 

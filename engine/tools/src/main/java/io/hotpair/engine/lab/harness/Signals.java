@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.harness;
 
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,29 @@ public final class Signals {
       return RUNNING.indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
     } catch (IOException e) {
       return false; // The process has exited, or this system has no /proc.
+    }
+  }
+
+  /**
+   * Returns an action that sends SIGSTOP within microseconds, for a caller that takes the time just
+   * before. Starting {@code kill} at that moment would take milliseconds. Run the action once.
+   */
+  public static Runnable prepareStop(ChildProcess process) {
+    try {
+      Process shell =
+          new ProcessBuilder("sh", "-c", "echo; read go && kill -STOP " + process.pid()).start();
+      if (shell.getInputStream().read() < 0) {
+        throw new IOException("it has ended");
+      }
+      return () -> {
+        try (OutputStream go = shell.getOutputStream()) {
+          go.write('\n');
+        } catch (IOException e) {
+          throw new CommandException("kill cannot be run: " + e.getMessage(), e);
+        }
+      };
+    } catch (IOException e) {
+      throw new CommandException("sh cannot be run: " + e.getMessage(), e);
     }
   }
 

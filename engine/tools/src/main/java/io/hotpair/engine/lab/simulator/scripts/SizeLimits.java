@@ -63,7 +63,7 @@ final class SizeLimits {
           "EpochTable.firstSequences",
           SnapshotHeader.MAX_EPOCHS,
           // Instances of these classes have arrays of different lengths.
-          "ReplyCache.shortAnswers",
+          "Page.shortAnswers",
           RunParameters.SESSION_WINDOW * ReplyCache.SHORT,
           "ServiceBuffer.initial",
           Outputs.MAX_LENGTH,
