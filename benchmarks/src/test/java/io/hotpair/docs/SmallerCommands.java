@@ -85,6 +85,7 @@ final class SmallerCommands {
     // A backup gets only idle time, and on a single core, polling nodes would leave it none.
     LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500 --set hotpair.idle=wait");
     LOADS.put("bench crowd", "--runs 1 --count 2");
+    LOADS.put("bench traders", bench + " --users 3");
     // With this seed, the random delay before the fault is short.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
     LOADS.put("bench burst", bench + " --idle 0");

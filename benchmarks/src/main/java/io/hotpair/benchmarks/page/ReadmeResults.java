@@ -1,7 +1,9 @@
 package io.hotpair.benchmarks.page;
 
-import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.engine.process.CommandException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,40 +24,28 @@ final class ReadmeResults {
   private static final List<Line> LINES =
       List.of(
           new Line(
-              "Pause after the primary's process is killed (Aeron Cluster with 100 ms timeouts)",
+              "Pause after the primary's process is killed",
               Section.KILLED,
               SectionLayout.GAP,
               "ms"),
-          new Line("Pause after the primary hangs", Section.STOPPED, SectionLayout.GAP, "ms"),
-          new Line("Median round trip at RATE", Section.HEADLINE, SectionLayout.P50, "µs"),
-          new Line("p99 round trip at RATE", Section.HEADLINE, SectionLayout.P99, "µs"),
           new Line(
-              "Median round trip just after a cold start, at RATE",
+              "Pause after the primary hangs in a calm cluster",
+              Section.STOPPED,
+              SectionLayout.GAP,
+              "ms"),
+          new Line("Round trip at RATE, p50", Section.HEADLINE, SectionLayout.P50, "µs"),
+          new Line("The same, p99", Section.HEADLINE, SectionLayout.P99, "µs"),
+          new Line("With fsync at RATE, p50", Section.FORCED, SectionLayout.P50, "µs"),
+          new Line("The same, p99", Section.FORCED, SectionLayout.P99, "µs"),
+          new Line(
+              "First seconds after a cold start at RATE, p50",
               Section.COLD,
               SectionLayout.P50,
               "µs"),
+          new Line("The same, p99", Section.COLD, SectionLayout.P99, "µs"),
+          new Line("Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "orders/s"),
           new Line(
-              "p90 round trip just after a cold start, at RATE",
-              Section.COLD,
-              SectionLayout.P90,
-              "µs"),
-          new Line(
-              "Median round trip with fsync, at RATE", Section.FORCED, SectionLayout.P50, "µs"),
-          new Line(
-              "Replay of a journal",
-              Section.REPLAY,
-              SectionLayout.REPLAY_RATE,
-              "orders per second"),
-          new Line(
-              "Saturated rate",
-              Section.SATURATION,
-              SectionLayout.SATURATED_RATE,
-              "orders per second"),
-          new Line(
-              "Highest rate with p99 latency below 20 ms",
-              Section.THROUGHPUT,
-              SectionLayout.HIGHEST_RATE,
-              "orders per second"));
+              "Disk space per order, on all nodes", Section.HEADLINE, SectionLayout.DISK, "bytes"));
 
   private ReadmeResults() {}
 
@@ -90,14 +80,18 @@ final class ReadmeResults {
                     .append(". "));
     text.append(
         "[Benchmark results](docs/" + ResultsPage.FILE + ") has the commands and more.\n\n");
-    text.append("| Measurement | Hotpair | Three-node Aeron Cluster |\n|---|---|---|\n");
+    text.append(
+        "| Measurement | Hotpair | Three-node Aeron Cluster, best setup |\n|---|---|---|\n");
     for (Line line : LINES) {
       SectionResult result = results.get(line.section());
       // The README has no room for caveats, so it omits failed and meaningless runs.
       if (result != null && result.failure().isEmpty() && result.profile() != Profile.SMOKE) {
         text.append("| ").append(line.title().replace("RATE", rateOf(result)));
-        for (String system : List.of(Tables.HOTPAIR, peerIn(result.bench()))) {
-          text.append(" | ").append(cell(line, result.bench(), system).orElse("Not measured"));
+        for (Optional<Spread> spread :
+            List.of(
+                line.row().in(result.bench(), Tables.HOTPAIR),
+                line.row().ofBestPeer(result.bench()))) {
+          text.append(" | ").append(spread.map(it -> cell(it, line.unit())).orElse("Not measured"));
         }
         text.append(" |\n");
       }
@@ -105,21 +99,25 @@ final class ReadmeResults {
     return text.append('\n').toString();
   }
 
-  private static String peerIn(BenchResult result) {
-    return result.settings().keySet().stream()
-        .filter(system -> system.startsWith(Tables.PEER))
-        .findFirst()
-        .orElse(Tables.PEER);
+  private static String cell(Spread spread, String unit) {
+    String least = rounded(spread.least());
+    String most = rounded(spread.most());
+    return rounded(spread.median())
+        + " "
+        + unit
+        + (least.equals(most) ? "" : " (" + least + " to " + most + ")");
   }
 
-  private static Optional<String> cell(Line line, BenchResult result, String system) {
-    return line.row().in(result, system).map(it -> Tables.number(it.median()) + " " + line.unit());
+  /** A few short runs on a shared machine justify two significant digits. */
+  private static String rounded(double value) {
+    BigDecimal digits = BigDecimal.valueOf(value).round(new MathContext(2));
+    return String.format(Locale.ROOT, "%,." + Math.max(0, digits.scale()) + "f", digits);
   }
 
   private static String rateOf(SectionResult result) {
     Optional<MatchResult> rate = RATE.matcher(result.command()).results().findFirst();
     return rate.map(it -> Long.parseLong(it.group(1)))
-        .map(it -> String.format(Locale.ROOT, "%,d orders per second", it))
+        .map(it -> String.format(Locale.ROOT, "%,d orders/s", it))
         .orElse("");
   }
 }

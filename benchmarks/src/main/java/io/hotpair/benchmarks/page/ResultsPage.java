@@ -113,7 +113,7 @@ final class ResultsPage {
           case COLD -> plots.overTime("", "the first operation");
           case BURST -> plots.overTime(BURST, "the start of the burst");
           case KILLED, STOPPED -> plots.aroundFirstFault();
-          case SATURATION, FORCED, REPLAY, THROUGHPUT, IDLE, FAULTS -> Optional.empty();
+          case SATURATION, FORCED, TRADERS, REPLAY, THROUGHPUT, IDLE, FAULTS -> Optional.empty();
         };
     plot.ifPresent(
         image -> {
@@ -124,9 +124,10 @@ final class ResultsPage {
 
   /** Says whether the orders were real or generated. */
   static String ordersOf(BenchResult result) {
-    return result.command().contains(" --orders ")
-        ? "The orders are recorded market data."
-        : "The orders are generated, because no file of market data was given.";
+    if (!result.command().contains(" --orders ")) {
+      return "The orders are generated, because no file of market data was given.";
+    }
+    return "The orders are [recorded market data](../benchmarks/README.md#the-recorded-orders).";
   }
 
   private void matrix(MatrixResult result) {

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.page;
 
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Spread;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,15 @@ record Row(String title, String figure, String label, double divisor, boolean ha
 
   Row at(String newLabel) {
     return new Row(title, figure, newLabel, divisor, hasRatio);
+  }
+
+  /** Returns the best of Aeron Cluster's setups. Only for rates is a higher value better. */
+  Optional<Spread> ofBestPeer(BenchResult result) {
+    Comparator<Spread> order = Comparator.comparingDouble(Spread::median);
+    return result.settings().keySet().stream()
+        .filter(system -> system.startsWith(Tables.PEER))
+        .flatMap(system -> in(result, system).stream())
+        .min(figure.endsWith("/s") ? order.reversed() : order);
   }
 
   /** Returns a system's values in this row's unit, if they were measured. */

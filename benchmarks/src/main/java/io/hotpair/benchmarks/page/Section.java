@@ -10,32 +10,37 @@ import java.util.Locale;
  */
 public enum Section {
   HEADLINE(
-      "bench compare --peer aeron-cluster OLDER WORKLOAD --measure cost",
+      "bench compare PEERS OLDER WORKLOAD --measure cost",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 40 --seconds 5",
+      "--rate 10000 --runs 3 --warm-up 25 --seconds 4 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
   SATURATION(
-      "bench compare --peer aeron-cluster OLDER WORKLOAD --measure saturation",
+      "bench compare PEERS WORKLOAD --measure saturation",
       "--runs 5 --warm-up 40 --seconds 10",
-      "--runs 3 --warm-up 16 --seconds 5",
+      "--runs 3 --warm-up 22 --seconds 4 --sessions 1",
       "--runs 1 --warm-up 0 --seconds 0.2 --sessions 1,2 --in-flight 16"),
   THROUGHPUT(
-      "bench compare --peer aeron-cluster OLDER WORKLOAD --measure throughput",
+      "bench compare --peer aeron-cluster WORKLOAD --measure throughput",
       "--start 40000 --precision 5 --runs 3 --warm-up 30 --seconds 5",
-      "--start 40000 --precision 15 --runs 3 --warm-up 30 --seconds 2",
+      "--start 40000 --precision 15 --runs 1 --warm-up 25 --seconds 2 --set hotpair.warm.up=failover",
       "--start 1 --p99-us 0.001 --runs 1 --warm-up 0 --seconds 1"),
   FORCED(
-      "bench compare --peer aeron-cluster WORKLOAD --set hotpair.durability=forced",
+      "bench compare PEERS WORKLOAD --set hotpair.durability=forced",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 12 --seconds 4 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 3 --warm-up 20 --seconds 4 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2"),
+  TRADERS(
+      "bench traders",
+      "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
+      "--rate 10000 --runs 3 --warm-up 25 --seconds 4",
+      "--rate 500 --runs 1 --warm-up 0 --seconds 0.2 --users 2"),
   REPLAY(
       "bench replay WORKLOAD",
       "--rate 100000 --runs 3 --seconds 100",
-      "--rate 100000 --runs 1 --seconds 30",
+      "--rate 50000 --runs 1 --seconds 40 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --seconds 1"),
   COLD(
-      "bench compare --peer aeron-cluster OLDER WORKLOAD --warm-up 0",
+      "bench compare PEERS OLDER WORKLOAD --warm-up 0",
       "--rate 5000 --runs 5 --seconds 5",
       "--rate 5000 --runs 3 --seconds 5",
       "--rate 500 --runs 1 --seconds 0.2"),
@@ -57,10 +62,10 @@ public enum Section {
   KILLED(
       "bench compare --peer aeron-cluster --peer-timeout-ms 100 OLDER WORKLOAD --measure failover",
       "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
-      "--rate 10000 --runs 1 --warm-up 6 --repeat 3",
+      "--rate 10000 --runs 1 --warm-up 6 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
   STOPPED(
-      "bench failover --blow stop WORKLOAD",
+      "bench compare --peer aeron-cluster --peer-timeout-ms 100 WORKLOAD --measure failover --blow stop",
       "--rate 10000 --runs 1 --warm-up 20 --repeat 20",
       "--rate 10000 --runs 1 --warm-up 3 --repeat 3 --set hotpair.warm.up=failover",
       "--rate 500 --runs 1 --warm-up 0 --repeat 1"),
@@ -69,6 +74,10 @@ public enum Section {
       "--runs 10",
       "--runs 1 --chain --fault-for 2000",
       "--runs 1 --chain --fault-for 200 --cells stop:watchdog,cut:watchdog/");
+
+  /** Aeron Cluster's best setup differs between machines and measures, so three run in turn. */
+  private static final List<String> PEERS =
+      List.of("--peer", "aeron-cluster", "--peer-also", "yield/invoker/spread,sleep/shared/spread");
 
   private final String command;
   private final String full;
@@ -84,12 +93,12 @@ public enum Section {
 
   /** Returns the arguments of {@code hotpair}. The command must also accept {@code --json}. */
   List<String> arguments(Profile profile, Inputs inputs) {
-    boolean isCompared = (this == IDLE || this == REPLAY) && inputs.olderBuild().isPresent();
-    String words = isCompared ? "bench compare OLDER WORKLOAD --measure " + this : command;
+
     List<String> arguments = new ArrayList<>();
-    for (String word : (words + " " + size(profile)).split(" ", -1)) {
+    for (String word : (command + " " + size(profile)).split(" ", -1)) {
       switch (word) {
         case "WORKLOAD" -> arguments.addAll(inputs.workloadOptions());
+        case "PEERS" -> arguments.addAll(PEERS);
         case "OLDER" -> arguments.addAll(inputs.olderBuildOptions());
         default -> arguments.add(word);
       }

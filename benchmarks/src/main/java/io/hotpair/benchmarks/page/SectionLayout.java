@@ -14,6 +14,9 @@ record SectionLayout(String title, String method, List<Row> rows) {
   static final Row GAP = Row.millis("Gap between answers, ms", "gap µs");
 
   static final Row P90 = Row.of("Latency p90, µs", "p90 µs");
+  static final Row DISK = Row.of("Disk bytes per operation", "disk bytes/op");
+
+  private static final Row WARM_UP = Row.count("Warm-up load, s", "warm-up s");
   private static final Row RUN_QUEUE = Row.count("Run-queue delay p99, µs", "run queue p99 µs");
   private static final Row STALLED = Row.count("Machine stalls, ms", "machine stood still ms");
   private static final Row NETWORK = Row.of("Network bytes per operation", "wire bytes/op");
@@ -36,6 +39,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
       case THROUGHPUT -> throughput();
       case SATURATION -> saturation();
       case FORCED -> forced();
+      case TRADERS -> traders();
       case REPLAY -> replay();
       case COLD -> cold();
       case BURST -> burst();
@@ -64,11 +68,11 @@ record SectionLayout(String title, String method, List<Row> rows) {
             Row.of("Nodes' CPU time per 100,000 operations, ms", "nodes CPU ms/100k"),
             MEMORY,
             NETWORK,
-            Row.of("Disk bytes per operation", "disk bytes/op"),
+            DISK,
             UNANSWERED,
             RUN_QUEUE,
             STALLED,
-            Row.count("Warm-up load, s", "warm-up s")));
+            WARM_UP));
   }
 
   private static SectionLayout saturation() {
@@ -81,7 +85,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         List.of(
             SATURATED_RATE,
             NETWORK.at("1 session"),
-            Row.of("Disk bytes per operation", "disk bytes/op").at("1 session"),
+            DISK.at("1 session"),
             Row.of("Answers per second, 16 sessions", "answers/s").at("16 sessions"),
             Row.count("Received outputs per operation, 16 sessions", "outputs/op")
                 .at("16 sessions")));
@@ -92,16 +96,35 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "With fsync",
         """
         Both systems fsync an order before they answer it. Hotpair runs with `hotpair.durability = forced`, and Aeron Cluster
-        with file sync level 1. All nodes share one disk.
+        with file sync level 1. All nodes share one disk. Hotpair's nodes fsync one after the other, and Aeron Cluster's at the same time.
         """,
-        List.of(P50, P90, P99, UNANSWERED, STALLED));
+        List.of(P50, P90, P99, UNANSWERED, STALLED, WARM_UP));
+  }
+
+  private static SectionLayout traders() {
+    return new SectionLayout(
+        "A thousand traders",
+        """
+        The users of one [gateway](gateway.md) take turns to send generated orders, each on a TCP connection of its own. The
+        second column has one user at the same total rate. All timeouts are the defaults, and the heaps start at 1 GiB. Each run
+        ends with a SIGKILL of the primary. False suspicions count from the launch, so they include the logins.
+        """,
+        List.of(
+            P50,
+            P99,
+            Row.of("Shared memory that the primary reserves, MiB", "node's shared memory MiB"),
+            Row.count("False suspicions", "false suspicions"),
+            Row.millis("Gap between answers after the kill, ms", "gap µs"),
+            Row.millis("Longest latency around the kill, ms", "longest wait around the kill µs"),
+            UNANSWERED,
+            WARM_UP));
   }
 
   private static SectionLayout replay() {
     return new SectionLayout(
         "Replay",
         """
-        Each build journals the headline workload, and then replays it three times with `hotpair journal replay`. Each replay
+        A cluster journals the headline workload, and `hotpair journal replay` then replays it three times. Each replay
         has a new JVM, so its rate includes compilation.
         """,
         List.of(REPLAY_RATE));
@@ -184,7 +207,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
         "The primary is killed",
         """
         The benchmark sends SIGKILL to the primary, or to Aeron Cluster's leader, under the headline workload. It then restarts the node.
-        Aeron Cluster's timeouts are reduced from 10 s to 100 ms. Times are medians over the kills.
+        Aeron Cluster's leader timeout is reduced from 10 s to 100 ms, and its other timeouts in proportion. Its restart includes a wait of
+        10 s for the mark files of the killed process. Times are medians over the kills, so the steps need not add up to the gap.
         """,
         FAILOVER);
   }
@@ -193,8 +217,9 @@ record SectionLayout(String title, String method, List<Row> rows) {
     return new SectionLayout(
         "The primary is stopped",
         """
-        The benchmark freezes the primary with SIGSTOP, as if its host had hung. The watchdog must wait for the
-        [failure-detection timeout](tuning.md#the-failure-detection-timeout). The node is resumed after the failover.
+        The benchmark freezes the primary or the leader with SIGSTOP, as if its host had hung, and resumes it after the failover. Both systems
+        must wait for a timeout. Aeron Cluster's is 100 ms, as above. Hotpair's [adapts](tuning.md#the-failure-detection-timeout) to the heartbeats, and
+        each fault follows at least 7 s of calm. After a start or a stall, it is 100 ms or more, as the [fault matrix](#faults) shows.
         """,
         FAILOVER);
   }

@@ -25,14 +25,23 @@ final class Tables {
   /** Returns a system's name for readers. A variant of Hotpair is named after the variant. */
   static String titleOf(String system) {
     if (system.startsWith(PEER)) {
-      return "Aeron Cluster"; // The system's name may end in its timeout.
+      // The first word may end in a timeout, and a second word names a further setup.
+      return "Aeron Cluster"
+          + (isFurtherSetup(system) ? "," + system.substring(system.indexOf(' ')) : "");
     }
     String variant = system.replaceFirst("^" + HOTPAIR + " ", "");
     return TITLES.getOrDefault(
         system, variant.substring(0, 1).toUpperCase(Locale.ROOT) + variant.substring(1));
   }
 
-  /** Returns a column for each system, and the ratios of Hotpair to each other system. */
+  private static boolean isFurtherSetup(String system) {
+    return system.startsWith(PEER) && system.contains(" ");
+  }
+
+  /**
+   * Returns a column for each system, and the ratios of Hotpair to the other systems and to the
+   * peer's best setup.
+   */
   static String bySystem(BenchResult result, List<Row> rows) {
     List<String> systems = List.copyOf(result.settings().keySet());
     List<String> heads = new ArrayList<>(List.of("Measurement"));
@@ -44,14 +53,23 @@ final class Tables {
       for (String system : systems) {
         Optional<Spread> spread = row.in(result, system);
         spread.ifPresent(it -> table.put(key, titleOf(system), cell(it)));
-        boolean isComparable = row.hasRatio() && own.isPresent() && !system.equals(HOTPAIR);
-        if (isComparable && spread.isPresent() && spread.get().median() > 0) {
-          String ratio = Table.number(own.get().median() / spread.get().median());
-          table.put(key, "Hotpair / " + titleOf(system), ratio);
+        if (!system.equals(HOTPAIR) && !isFurtherSetup(system)) {
+          ratio(row, own, spread)
+              .ifPresent(it -> table.put(key, "Hotpair / " + titleOf(system), it));
         }
+      }
+      if (systems.stream().anyMatch(Tables::isFurtherSetup)) {
+        ratio(row, own, row.ofBestPeer(result))
+            .ifPresent(it -> table.put(key, "Hotpair / best Aeron Cluster", it));
       }
     }
     return table.toString();
+  }
+
+  private static Optional<String> ratio(Row row, Optional<Spread> own, Optional<Spread> other) {
+    return row.hasRatio() && own.isPresent() && other.isPresent() && other.get().median() > 0
+        ? Optional.of(Table.number(own.get().median() / other.get().median()))
+        : Optional.empty();
   }
 
   /** Returns a column of Hotpair's results for each label, with the given heading. */

@@ -25,6 +25,7 @@ class ResultsPageTest {
   /** Aeron Cluster has this name if its timeouts are reduced. */
   private static final String PEER = "aeron-cluster-100ms";
 
+  private static final String OTHER_SETUP = PEER + " sleep/shared/any";
   private static final Origin ORIGIN = new Origin("abc123", "", "Z80, 2 cores", "17 Acme", "1");
   private static final String README =
       "a\n" + ReadmeResults.BEGIN + "x\n" + ReadmeResults.END + "z";
@@ -35,8 +36,11 @@ class ResultsPageTest {
     assertContains(page, "**Commit:** abc123");
     assertContains(page, "**Machine:** Z80, 2 cores");
     assertContains(page, "**JDK:** 17 Acme");
-    assertContains(page, "| Older build | Hotpair / Aeron Cluster | Hotpair / Older build |");
-    assertContains(page, "| Latency p50, µs | 110 (100 to 120) | 440 | 220 | 0.250 | 0.500 |");
+    assertContains(
+        page, "| Aeron Cluster, sleep/shared/any | Older build | Hotpair / Aeron Cluster |");
+    assertContains(page, "| Hotpair / Older build | Hotpair / best Aeron Cluster |");
+    assertContains(
+        page, "| Latency p50, µs | 110 (100 to 120) | 440 | 333 | 220 | 0.250 | 0.500 | 0.330 |");
     assertContains(page, "The orders are generated");
     assertContains(page, "## Bursts\n\nThis section has not been measured.");
   }
@@ -46,15 +50,15 @@ class ResultsPageTest {
     Map<String, String> files = ResultsPage.render(Map.of(Section.HEADLINE, headline("")));
     assertContains(files.get(ResultsPage.FILE), "](results-headline.svg)");
     String svg = files.get("results-headline.svg");
-    assertEquals(3, svg.lines().filter(line -> line.startsWith("<polyline")).count());
+    assertEquals(4, svg.lines().filter(line -> line.startsWith("<polyline")).count());
     // The axis spans 0.1 to 1 ms, and the curve is at 0.1 ms for p90 and at 1 ms for p99.
     assertContains(svg, "points='290.0,292.0 510.0,64.0'");
   }
 
   @Test
-  void shouldGiveTheReadmeTheSameFigures() {
+  void shouldGiveTheReadmeTwoDigitsWithRangesAndThePeersBestSetup() {
     String readme = ReadmeResults.update(README, Map.of(Section.HEADLINE, headline("")));
-    assertContains(readme, "| Median round trip at 10,000 orders per second | 110 µs | 440 µs |");
+    assertContains(readme, "| Round trip at 10,000 orders/s, p50 | 110 µs (100 to 120) | 330 µs |");
     assertTrue(readme.startsWith("a\n") && readme.endsWith("z") && !readme.contains("\nx\n"));
     assertThrows(CommandException.class, () -> ReadmeResults.update("no block", Map.of()));
   }
@@ -100,13 +104,15 @@ class ResultsPageTest {
 
   private static SectionResult headline(String failure) {
     Map<String, Map<String, String>> systems = new LinkedHashMap<>();
-    List.of(Tables.HOTPAIR, PEER, Tables.OLDER).forEach(it -> systems.put(it, Map.of()));
+    List.of(Tables.HOTPAIR, PEER, OTHER_SETUP, Tables.OLDER)
+        .forEach(it -> systems.put(it, Map.of()));
     List<RunResult> runs =
         List.of(
             run(Tables.HOTPAIR, 1, 100),
             run(Tables.HOTPAIR, 2, 120),
             run(Tables.HOTPAIR, 3, 110),
             run(PEER, 1, 440),
+            run(OTHER_SETUP, 1, 333),
             run(Tables.OLDER, 1, 220));
     String command = "./hotpair bench compare --rate 10000";
     BenchResult bench = BenchResult.of(command, null, systems, runs);

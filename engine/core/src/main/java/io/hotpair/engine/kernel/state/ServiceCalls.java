@@ -14,6 +14,15 @@ import org.agrona.DirectBuffer;
  * a callback has left the state in doubt. Not thread-safe.
  */
 final class ServiceCalls {
+  /** The callbacks that may change the state, besides an operation. */
+  private enum Callback {
+    SESSION_OPEN,
+    SESSION_NAMED,
+    SESSION_CLOSE,
+    TIMER,
+    RULES_VERSION
+  }
+
   private final ReplicatedService service;
   private final HostFailure hostFailure;
   private final ServiceInput input = new ServiceInput();
@@ -95,42 +104,48 @@ final class ServiceCalls {
   }
 
   void onSessionOpen(long sessionId, long timestampNs) {
-    run(() -> service.onSessionOpen(sessionId, timestampNs));
+    run(Callback.SESSION_OPEN, sessionId, timestampNs, null, null);
   }
 
   void onSessionClose(long sessionId, long timestampNs) {
-    run(() -> service.onSessionClose(sessionId, timestampNs));
+    run(Callback.SESSION_CLOSE, sessionId, timestampNs, null, null);
   }
 
   void onSessionClose(long sessionId, long timestampNs, CloseReason reason) {
-    run(() -> service.onSessionClose(sessionId, timestampNs, reason));
+    run(Callback.SESSION_CLOSE, sessionId, timestampNs, null, reason);
   }
 
   void onSessionNamed(long sessionId, String name, long timestampNs) {
-    run(() -> service.onSessionNamed(sessionId, name, timestampNs));
+    run(Callback.SESSION_NAMED, sessionId, timestampNs, name, null);
   }
 
   void onRulesVersion(int version) {
     isChangingVersion = true;
-    run(() -> service.onRulesVersion(version));
+    run(Callback.RULES_VERSION, version, 0, null, null);
     isChangingVersion = false;
   }
 
-  /** Timers can be frequent, so this does not allocate a task for {@link #run}. */
   void onTimer(long correlationId, long timestampNs) {
-    isRunning = true;
-    try {
-      service.onTimer(correlationId, timestampNs);
-    } finally {
-      hostFailure.rethrow();
-    }
-    isRunning = false;
+    run(Callback.TIMER, correlationId, timestampNs, null, null);
   }
 
-  private void run(Runnable callback) {
+  /** Takes no lambda, because linking one stalls the first session for milliseconds. */
+  private void run(Callback callback, long id, long timestampNs, String name, CloseReason reason) {
     isRunning = true;
     try {
-      callback.run();
+      switch (callback) {
+        case SESSION_OPEN -> service.onSessionOpen(id, timestampNs);
+        case SESSION_NAMED -> service.onSessionNamed(id, name, timestampNs);
+        case SESSION_CLOSE -> {
+          if (reason == null) {
+            service.onSessionClose(id, timestampNs);
+          } else {
+            service.onSessionClose(id, timestampNs, reason);
+          }
+        }
+        case TIMER -> service.onTimer(id, timestampNs);
+        case RULES_VERSION -> service.onRulesVersion((int) id);
+      }
     } finally {
       hostFailure.rethrow();
     }
