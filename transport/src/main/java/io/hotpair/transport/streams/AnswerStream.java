@@ -3,6 +3,7 @@ package io.hotpair.transport.streams;
 import io.aeron.Aeron;
 import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
+import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.RegistrationException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.DriverSettings;
@@ -65,23 +66,36 @@ final class AnswerStream {
     if (isClosed) {
       return true;
     }
-    if (registrationId == Aeron.NULL_VALUE && !request()) {
-      return false;
-    }
     try {
+      if (registrationId == Aeron.NULL_VALUE && !request()) {
+        return false;
+      }
       ExclusivePublication publication = aeron.getExclusivePublication(registrationId);
       if (publication != null) {
         sink = new PublicationSink(publication, cluster);
       }
-    } catch (RegistrationException e) {
+      return sink != null;
+    } catch (AeronException e) {
+      // This includes a full command queue of the driver.
       releaseMemory();
       registrationId = Aeron.NULL_VALUE;
       retryNs = System.nanoTime() + RETRY_NS;
-      if (!isResourceShortage(e.errorCode())) {
+      boolean isRefused =
+          e instanceof RegistrationException refusal && !isResourceShortage(refusal.errorCode());
+      if (isRefused) {
         failure = "cannot answer the client: " + e.getMessage();
       }
+      return isRefused;
     }
-    return sink != null || failure != null;
+  }
+
+  /** Forgets a failure. Returns true if there was one, so that the stream must be opened again. */
+  boolean forgetFailure() {
+    if (failure == null) {
+      return false;
+    }
+    failure = null;
+    return true;
   }
 
   /** Asks the driver for the publication, unless a retry is not due or there is no memory. */
@@ -178,7 +192,7 @@ final class AnswerStream {
     return AnswerWriter.PREFIX_LENGTH + length <= DriverSettings.maxMessageLength(termLength);
   }
 
-  /** Returns why the publication can never be opened, or null. */
+  /** Returns why the driver has refused the publication, or null. */
   @Nullable String failure() {
     return failure;
   }

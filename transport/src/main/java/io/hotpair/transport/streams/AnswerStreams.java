@@ -43,6 +43,9 @@ final class AnswerStreams {
       entry = new Entry(new AnswerStream(driver, cluster, address, termLength));
       entries.put(key, entry);
       driver.submit(entry.stream::open);
+    } else if (entry.stream.forgetFailure()) {
+      // The cause may be gone, and a busy gateway never runs out of recipients.
+      driver.submit(entry.stream::open);
     }
     entry.users++;
     return entry.stream;

@@ -15,6 +15,7 @@ import io.hotpair.transport.message.IngressPublisher;
 import io.hotpair.transport.streams.FramePool.Frame;
 import java.util.ArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -109,6 +110,16 @@ public final class SharedStreams {
 
   public synchronized boolean isClosed() {
     return isClosed;
+  }
+
+  /**
+   * Adds a client, unless the streams are closed. A client that was closed in its own callback
+   * leaves on another thread, so the streams could otherwise close between a check and the join.
+   *
+   * @return the client, or null.
+   */
+  public synchronized <T> @Nullable T ifOpen(Supplier<T> newClient) {
+    return isClosed ? null : newClient.get();
   }
 
   synchronized Inbox join(ClusterId cluster, Runnable wakeUp) {

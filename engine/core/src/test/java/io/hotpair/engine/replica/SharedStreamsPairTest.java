@@ -48,6 +48,9 @@ class SharedStreamsPairTest {
   private static final String STREAM = "echo";
   private static final long TIMEOUT_MS = 4_000;
 
+  /** An output length that makes the service close the session. */
+  private static final int CLOSE = -1;
+
   @TempDir private Path directory;
   @TempDir private Path memory;
   private final List<AutoCloseable> opened = new ArrayList<>();
@@ -58,6 +61,7 @@ class SharedStreamsPairTest {
 
   /** An operation is the length of its answer, and the length of its output, if any. */
   private final class Sizes implements EmptySnapshots {
+    private ServiceContext context;
     private Outputs outputs;
 
     @Override
@@ -67,6 +71,7 @@ class SharedStreamsPairTest {
 
     @Override
     public void onStart(ServiceContext context) {
+      this.context = context;
       outputs = context.outputs(STREAM);
     }
 
@@ -77,6 +82,8 @@ class SharedStreamsPairTest {
       if (outputLength > 0) {
         outputs.buffer().setMemory(0, outputLength, (byte) 1);
         outputs.toStream(1, outputLength);
+      } else if (outputLength == CLOSE) {
+        context.closeSession(operation.sessionId());
       }
       answer.setMemory(0, length, (byte) 1);
       return length;
@@ -89,6 +96,7 @@ class SharedStreamsPairTest {
     long answers;
     long bytes;
     String end;
+    Runnable onAnswer = () -> {};
 
     Trader(SessionName name) {
       client =
@@ -122,6 +130,7 @@ class SharedStreamsPairTest {
         long number, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
       assertEquals(++answers, number);
       bytes += length;
+      onAnswer.run();
     }
 
     @Override
@@ -271,6 +280,36 @@ class SharedStreamsPairTest {
 
     polled.add(slow::poll);
     await("the slow subscriber has all outputs", () -> received[0] == 401);
+  }
+
+  @Test
+  void shouldDeliverShortAnswersThatALongAnswerAndTheCloseNoticeOvertake() {
+    start("unicast", 30_000);
+    Trader first = new Trader(null);
+    first.offer(40_000, 0);
+    await("the stream for long answers is open", () -> first.answers == 1);
+    for (int i = 0; i < 10; i++) {
+      Trader trader = new Trader(null);
+      for (int j = 0; j < 5; j++) {
+        trader.offer(30_000, 0);
+      }
+      trader.offer(40_000, CLOSE);
+      await("the session has ended", () -> trader.end != null);
+      assertEquals("the service closed the session", trader.end);
+      assertEquals(6, trader.answers);
+    }
+  }
+
+  @Test
+  void shouldConnectWhileTheLastClientLeavesAfterClosingInItsCallback() {
+    start("unicast", 30_000);
+    for (int i = 0; i < 60; i++) {
+      polled.clear();
+      Trader trader = new Trader(null);
+      trader.onAnswer = trader.client::close;
+      trader.offer(8, 0);
+      await("the answer arrives", () -> trader.answers == 1);
+    }
   }
 
   @Test

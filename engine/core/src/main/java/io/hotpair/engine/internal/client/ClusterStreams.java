@@ -12,6 +12,7 @@ import io.hotpair.transport.streams.SharedStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,26 +46,32 @@ public final class ClusterStreams {
    * @param wakeUp is called whenever a message has arrived for the client.
    */
   public ClientWire connect(Use use, Consumer<Reply> receiver, Runnable wakeUp) {
-    Entry entry = isSharing ? findOrOpen(use) : open(use, use.isOffering());
-    return new ClientWire(
-        use.clusterName(),
-        receiver,
-        (handler, cluster) ->
-            new ClientTransport(entry.streams(), handler, new FrameRejections(), cluster, wakeUp),
-        entry.sendLimit());
+    Function<Entry, ClientWire> join =
+        entry ->
+            new ClientWire(
+                use.clusterName(),
+                receiver,
+                (handler, cluster) ->
+                    new ClientTransport(
+                        entry.streams(), handler, new FrameRejections(), cluster, wakeUp),
+                entry.sendLimit());
+    return isSharing ? share(use, join) : join.apply(open(use, use.isOffering()));
   }
 
-  private synchronized Entry findOrOpen(Use use) {
+  private synchronized ClientWire share(Use use, Function<Entry, ClientWire> join) {
     shared.removeIf(entry -> entry.streams().isClosed());
     Addresses addresses = addressesOf(use);
     for (Entry entry : shared) {
       if (entry.addresses().equals(addresses)) {
-        return entry;
+        ClientWire wire = entry.streams().ifOpen(() -> join.apply(entry));
+        if (wire != null) {
+          return wire;
+        }
       }
     }
     Entry opened = open(use, true); // a session may join a subscriber
     shared.add(opened);
-    return opened;
+    return join.apply(opened);
   }
 
   private Entry open(Use use, boolean isOffering) {

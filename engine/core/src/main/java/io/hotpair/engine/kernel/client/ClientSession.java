@@ -21,6 +21,12 @@ public final class ClientSession {
   /** How long a reported stall stays valid. The cluster repeats the report every second. */
   private static final long STALL_REPORT_TTL_NS = TimeUnit.SECONDS.toNanos(3);
 
+  /** How long the notice that the service closed the session waits for the next earlier answer. */
+  private static final long OVERTAKEN_ANSWER_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** The service has closed the session, after the operation with the given client sequence. */
+  private record CloseNotice(long lastApplied, String reason) {}
+
   private enum State {
     OPENING,
     /** The session exists, and its durable name is being opened. */
@@ -49,6 +55,8 @@ public final class ClientSession {
   private long clusterId;
   private String lostBecause;
   private boolean isClosedByService;
+  private @Nullable CloseNotice closeNotice;
+  private long closeByNs;
 
   /** The name that the cluster has opened. The application sees it once the checksums are known. */
   private NamedSession opened;
@@ -150,6 +158,7 @@ public final class ClientSession {
   /** Notes that replies wait unread because of the listener, which is not the nodes' silence. */
   public void onListenerBlocked() {
     lastAnswerNs = clock.nanoTime();
+    closeByNs = lastAnswerNs + OVERTAKEN_ANSWER_NS;
     silence.reset();
     requests.onNotReading(lastAnswerNs);
     if (outputs != null) {
@@ -171,6 +180,7 @@ public final class ClientSession {
     if (!stayActive(nowNs)) {
       lose("this client was frozen or not polled for longer than hotpair.session.timeout.ms");
     }
+    obeyCloseNotice(nowNs);
     switch (state) {
       case OPENING -> open(nowNs);
       case NAMING, RELEASING -> awaitNameReply(nowNs);
@@ -301,6 +311,8 @@ public final class ClientSession {
       case ANSWER, NO_ANSWER -> {
         if (requests.onAnswer(reply, nowNs)) {
           silence.reset();
+          closeByNs = nowNs + OVERTAKEN_ANSWER_NS;
+          obeyCloseNotice(nowNs);
         }
       }
       case QUERY_ANSWER -> requests.onQueryAnswer(reply, nowNs);
@@ -328,20 +340,36 @@ public final class ClientSession {
           finishNaming();
         }
       }
-      case SESSION_CLOSED -> onClosed(reply);
+      case SESSION_CLOSED -> onClosed(reply, nowNs);
       case OUTPUT, OUTPUT_PACK, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> {
         // handled above
       }
     }
   }
 
-  private void onClosed(Reply reply) {
+  private void onClosed(Reply reply, long nowNs) {
     if (reply.length == 0) {
       lose("the cluster closed the session");
-    } else if (state != State.OVER) {
+    } else if (closeNotice == null) {
+      closeNotice = new CloseNotice(reply.number, reply.text());
+      closeByNs = nowNs + OVERTAKEN_ANSWER_NS;
+      obeyCloseNotice(nowNs);
+    }
+  }
+
+  /**
+   * Ends the session once its applied operations are answered. The notice can overtake their
+   * answers if the node has moved the session to a stream with longer terms. The wait is limited,
+   * because a node skips evicted answers.
+   */
+  private void obeyCloseNotice(long nowNs) {
+    if (closeNotice == null || state == State.OVER) {
+      return;
+    }
+    if (!requests.awaitsAnswerUpTo(closeNotice.lastApplied()) || nowNs - closeByNs >= 0) {
       isClosedByService = true;
       port.closeSession(sessionId); // it would count toward the limit until its timeout
-      lose(reply.text());
+      lose(closeNotice.reason());
     }
   }
 

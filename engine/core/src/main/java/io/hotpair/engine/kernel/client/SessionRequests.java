@@ -206,6 +206,11 @@ public final class SessionRequests {
     }
   }
 
+  /** Returns whether an operation up to the given client sequence is unanswered. */
+  boolean awaitsAnswerUpTo(long clientSequence) {
+    return !outbox.isEmpty() && outbox.answered() < clientSequence;
+  }
+
   boolean hasOperationsInFlight() {
     return !outbox.isEmpty();
   }

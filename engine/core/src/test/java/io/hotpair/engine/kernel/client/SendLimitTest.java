@@ -23,7 +23,8 @@ class SendLimitTest {
 
   @Test
   void shouldLimitAllSessionsTogetherUntilAnAnswerConfirmsTheStream() {
-    assertTrue(send(600, true) && send(600, true));
+    assertTrue(send(600, true));
+    assertTrue(send(600, true));
     assertFalse(send(1, false));
     limit.onAnswered(0, 600);
     assertTrue(send(600, false));

@@ -70,7 +70,9 @@ class IngressFeedTest {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
       primary.node.sharedRole().stopIntake("the disk is full");
-      assertTrue(isTaken(primary, 1) && isTaken(primary, 1) && isTaken(primary, 2));
+      assertTrue(isTaken(primary, 1));
+      assertTrue(isTaken(primary, 1), "a repeat");
+      assertTrue(isTaken(primary, 2));
       primary.hear(ingress -> assertTrue(ingress.onSessionClose(5)));
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("open 5"), service.told);
