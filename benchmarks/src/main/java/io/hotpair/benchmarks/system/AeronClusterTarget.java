@@ -158,6 +158,8 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
                     .agentInvoker(driver.sharedAgentInvoker())
                     .ownsAeronClient(false)
                     .egressListener(this)
+                    // The default, twice the leader's timeout, can end the session in an election.
+                    .newLeaderTimeoutNs(CONNECT_TIMEOUT_NS)
                     .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=16m")
                     .ingressChannel("aeron:udp?term-length=16m")
                     .ingressEndpoints(ports.ingress())
