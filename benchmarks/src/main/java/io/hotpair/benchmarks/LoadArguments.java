@@ -221,6 +221,9 @@ final class LoadArguments {
 
   /** Returns Hotpair, followed by the systems to compare it with. */
   List<BenchSystem> hotpairAnd(Peer peer) {
+    if (peer != Peer.AERON_CLUSTER && !peerSetups.isEmpty()) {
+      throw new IllegalArgumentException("--peer-also needs --peer aeron-cluster");
+    }
     int both = mtu == null ? DriverSettings.MTU_LENGTH : mtu;
     boolean isFsyncing =
         hotpair().pair().getEnum(Setting.DURABILITY, DurabilityMode.class) == DurabilityMode.FORCED;

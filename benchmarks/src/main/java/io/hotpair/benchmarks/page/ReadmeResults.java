@@ -24,25 +24,29 @@ final class ReadmeResults {
   private static final List<Line> LINES =
       List.of(
           new Line(
-              "Pause after the primary's process is killed",
+              "Pause after the primary's process is killed (Aeron Cluster with a 100 ms timeout)",
               Section.KILLED,
               SectionLayout.GAP,
               "ms"),
           new Line(
-              "Pause after the primary hangs in a calm cluster",
+              "Pause after the primary hangs in a calm cluster (the same timeout)",
               Section.STOPPED,
               SectionLayout.GAP,
               "ms"),
           new Line("Round trip at RATE, p50", Section.HEADLINE, SectionLayout.P50, "µs"),
-          new Line("The same, p99", Section.HEADLINE, SectionLayout.P99, "µs"),
+          new Line("Round trip at RATE, p99", Section.HEADLINE, SectionLayout.P99, "µs"),
           new Line("With fsync at RATE, p50", Section.FORCED, SectionLayout.P50, "µs"),
-          new Line("The same, p99", Section.FORCED, SectionLayout.P99, "µs"),
+          new Line("With fsync at RATE, p99", Section.FORCED, SectionLayout.P99, "µs"),
           new Line(
               "First seconds after a cold start at RATE, p50",
               Section.COLD,
               SectionLayout.P50,
               "µs"),
-          new Line("The same, p99", Section.COLD, SectionLayout.P99, "µs"),
+          new Line(
+              "First seconds after a cold start at RATE, p99",
+              Section.COLD,
+              SectionLayout.P99,
+              "µs"),
           new Line("Saturated rate", Section.SATURATION, SectionLayout.SATURATED_RATE, "orders/s"),
           new Line(
               "Disk space per order, on all nodes", Section.HEADLINE, SectionLayout.DISK, "bytes"));
@@ -80,8 +84,7 @@ final class ReadmeResults {
                     .append(". "));
     text.append(
         "[Benchmark results](docs/" + ResultsPage.FILE + ") has the commands and more.\n\n");
-    text.append(
-        "| Measurement | Hotpair | Three-node Aeron Cluster, best setup |\n|---|---|---|\n");
+    text.append("| Measurement | Hotpair | Three-node Aeron Cluster |\n|---|---|---|\n");
     for (Line line : LINES) {
       SectionResult result = results.get(line.section());
       // The README has no room for caveats, so it omits failed and meaningless runs.

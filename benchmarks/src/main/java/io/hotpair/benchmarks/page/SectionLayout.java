@@ -136,6 +136,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The benchmark searches for the highest rate of the headline workload at which the system keeps up, and at which p99 latency
         stays below 20 ms for the client and the subscriber. The result is within `--precision` percent of the limit.
+        On shared cores, Aeron Cluster's p99 can be near that bound at any rate, so prefer the saturated rate.
         """,
         List.of(
             HIGHEST_RATE,
@@ -208,7 +209,8 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The benchmark sends SIGKILL to the primary, or to Aeron Cluster's leader, under the headline workload. It then restarts the node.
         Aeron Cluster's leader timeout is reduced from 10 s to 100 ms, and its other timeouts in proportion. Its restart includes a wait of
-        10 s for the mark files of the killed process. Times are medians over the kills, so the steps need not add up to the gap.
+        10 s for the mark files of the killed process. With so short a timeout, a follower can fail to join the new leader's log in time,
+        which extends the gap by seconds. Times are medians over the kills, so the steps need not add up to the gap.
         """,
         FAILOVER);
   }

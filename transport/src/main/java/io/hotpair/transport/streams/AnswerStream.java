@@ -127,14 +127,21 @@ final class AnswerStream {
         || code == ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE;
   }
 
-  /** Closes the publication, once nobody sends on it. The driver still sends what it holds. */
+  /**
+   * Closes the publication, once nobody sends on it. The driver still sends what it holds. Returns
+   * false if the caller must try again.
+   */
   boolean close() {
     isClosed = true;
     FrameSink opened = sink;
     if (opened != null) {
       opened.close();
     } else if (registrationId != Aeron.NULL_VALUE) {
-      aeron.asyncRemovePublication(registrationId);
+      try {
+        aeron.asyncRemovePublication(registrationId);
+      } catch (AeronException e) {
+        return false; // the driver's command queue is full
+      }
     }
     releaseMemory();
     return true;

@@ -37,7 +37,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
     return launch(
-        pinned(serving("node-" + nodeId, onError, CLIENTS), onError)
+        pinned(serving("node-" + nodeId, onError, CLIENTS))
             .bufferNeed(BufferNeed.ofNode(topology)));
   }
 
@@ -49,7 +49,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   /** Launches the driver for a process that hosts replicas of several components. */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);
-    return launch(pinned(serving("host", onError, components * CLIENTS), onError).bufferNeed(need));
+    return launch(pinned(serving("host", onError, components * CLIENTS)).bufferNeed(need));
   }
 
   /** Launches the driver for a process that hosts the watchdogs of several components. */
@@ -129,27 +129,29 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   }
 
   /** Other processes may read the same settings, so only a node's real driver is pinned. */
-  private MediaDriverContext pinned(MediaDriverContext context, ErrorHandler onError) {
+  private MediaDriverContext pinned(MediaDriverContext context) {
+    ThreadFactory receiver = pinning(Setting.CPU_RECEIVER);
+    ThreadFactory sender = pinning(Setting.CPU_SENDER);
+    ThreadFactory conductor = pinning(Setting.CPU_CONDUCTOR);
     return context.driverAdjustment(
         driver ->
             driver
-                .receiverThreadFactory(pinning(Setting.CPU_RECEIVER, onError))
-                .senderThreadFactory(pinning(Setting.CPU_SENDER, onError))
-                .conductorThreadFactory(pinning(Setting.CPU_CONDUCTOR, onError)));
+                .receiverThreadFactory(receiver)
+                .senderThreadFactory(sender)
+                .conductorThreadFactory(conductor));
   }
 
-  private ThreadFactory pinning(Setting setting, ErrorHandler onError) {
+  private ThreadFactory pinning(Setting setting) {
     int core = settings.getInt(setting);
+    if (!PinnedAgent.canPin(core)) {
+      throw settings.refuse(
+          setting,
+          "this process cannot use that core. Choose one that lscpu lists and its cpuset allows, or -1");
+    }
     return agent ->
         new Thread(
             () -> {
-              try {
-                PinnedAgent.pin(core);
-              } catch (RuntimeException e) {
-                // The agent must still run, or closing the driver would wait for it.
-                onError.onError(
-                    settings.refuse(setting, "names a core that this process cannot use"));
-              }
+              PinnedAgent.pin(core);
               agent.run();
             });
   }

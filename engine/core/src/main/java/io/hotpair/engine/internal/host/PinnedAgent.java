@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import java.util.BitSet;
 import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
 
@@ -15,6 +16,23 @@ public record PinnedAgent(Agent agent, int core) implements AgentWrapper {
     if (core >= 0) {
       NativeAccess.require(); // without JNA, Affinity silently does nothing
       Affinity.setAffinity(core);
+    }
+  }
+
+  /** Returns whether {@link #pin} works. An isolated core does, although no thread has it yet. */
+  static boolean canPin(int core) {
+    if (core < 0) {
+      return true;
+    }
+    NativeAccess.require();
+    BitSet own = Affinity.getAffinity();
+    try {
+      Affinity.setAffinity(core);
+      return true;
+    } catch (IllegalStateException e) {
+      return false;
+    } finally {
+      Affinity.setAffinity(own);
     }
   }
 
