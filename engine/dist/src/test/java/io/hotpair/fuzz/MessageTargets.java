@@ -63,6 +63,7 @@ import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
+import io.hotpair.transport.sbe.PauseEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
@@ -197,6 +198,9 @@ public final class MessageTargets {
           Receiver receiver = new Receiver();
           FrameRejections rejections = new FrameRejections();
           delivery.deliver(new UnsafeBuffer(input), receiver, rejections);
+          if (rejections.total() == 0 && templateOf(input) == PauseEncoder.TEMPLATE_ID) {
+            receiver.received++; // the ingress adapter handles this message itself
+          }
           int messages = receiver.received > 1 && isBatch(input) ? 1 : receiver.received;
           if (messages + rejections.total() != 1) {
             throw new AssertionError(receiver.received + " messages received, " + rejections);
@@ -206,8 +210,12 @@ public final class MessageTargets {
     return new Target(name, decoder, seeds);
   }
 
+  private static int templateOf(byte[] message) {
+    return new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0).templateId();
+  }
+
   private static boolean isBatch(byte[] message) {
-    int template = new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0).templateId();
+    int template = templateOf(message);
     return template == OfferBatchEncoder.TEMPLATE_ID || template == AnswerBatchEncoder.TEMPLATE_ID;
   }
 
@@ -403,6 +411,10 @@ public final class MessageTargets {
             new SessionCheckEncoder()::wrapAndApplyHeader,
             SessionCheckEncoder::limit,
             e -> e.sessionId(1).responseStreamId(2).responseChannel("aeron:ipc")),
+        encode(
+            new PauseEncoder()::wrapAndApplyHeader,
+            PauseEncoder::limit,
+            e -> e.recipientId(1).isPaused((short) 1)),
         encode(
             new SessionCloseEncoder()::wrapAndApplyHeader,
             SessionCloseEncoder::limit,

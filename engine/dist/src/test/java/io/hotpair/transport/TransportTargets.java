@@ -29,6 +29,7 @@ import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.keys.UnheardSenders;
 import io.hotpair.transport.keys.WireKey;
 import io.hotpair.transport.message.IngressAdapter;
+import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.socket.DatagramKind;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.InboundStream;
@@ -179,7 +180,7 @@ public final class TransportTargets {
     header.buffer(frame);
     Speakers speakers = new Speakers();
     speakers.assign(0, CLIENT);
-    new IngressAdapter(receiver, rejections, cluster, speakers)
+    new IngressAdapter(receiver, rejections, cluster, speakers, new Recipients(() -> 0))
         .onFragment(message, 0, message.capacity(), header);
     if (!receiver.followedOwner().stream().allMatch(CLIENT::mayState)) {
       throw new AssertionError("the client subscribed to " + receiver.followedOwner());
