@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves one authenticated client. Used on the gateway's thread. */
 final class Connection implements AutoCloseable {
-
   /** How long the client has to read the last packets. */
   private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -144,7 +143,6 @@ final class Connection implements AutoCloseable {
       work = pollUpstream(); // keeps a slow reader's session alive
     }
     if (isTick) {
-
       if (downstream.isBlocked() || isInputInconclusive || state == State.DRAINING) {
         liveness.onHeard(nowNs);
       }

@@ -97,7 +97,6 @@ final class DelayedAnswers {
   /** Sends the answers whose delay has expired. */
   void poll() {
     acks.read(handler);
-
     if (!waiting.isEmpty()) {
       boolean isFirst = sharedRole.isFirstToAnswer();
       long nowNs = clock.nanoTime();

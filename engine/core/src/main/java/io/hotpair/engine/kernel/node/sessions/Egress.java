@@ -36,7 +36,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final NanoClock clock;
   private OutputSender outputs;
   private boolean isActive;
-
   private Iterable<Session> sessions;
 
   /**
