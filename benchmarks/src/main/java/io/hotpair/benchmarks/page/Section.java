@@ -93,7 +93,6 @@ public enum Section {
 
   /** Returns the arguments of {@code hotpair}. The command must also accept {@code --json}. */
   List<String> arguments(Profile profile, Inputs inputs) {
-
     List<String> arguments = new ArrayList<>();
     for (String word : (command + " " + size(profile)).split(" ", -1)) {
       switch (word) {

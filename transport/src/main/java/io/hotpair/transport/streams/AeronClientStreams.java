@@ -47,7 +47,6 @@ final class AeronClientStreams implements ClientStreams {
       if (DriverSettings.termLength(length) > publication.termBufferLength()) {
         ExclusivePublication former = publication;
         publication = opener.publication(spec.carrying(length));
-
         former.close();
       }
     }
