@@ -19,6 +19,7 @@ import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.directory.SetAside;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.AnswerCounter;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -223,7 +224,7 @@ class RepairTest {
   private void offer(int count) {
     UnsafeBuffer operation = new UnsafeBuffer(new byte[2 * Long.BYTES]);
     operation.putLong(0, 1);
-    try (HotpairClient client = pair.connect(new TallyLoad())) {
+    try (HotpairClient client = pair.connect(new AnswerCounter())) {
       client.awaitOpen(60_000);
       for (int i = 0; i < count; i++) {
         operation.putLong(Long.BYTES, MARK + ++offered);
