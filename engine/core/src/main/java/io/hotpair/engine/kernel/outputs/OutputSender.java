@@ -1,9 +1,9 @@
 package io.hotpair.engine.kernel.outputs;
 
+import io.hotpair.engine.kernel.outputs.Subscriber.State;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
-import io.hotpair.engine.kernel.state.SendQueue;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +41,6 @@ public final class OutputSender {
    */
   static final int MAX_PER_CYCLE = 4096;
 
-  private static final int MAX_STATUS_REPEATS = 4;
-  private static final long IDLE_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-
   /** What the sender needs to know about the answers that this node sends. */
   public interface Clients {
     /** The state of a node that sends no answers. */
@@ -52,51 +49,6 @@ public final class OutputSender {
     /** Returns the answer channel of a subscriber that also has a session, or else null. */
     default AnswerChannel answerChannel(FollowRequest subscriber) {
       return null;
-    }
-  }
-
-  /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
-  private final class Follower extends SendQueue.Sender {
-    private final AheadCheck ahead = new AheadCheck();
-    private Feed feed;
-    private FollowRequest latest;
-
-    /** The newest {@link FollowRequest#ask} that the feed serves. */
-    private int servedAsk;
-
-    private boolean isLate;
-    private boolean isRemoved;
-
-    /** Whether the subscriber is listed in {@link #caughtUp}. */
-    private boolean isCaughtUp;
-
-    private String refusal;
-    private long heardNs;
-    private long reportedNumber = -1;
-    private int statusRepeats;
-    private long reportedAtNs;
-
-    /**
-     * Sends the stream's last output number to the subscriber. A new number is sent several times
-     * in case of loss, and is then repeated at a lower rate.
-     */
-    void report(long last, long nowNs) {
-      statusRepeats = last == reportedNumber ? statusRepeats + 1 : 0;
-      reportedNumber = last;
-      if (statusRepeats < MAX_STATUS_REPEATS || nowNs - reportedAtNs >= IDLE_STATUS_INTERVAL_NS) {
-        reportedAtNs = nowNs;
-        feed.sendStatus(last, rules);
-      }
-    }
-
-    @Override
-    protected int takeTurn() {
-      return hasUnsent() ? send(this) : 0;
-    }
-
-    @Override
-    protected boolean hasUnsent() {
-      return !isLate && !isRemoved && !isCaughtUp && !feed.isStopped();
     }
   }
 
@@ -113,13 +65,9 @@ public final class OutputSender {
   private final int maxFollowers;
 
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
-  private final List<Follower> followers = new ArrayList<>();
-  private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
-  private final SendQueue due = new SendQueue();
-
-  /** The subscribers that have been sent all outputs, by stream id. Their feeds' positions lag. */
-  private final Long2ObjectHashMap<List<Follower>> caughtUp = new Long2ObjectHashMap<>();
-
+  private final List<Subscriber> subscribers = new ArrayList<>();
+  private final Long2ObjectHashMap<Subscriber> byId = new Long2ObjectHashMap<>();
+  private final SubscriberQueue queue = new SubscriberQueue();
   private final RecentOutputs recent = new RecentOutputs();
   private final AtomicLong said = new AtomicLong();
 
@@ -170,7 +118,7 @@ public final class OutputSender {
       log.start(streams.position());
       said.lazySet(streams.position());
       // Feeds that the background thread owns are returned when it finds that the log has changed.
-      followers.stream().filter(follower -> !follower.isLate).forEach(this::begin);
+      subscribers.stream().filter(subscriber -> !subscriber.isLagging()).forEach(this::begin);
     }
   }
 
@@ -189,21 +137,8 @@ public final class OutputSender {
     log.append(output);
     if (following > 0) {
       recent.put(output);
-      List<Follower> waiting = caughtUp.get(output.stream());
-      if (waiting != null && !waiting.isEmpty()) {
-        wake(waiting, output.position());
-      }
+      queue.onOutput(output.stream(), output.position());
     }
-  }
-
-  private void wake(List<Follower> waiting, long position) {
-    for (int i = 0; i < waiting.size(); i++) {
-      Follower follower = waiting.get(i);
-      follower.isCaughtUp = false;
-      follower.feed.position(Math.max(follower.feed.position(), position - 1));
-      due.add(follower);
-    }
-    waiting.clear();
   }
 
   /** Returns whether all published outputs are in the log. */
@@ -238,14 +173,14 @@ public final class OutputSender {
     for (Feed back = late.pollFinished(); back != null; back = late.pollFinished()) {
       onBack(back);
     }
-    if (followers.isEmpty()) {
+    if (subscribers.isEmpty()) {
       return;
     }
     if (isAnswering) {
-      due.poll(MAX_PER_CYCLE);
+      queue.poll(MAX_PER_CYCLE);
     }
     if (nowNs - nextStatusNs >= 0) {
-      nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, followers.size() * STATUS_SHARE_NS);
+      nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, subscribers.size() * STATUS_SHARE_NS);
       checkSubscribers(nowNs, isAnswering);
     }
   }
@@ -254,9 +189,9 @@ public final class OutputSender {
    * Sends a subscriber its new outputs, until there is back pressure. Returns the number of outputs
    * that were examined.
    */
-  private int send(Follower follower) {
-    Feed feed = follower.feed;
-    feed.share(clients, follower.latest.number());
+  private int send(Subscriber subscriber) {
+    Feed feed = subscriber.feed;
+    feed.share(clients, subscriber.latest.number());
     long last = streams.lastNumber(feed.streamId());
     int count = 0;
     for (long position = feed.position() + 1;
@@ -265,7 +200,7 @@ public final class OutputSender {
       OutputRecord output = recent.get(position);
       if (output == null) {
         feed.flush();
-        handOver(follower);
+        handOver(subscriber);
         return count + 1;
       }
       if (!feed.send(output)) {
@@ -275,47 +210,33 @@ public final class OutputSender {
       count++;
     }
     if (feed.flush()) {
-      follower.isCaughtUp = true;
-      caughtUp.computeIfAbsent(feed.streamId(), id -> new ArrayList<>()).add(follower);
+      queue.move(subscriber, State.CAUGHT_UP);
     }
     return count;
   }
 
-  private void unlist(Follower follower) {
-    follower.isCaughtUp = false;
-    List<Follower> waiting = caughtUp.get(follower.feed.streamId());
-    if (waiting != null) {
-      waiting.remove(follower);
-      if (waiting.isEmpty()) {
-        caughtUp.remove(follower.feed.streamId());
-      }
-    }
-  }
-
-  private void handOver(Follower follower) {
-    unlist(follower);
-    long streamId = follower.feed.streamId();
-    follower.isLate = true;
-    follower.feed.stopSharing();
+  private void handOver(Subscriber subscriber) {
+    queue.move(subscriber, State.LAGGING);
+    long streamId = subscriber.feed.streamId();
+    subscriber.feed.stopSharing();
     late.take(
         new LaggingFeed(
-            follower.feed,
+            subscriber.feed,
             log,
             streams.lastNumber(streamId),
             streams.lastPosition(streamId),
             streams.epoch(),
-            follower.ahead.isDiverged(follower.feed, streams)));
+            subscriber.ahead.isDiverged(subscriber.feed, streams)));
   }
 
   private void onBack(Feed back) {
-    Follower follower = byId.get(back.request().followerId());
-    if (follower == null || follower.feed != back) {
+    Subscriber subscriber = byId.get(back.request().followerId());
+    if (subscriber == null || subscriber.feed != back) {
       back.close(); // the subscriber was removed in the meantime
       return;
     }
-    follower.isLate = false;
-    settle(follower);
-    due.add(follower);
+    queue.move(subscriber, State.SENDING);
+    settle(subscriber);
   }
 
   private void onRequest(FollowRequest request, long nowNs) {
@@ -323,14 +244,14 @@ public final class OutputSender {
       long last = streams.lastNumber(streamOf(request));
       holds.onFollow(request.followerId(), request.number(), last, streams.position());
     }
-    Follower known = byId.get(request.followerId());
+    Subscriber known = byId.get(request.followerId());
     if (known == null) {
       onNewSubscriber(request, nowNs);
       return;
     }
     known.heardNs = nowNs;
     known.latest = request;
-    if (known.isLate && request.ask() > known.servedAsk) {
+    if (known.isLagging() && request.ask() > known.servedAsk) {
       if (known.feed.isAboutToServe(request)) {
         known.servedAsk = request.ask(); // a search of the log can outlast the subscriber's timeout
       } else {
@@ -343,46 +264,40 @@ public final class OutputSender {
   private void onNewSubscriber(FollowRequest request, long nowNs) {
     String noRoom = whyNoRoom(request);
     boolean isServed = request.ask() > 0; // another node serves it, and it can be added here later
-    if (noRoom != null && (isServed || followers.size() >= maxFollowers + MAX_REFUSED)) {
+    if (noRoom != null && (isServed || subscribers.size() >= maxFollowers + MAX_REFUSED)) {
       return;
     }
-    if (followers.isEmpty()) {
+    if (subscribers.isEmpty()) {
       nextStatusNs = nowNs;
     }
-    Follower follower = new Follower();
-    follower.heardNs = nowNs;
-    follower.latest = request;
-    follower.servedAsk = request.ask();
-    follower.feed =
-        new Feed(
-            request,
-            streamOf(request),
-            opener.open(request.responseStreamId(), request.responseChannel()));
-    follower.refusal = noRoom == null ? whyRefused(request, follower.feed.streamId()) : noRoom;
-    claim(follower);
-    followers.add(follower);
+    AnswerChannel channel = opener.open(request.responseStreamId(), request.responseChannel());
+    Subscriber subscriber =
+        new Subscriber(new Feed(request, streamOf(request), channel), this::send, nowNs);
+    subscriber.refusal = noRoom == null ? whyRefused(request, subscriber.feed.streamId()) : noRoom;
+    claim(subscriber);
+    subscribers.add(subscriber);
     countServed();
-    byId.put(request.followerId(), follower);
-    settle(follower);
-    begin(follower);
+    byId.put(request.followerId(), subscriber);
+    settle(subscriber);
+    begin(subscriber);
   }
 
   /**
    * Applies a subscriber's pending refusal or new request to its feed. Does nothing while the
    * background thread owns the feed, and is called again when the feed returns.
    */
-  private void settle(Follower follower) {
-    if (follower.isLate) {
+  private void settle(Subscriber subscriber) {
+    if (subscriber.isLagging()) {
       return;
     }
-    follower.statusRepeats = 0;
-    if (follower.refusal != null) {
-      follower.feed.refuse(follower.refusal);
-    } else if (follower.latest.ask() > follower.servedAsk) {
-      follower.servedAsk = follower.latest.ask();
-      follower.feed = follower.feed.restarted(follower.latest);
-      follower.ahead.reset();
-      begin(follower);
+    subscriber.reportAgain();
+    if (subscriber.refusal != null) {
+      subscriber.feed.refuse(subscriber.refusal);
+    } else if (subscriber.latest.ask() > subscriber.servedAsk) {
+      subscriber.servedAsk = subscriber.latest.ask();
+      subscriber.feed = subscriber.feed.restarted(subscriber.latest);
+      subscriber.ahead.reset();
+      begin(subscriber);
     }
   }
 
@@ -390,9 +305,9 @@ public final class OutputSender {
    * Starts serving a subscriber by handing its feed to the background thread. That thread checks
    * the subscriber's history against the output log.
    */
-  private void begin(Follower follower) {
-    if (!follower.isLate && !follower.feed.isStopped()) {
-      handOver(follower);
+  private void begin(Subscriber subscriber) {
+    if (!subscriber.isLagging() && !subscriber.feed.isStopped()) {
+      handOver(subscriber);
     }
   }
 
@@ -415,7 +330,7 @@ public final class OutputSender {
 
   /** A subscriber needs no further resources if another one is served at its address (G3). */
   private boolean sharesStream(FollowRequest request) {
-    return followers.stream()
+    return subscribers.stream()
         .anyMatch(
             other ->
                 other.refusal == null
@@ -437,16 +352,16 @@ public final class OutputSender {
    * Ensures that each owner has only one subscriber. If two subscribers claim an owner, every node
    * keeps the one that started last and refuses the other.
    */
-  private void claim(Follower newcomer) {
-    for (Follower other : followers) {
+  private void claim(Subscriber newcomer) {
+    for (Subscriber other : subscribers) {
       boolean isSameOwner =
           newcomer.feed.streamId() >= 0
               && newcomer.refusal == null
               && other.refusal == null
               && other.feed.streamId() == newcomer.feed.streamId();
       if (isSameOwner) {
-        Follower former = isLater(other.latest, newcomer.latest) ? newcomer : other;
-        Follower later = former == other ? newcomer : other;
+        Subscriber former = other.startedAfter(newcomer) ? newcomer : other;
+        Subscriber later = former == other ? newcomer : other;
         former.refusal =
             "another client has claimed owner "
                 + newcomer.feed.streamId()
@@ -458,23 +373,17 @@ public final class OutputSender {
     }
   }
 
-  private static boolean isLater(FollowRequest one, FollowRequest other) {
-    return one.startedNs() != other.startedNs()
-        ? one.startedNs() > other.startedNs()
-        : one.followerId() > other.followerId();
-  }
-
   private void checkSubscribers(long nowNs, boolean isAnswering) {
     long currentEpoch = publishedEpoch.getAndSet(0);
-    for (int i = followers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
-      Follower follower = followers.get(i);
-      if (nowNs - follower.heardNs > SILENT_NS) {
-        followers.remove(i);
-        byId.remove(follower.latest.followerId());
-        giveUp(follower);
-      } else if (isAnswering && !follower.isLate) {
-        follower.report(statusFor(follower.feed), nowNs);
-        checkHistory(follower, currentEpoch);
+    for (int i = subscribers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
+      Subscriber subscriber = subscribers.get(i);
+      if (nowNs - subscriber.heardNs > SILENT_NS) {
+        subscribers.remove(i);
+        byId.remove(subscriber.latest.followerId());
+        giveUp(subscriber);
+      } else if (isAnswering && !subscriber.isLagging()) {
+        subscriber.report(statusFor(subscriber.feed), rules, nowNs);
+        checkHistory(subscriber, currentEpoch);
       }
     }
     countServed();
@@ -490,8 +399,8 @@ public final class OutputSender {
 
   private void countServed() {
     int count = 0;
-    for (int i = 0; i < followers.size(); i++) {
-      count += followers.get(i).refusal == null ? 1 : 0;
+    for (int i = 0; i < subscribers.size(); i++) {
+      count += subscribers.get(i).refusal == null ? 1 : 0;
     }
     following = count;
   }
@@ -501,15 +410,15 @@ public final class OutputSender {
    * periodically, because a subscriber may reconnect before this node has applied the first record
    * of a new epoch.
    */
-  private void checkHistory(Follower follower, long currentEpoch) {
-    if (streams == null || follower.feed.isStopped()) {
+  private void checkHistory(Subscriber subscriber, long currentEpoch) {
+    if (streams == null || subscriber.feed.isStopped()) {
       return;
     }
     if (currentEpoch != 0) {
-      follower.ahead.onCurrentEpoch(follower.feed, currentEpoch);
+      subscriber.ahead.onCurrentEpoch(subscriber.feed, currentEpoch);
     }
-    if (follower.ahead.isDiverged(follower.feed, streams)) {
-      handOver(follower);
+    if (subscriber.ahead.isDiverged(subscriber.feed, streams)) {
+      handOver(subscriber);
     }
   }
 
@@ -526,13 +435,12 @@ public final class OutputSender {
     return following;
   }
 
-  private void giveUp(Follower follower) {
-    unlist(follower);
-    follower.isRemoved = true;
-    follower.feed.giveUp();
-    if (!follower.isLate) {
-      follower.feed.close();
+  private void giveUp(Subscriber subscriber) {
+    subscriber.feed.giveUp();
+    if (!subscriber.isLagging()) {
+      subscriber.feed.close();
     }
+    queue.move(subscriber, State.REMOVED);
   }
 
   /**
@@ -547,8 +455,8 @@ public final class OutputSender {
 
   /** Closes all channels. */
   public void close() {
-    followers.forEach(this::giveUp);
-    followers.clear();
+    subscribers.forEach(this::giveUp);
+    subscribers.clear();
     following = 0;
     byId.clear();
     if (log != null) {

@@ -1,0 +1,88 @@
+package io.hotpair.engine.kernel.outputs;
+
+import io.hotpair.engine.kernel.state.SendQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
+@NullMarked
+final class Subscriber extends SendQueue.Sender {
+  private static final int MAX_STATUS_REPEATS = 4;
+  private static final long IDLE_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Where the subscriber's feed is. */
+  enum State {
+    /** The apply thread has outputs to send, unless the feed is stopped. */
+    SENDING,
+    /** All outputs have been sent. The feed's position lags until the stream's next output. */
+    CAUGHT_UP,
+    /** The thread of {@link LaggingFeeds} owns the feed. */
+    LAGGING,
+    REMOVED
+  }
+
+  final AheadCheck ahead = new AheadCheck();
+  State state = State.SENDING;
+  Feed feed;
+  FollowRequest latest;
+
+  /** The newest {@link FollowRequest#ask} that the feed serves. */
+  int servedAsk;
+
+  @Nullable String refusal;
+  long heardNs;
+
+  private final ToIntFunction<Subscriber> send;
+  private long reportedNumber = -1;
+  private int statusRepeats;
+  private long reportedAtNs;
+
+  Subscriber(Feed feed, ToIntFunction<Subscriber> send, long nowNs) {
+    this.feed = feed;
+    this.send = send;
+    latest = feed.request();
+    servedAsk = latest.ask();
+    heardNs = nowNs;
+  }
+
+  boolean isLagging() {
+    return state == State.LAGGING;
+  }
+
+  /** Every node orders the claims of one owner in the same way. */
+  boolean startedAfter(Subscriber other) {
+    return latest.startedNs() != other.latest.startedNs()
+        ? latest.startedNs() > other.latest.startedNs()
+        : latest.followerId() > other.latest.followerId();
+  }
+
+  /**
+   * Sends the stream's last output number to the subscriber. A new number is sent several times in
+   * case of loss, and is then repeated at a lower rate.
+   */
+  void report(long last, int rules, long nowNs) {
+    statusRepeats = last == reportedNumber ? statusRepeats + 1 : 0;
+    reportedNumber = last;
+    if (statusRepeats < MAX_STATUS_REPEATS || nowNs - reportedAtNs >= IDLE_STATUS_INTERVAL_NS) {
+      reportedAtNs = nowNs;
+      feed.sendStatus(last, rules);
+    }
+  }
+
+  /** Has the next reports sent even if the number has not changed. */
+  void reportAgain() {
+    statusRepeats = 0;
+  }
+
+  @Override
+  protected int takeTurn() {
+    return hasUnsent() ? send.applyAsInt(this) : 0;
+  }
+
+  @Override
+  protected boolean hasUnsent() {
+    return state == State.SENDING && !feed.isStopped();
+  }
+}
