@@ -277,7 +277,8 @@ public final class ClientSession {
       ClientTimings timings = options.timings();
       nextKeepAliveNs = nowNs + keepAliveIntervalNs();
       port.keepAlive(sessionId);
-      if (!requests.hasOperationsInFlight() && silence.ns() >= timings.probeAfterNs()) {
+      // Resent operations would not reveal to a primary that it has lost acknowledged ones.
+      if (silence.ns() >= timings.probeAfterNs()) {
         requests.probe();
       }
       if (silence.ns() >= timings.checkAfterNs()) {
@@ -306,7 +307,11 @@ public final class ClientSession {
       }
       return;
     }
-    lastAnswerNs = nowNs;
+    // A node responds to probes even if it cannot commit, which must not delay the timeout.
+    boolean isProbeResponse = state == State.OPEN && reply.kind == Reply.Kind.SESSION_OPENED;
+    if (!isProbeResponse || !requests.hasOperationsInFlight()) {
+      lastAnswerNs = nowNs;
+    }
     switch (reply.kind) {
       case ANSWER, NO_ANSWER -> {
         if (requests.onAnswer(reply, nowNs)) {

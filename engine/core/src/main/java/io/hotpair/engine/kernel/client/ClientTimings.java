@@ -19,7 +19,7 @@ public record ClientTimings(
     return new ClientTimings(ClusterFinder.LISTEN_NS, 20 * MS, 100 * MS, 500 * MS, resendNs);
   }
 
-  /** Returns the silence after which a client without operations in flight probes the cluster. */
+  /** Returns the silence after which a client probes the cluster. */
   long probeAfterNs() {
     return 2 * keepAliveNs;
   }

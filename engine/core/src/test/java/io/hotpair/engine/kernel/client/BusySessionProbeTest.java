@@ -1,0 +1,38 @@
+package io.hotpair.engine.kernel.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Only a probe shows a primary that it has lost operations, as after a forced promotion. */
+class BusySessionProbeTest extends SessionFixture {
+  @Test
+  void shouldStillProbeLateInAnOutage() {
+    receiveAnswer(1);
+    passWithProbeResponses(10_000);
+    probes.clear();
+
+    passWithProbeResponses(1_000);
+
+    assertEquals(List.of(1L, 1L), probes);
+  }
+
+  @Test
+  void shouldTimeOutAlthoughANodeRespondsToProbes() {
+    receiveAnswer(1);
+    passWithProbeResponses(60_000);
+    assertEquals(List.of("answer 1"), told);
+
+    passWithProbeResponses(100);
+
+    assertEquals(List.of("answer 1", "no answer for 60000 ms"), told);
+  }
+
+  private void passWithProbeResponses(long ms) {
+    for (long passed = 0; passed < ms; passed += 100) {
+      pass(100);
+      receiveOpened();
+    }
+  }
+}
