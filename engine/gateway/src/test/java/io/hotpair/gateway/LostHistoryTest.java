@@ -16,7 +16,6 @@ import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +107,7 @@ class LostHistoryTest extends GatewayFixture {
     trader.expect("accepted 1");
     trader.add(1, 1);
     idle.expect("K 6");
-    gateway.advance(-TimeUnit.HOURS.toNanos(1)); // no timeout ends the connection instead
+    gateway.slowDown(); // no timeout ends the connection instead
     Settings watchdog = pair.settings().with(Setting.DIR, directory.resolve("cluster/watchdog"));
     Settings node = node("cluster", stale);
     pair.close();
@@ -118,6 +117,7 @@ class LostHistoryTest extends GatewayFixture {
       Await.COMMANDS.until(
           "the promotion", () -> arbiter.force(stale).handle((view, e) -> e == null).join());
       idle.expect("end");
+      idle.close();
       gateway.awaitLogged("SUBSCRIPTION_STOPPED: history differs from output 6 on");
     }
   }

@@ -30,6 +30,7 @@ final class RunningGateway implements AutoCloseable {
   private final Thread thread = new Thread(this::run, "gateway");
   private volatile Settings newest;
   private final ReentrantLock turn = new ReentrantLock(true);
+  private volatile long slowFromNs = Long.MAX_VALUE;
   private volatile boolean isClosed;
 
   RunningGateway(Settings cluster) throws IOException {
@@ -38,8 +39,7 @@ final class RunningGateway implements AutoCloseable {
             ? cluster
             : cluster.with(Setting.GATEWAY_USERS, USERS);
     newest = settings.with(Setting.GATEWAY_LISTEN, "127.0.0.1:0");
-    gateway =
-        new SoupGateway(newest, () -> newest, () -> System.nanoTime() + aheadNs.get(), log::add);
+    gateway = new SoupGateway(newest, () -> newest, this::nanoTime, log::add);
     thread.start();
   }
 
@@ -127,6 +127,19 @@ final class RunningGateway implements AutoCloseable {
 
   void advance(long ns) {
     aheadNs.addAndGet(ns);
+  }
+
+  /**
+   * Runs the clock at a tenth of its speed. It must not stop, because idle connections need ticks.
+   */
+  void slowDown() {
+    slowFromNs = System.nanoTime();
+  }
+
+  private long nanoTime() {
+    long nowNs = System.nanoTime();
+    long fromNs = Math.min(nowNs, slowFromNs);
+    return fromNs + (nowNs - fromNs) / 10 + aheadNs.get();
   }
 
   boolean hasLogged(String part) {
