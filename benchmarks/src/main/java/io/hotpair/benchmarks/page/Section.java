@@ -32,7 +32,7 @@ public enum Section {
   TRADERS(
       "bench traders",
       "--rate 10000 --runs 5 --warm-up 40 --seconds 20",
-      "--rate 10000 --runs 3 --warm-up 25 --seconds 4 --set hotpair.warm.up=failover",
+      "--rate 10000 --runs 3 --warm-up 25 --seconds 4",
       "--rate 500 --runs 1 --warm-up 0 --seconds 0.2 --users 2"),
   REPLAY(
       "bench replay WORKLOAD",
