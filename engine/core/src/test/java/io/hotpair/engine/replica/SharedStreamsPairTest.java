@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -56,6 +57,7 @@ class SharedStreamsPairTest {
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final List<IntSupplier> polled = new ArrayList<>();
   private final Set<Long> closed = ConcurrentHashMap.newKeySet();
+  private final List<Throwable> errors = new CopyOnWriteArrayList<>();
   private PairHarness pair;
   private ClientDriver driver;
 
@@ -97,6 +99,7 @@ class SharedStreamsPairTest {
     long bytes;
     String end;
     Runnable onAnswer = () -> {};
+    Runnable wakeUp = () -> {};
 
     Trader(SessionName name) {
       client =
@@ -105,6 +108,7 @@ class SharedStreamsPairTest {
                   .settings(pair.settings(0))
                   .driver(driver)
                   .sessionName(name)
+                  .wakeUp(() -> wakeUp.run())
                   .listener(this));
       poll = client::poll;
       opened.add(client);
@@ -158,7 +162,7 @@ class SharedStreamsPairTest {
                     .with(Setting.SESSION_TIMEOUT_MS, timeoutMs));
     pair.startAll();
     Await.await("the pair is redundant", pair::isWhole);
-    driver = ClientDriver.launchPolled(pair.settings(0), Throwable::printStackTrace);
+    driver = ClientDriver.launchPolled(pair.settings(0), errors::add);
   }
 
   @AfterEach
@@ -329,5 +333,26 @@ class SharedStreamsPairTest {
     assertEquals("fenced", fenced.end);
     active.roundTrips(1, 0);
     assertNull(active.end);
+  }
+
+  @Test
+  void shouldLoseNoAnswerIfAWakeUpActionThrows() {
+    start("unicast", 30_000);
+    RuntimeException failure = new IllegalStateException("a careless action");
+    Trader careless = new Trader(null);
+    Trader other = new Trader(null);
+    careless.wakeUp =
+        () -> {
+          throw failure;
+        };
+
+    for (int length : new int[] {8, 100_000, 8}) {
+      careless.offer(length, 0);
+      other.offer(length, 0);
+    }
+
+    await("both are answered", () -> careless.answers == 3 && other.answers == 3);
+    assertEquals(100_016, careless.bytes);
+    assertTrue(errors.contains(failure), errors::toString);
   }
 }
