@@ -17,7 +17,7 @@ public enum Section {
   SATURATION(
       "bench compare PEERS WORKLOAD --measure saturation",
       "--runs 5 --warm-up 40 --seconds 10",
-      "--runs 3 --warm-up 22 --seconds 4 --sessions 1",
+      "--runs 3 --warm-up 22 --seconds 4",
       "--runs 1 --warm-up 0 --seconds 0.2 --sessions 1,2 --in-flight 16"),
   THROUGHPUT(
       "bench compare --peer aeron-cluster WORKLOAD --measure throughput",
