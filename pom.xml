@@ -6,10 +6,10 @@
 
   <groupId>io.hotpair</groupId>
   <artifactId>hotpair-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Hotpair</name>
-  <description>Two hot replicas and a watchdog keep a trading engine alive.</description>
+  <description>Runs a deterministic service as a replicated state machine, with a hot standby and automatic failover.</description>
 
   <modules>
     <module>transport</module>
@@ -27,6 +27,8 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- A fixed time for the entries of all jars, so that builds are reproducible. -->
+    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
@@ -63,6 +65,9 @@
     <it.tags>quick</it.tags>
     <!-- Most tests end before the optimizing compiler pays off. The others are tagged "optimized". -->
     <test.compiler.level>1</test.compiler.level>
+    <!-- With the default inlining, the optimizing compiler occupies a core for minutes. .mvn/jvm.config
+         limits it for Maven in the same way. Tests that count allocations need the default. -->
+    <less.inlining>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</less.inlining>
     <!-- A module's own JVM options for its *Test classes. -->
     <test.options/>
     <!-- Ends a test that hangs. No test may come near it on a slow machine. -->
@@ -339,7 +344,6 @@
           <excludePackageNames>*.internal:*.internal.*:*.kernel:*.kernel.*:*.sbe</excludePackageNames>
           <detectJavaApiLink>false</detectJavaApiLink>
           <notimestamp>true</notimestamp>
-          <failOnError>false</failOnError>
         </configuration>
         <executions>
           <execution>
@@ -359,12 +363,12 @@
           <jvm>${test.jvm}</jvm>
           <!-- With assertions, that class tracks every queue that a living thread has opened, and
                scans them all whenever another one is opened. -->
-          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level} -da:net.openhft.chronicle.core.threads.CleaningThreadLocal ${test.options}</argLine>
+          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${test.compiler.level} -da:net.openhft.chronicle.core.threads.CleaningThreadLocal ${test.options}</argLine>
           <groups>${test.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
-            <HOTPAIR_WARM_UP>failover</HOTPAIR_WARM_UP>
+            <HOTPAIR_WARM_UP>off</HOTPAIR_WARM_UP>
           </environmentVariables>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -382,13 +386,13 @@
           <jvm>${test.jvm}</jvm>
           <!-- The processes that these tests start inherit these options. They live for seconds, and
                the C2 compiler would take half of their CPU time. -->
-          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1</argLine>
           <groups>${it.tags}</groups>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
-            <HOTPAIR_WARM_UP>failover</HOTPAIR_WARM_UP>
+            <HOTPAIR_WARM_UP>off</HOTPAIR_WARM_UP>
           </environmentVariables>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
@@ -517,7 +521,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC ${test.options}</argLine>
+                  <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages ${test.options}</argLine>
                   <groups>optimized</groups>
                   <forkCount>1</forkCount>
                   <reportNameSuffix>optimized</reportNameSuffix>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.hotpair</groupId>
     <artifactId>hotpair-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>hotpair-benchmarks</artifactId>
   <name>Hotpair benchmarks</name>
@@ -66,6 +66,16 @@
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- The tests measure no speed, so their processes need no optimizing compiler. -->
+            <HOTPAIR_CHILD_OPTIONS>-XX:TieredStopAtLevel=1</HOTPAIR_CHILD_OPTIONS>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -6,13 +6,14 @@
   <parent>
     <groupId>io.hotpair</groupId>
     <artifactId>hotpair-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>hotpair-journal</artifactId>
   <name>Hotpair journal</name>
 
   <properties>
     <module.name>io.hotpair.journal</module.name>
+    <test.options>${less.inlining}</test.options>
   </properties>
 
   <dependencies>

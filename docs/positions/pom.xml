@@ -18,7 +18,7 @@
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-core</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.2.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.hotpair</groupId>
     <artifactId>hotpair-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hotpair-engine</artifactId>
@@ -32,6 +32,12 @@
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+      <version>${jackson.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -64,6 +70,22 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>unpack-licenses</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>io.hotpair</excludeGroupIds>
+              <includes>**/LICENSE*,**/NOTICE*,META-INF/AL2.0,META-INF/LGPL2.1</includes>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
           <!-- Copies the libraries for the hotpair script's class path. -->
           <execution>
             <id>copy-libraries</id>
@@ -97,13 +119,15 @@
               <finalName>hotpair-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
+              <!-- Not a fixed time, because a class data archive recognizes new jars by their time. -->
+              <outputTimestamp>${commit.time}</outputTimestamp>
               <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>
         </executions>
       </plugin>
       <!-- Extracts the essential JVM options for the manifest, so that java -jar works. Also deletes
-           lib, where libraries of another version would otherwise remain. -->
+           the files of other versions, which would otherwise remain. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -119,7 +143,16 @@
               <target>
                 <delete file="${project.build.directory}/hotpair-built"/>
                 <delete dir="${project.build.directory}/lib"/>
+                <delete dir="${project.build.directory}/licenses"/>
+                <delete file="${project.build.directory}/bom.json"/>
+                <delete>
+                  <fileset dir="${project.basedir}" includes="target/hotpair-*" excludes="target/*-${project.version}* target/*.log"/>
+                </delete>
                 <mkdir dir="${project.build.outputDirectory}"/>
+                <exec executable="sh" outputproperty="commit.time">
+                  <arg value="-c"/>
+                  <arg value="git log -1 --no-show-signature --format=%ct 2>/dev/null || echo ${project.build.outputTimestamp}"/>
+                </exec>
                 <loadfile property="added.opens" srcFile="${java.options}">
                   <filterchain>
                     <tokenfilter>
@@ -159,6 +192,38 @@
   </build>
 
   <profiles>
+    <!-- The hotpair script builds no archive, and should not wait for this plugin. -->
+    <profile>
+      <id>bill-of-materials</id>
+      <activation>
+        <property>
+          <name>!assembly.skipAssembly</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- PositionsIT runs the example's jar. This only orders the build, and adds nothing to the class path. -->
     <profile>
       <id>slow</id>
@@ -287,6 +352,19 @@
           <artifactId>hotpair-transport</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+          <!-- Its dependencies would change their order in the manifest and the bill of materials. -->
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp</artifactId>
+          <version>0.27.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -14,12 +14,15 @@
     </file>
     <file>
       <source>../core/src/main/resources/io/hotpair/engine/java-options</source>
+      <fileMode>0644</fileMode>
     </file>
   </files>
   <fileSets>
     <fileSet>
       <directory>${project.build.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}</directory>
@@ -27,10 +30,14 @@
       <includes>
         <include>${project.build.finalName}.jar</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>../../docs/three-hosts</directory>
       <outputDirectory>three-hosts</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>../../docs</directory>
@@ -41,12 +48,15 @@
         <include>paged/*.md</include>
         <include>gateway/*.py</include>
         <include>gateway/haproxy.cfg</include>
+        <include>kubernetes/*</include>
         <include>model/*.pml</include>
         <include>results/*.json</include>
         <include>three-hosts/*.properties</include>
         <include>*/pom.xml</include>
         <include>*/src/**</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>../../docs</directory>
@@ -56,6 +66,7 @@
         <include>model/check</include>
       </includes>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <!-- The files outside docs that the manual links to. ArchiveIT names any that are missing. -->
     <fileSet>
@@ -68,6 +79,7 @@
         <include>journal/src/main/sbe/*.xml</include>
         <include>engine/core/src/main/sbe/*.xml</include>
         <include>engine/core/src/**/BalanceService.java</include>
+        <include>engine/core/src/**/GatewaySwitch.java</include>
         <include>engine/core/src/**/JournalReplay.java</include>
         <include>engine/core/src/**/PlacementPolicy.java</include>
         <include>engine/core/src/**/QuotesService.java</include>
@@ -78,14 +90,37 @@
         <include>engine/samples/src/main/java/**/exchange/*.java</include>
         <include>engine/fix/src/main/java/**</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>src/main/monitoring</directory>
       <outputDirectory>monitoring</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>src/main/systemd</directory>
       <outputDirectory>systemd</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}</directory>
+      <outputDirectory/>
+      <includes>
+        <include>bom.json</include>
+        <include>licenses/*/*/**</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <!-- For the libraries whose jars lack their licence. ArchiveIT names any that are missing. -->
+    <fileSet>
+      <directory>src/main/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
 </assembly>

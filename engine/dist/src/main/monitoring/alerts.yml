@@ -47,10 +47,11 @@ groups:
           action: Start the other node, or run 'hotpair status' on its host to see why it cannot join.
           page: docs/paged/no-spare.md
       # A member does not hear the watchdog, or there is no sign of a watchdog at all.
+      # After a watchdog's clean shutdown, the nodes report no duration of its silence.
       - alert: HotpairNoWatchdog
         expr: >-
           group by (cluster) (
-            hotpair_node_watchdog_silent_seconds > 5 and on (cluster, instance, process) hotpair:view_members)
+            hotpair:view_members unless on (cluster, instance, process) hotpair_node_watchdog_silent_seconds <= 5)
           or (hotpair:clusters
             unless on (cluster) hotpair_node_watchdog_silent_seconds <= 5
             unless on (cluster) hotpair_process_silent_seconds{process="watchdog"} <= 5)

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks;
 
+import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.config.SettingsException;
 import picocli.CommandLine;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Command;
     description =
         "Measures Hotpair's performance on this machine, and compares it with other systems.",
     mixinStandardHelpOptions = true,
+    versionProvider = BuildVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       MicroCommand.class,

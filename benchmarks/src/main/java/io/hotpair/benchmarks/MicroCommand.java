@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks;
 
+import io.hotpair.engine.command.BuildVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Unmatched;
       "  micro -l                          a list",
       "  micro -rf json -rff FILE          results as JSON"
     },
-    mixinStandardHelpOptions = true)
+    mixinStandardHelpOptions = true,
+    versionProvider = BuildVersion.class)
 final class MicroCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 

@@ -3,6 +3,7 @@ package io.hotpair.benchmarks;
 import io.hotpair.benchmarks.report.HtmlReport;
 import io.hotpair.benchmarks.report.Markdown;
 import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Spec;
     name = "report",
     description =
         "Turns JSON results into a self-contained HTML page with plots, and into Markdown tables.",
-    mixinStandardHelpOptions = true)
+    mixinStandardHelpOptions = true,
+    versionProvider = BuildVersion.class)
 final class ReportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 

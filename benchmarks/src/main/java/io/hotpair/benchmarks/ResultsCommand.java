@@ -8,6 +8,7 @@ import io.hotpair.benchmarks.system.CorePlacement;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.OtherBuild;
 import io.hotpair.benchmarks.system.TradingDay;
+import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Spec;
       "Each section's raw results are stored in docs/results. Results of different commits or"
           + " machines are never mixed."
     },
-    mixinStandardHelpOptions = true)
+    mixinStandardHelpOptions = true,
+    versionProvider = BuildVersion.class)
 final class ResultsCommand implements Callable<Integer> {
   /** The sections to measure, if not all. */
   static final class Selection {

@@ -15,6 +15,7 @@ import io.hotpair.benchmarks.system.GatewaySystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.trace.StageRig;
 import io.hotpair.benchmarks.trace.TracedNode;
+import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.session.SessionName;
 import java.io.PrintStream;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The base class for commands that run a {@link Rig} on several systems and print the results. */
-@Command(mixinStandardHelpOptions = true)
+@Command(mixinStandardHelpOptions = true, versionProvider = BuildVersion.class)
 abstract class RigCommand implements Runnable {
   @Spec private CommandSpec spec;
   @Mixin LoadArguments load;

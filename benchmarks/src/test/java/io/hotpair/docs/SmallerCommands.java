@@ -19,18 +19,19 @@ final class SmallerCommands {
       List.of(
           "\\./hotpair (journal|journal diff|node)", // only mentioned in prose
           "(git|mvn|export) .*", // the build that this test is part of, and docs/tally/run
+          "\\.ci/.*", // runs this test
           "(java|keytool) .*", // docs/tally/run, FixGatewayIT, FixAccessIT
           "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
           "\\./hotpair cache", // needs the real script: ArchiveIT
           "systemctl kill .*", // needs systemd; DoctorNetworkIT kills the primary under load
           "docs/gateway/run", // GatewayExampleIT
           "\\./hotpair gateway .*", // GatewayIT
-          "(perf|jfr) .*", // third-party tools
+          "(perf|jfr|podman) .*", // third-party tools
+          "kubectl .*|.* key cluster\\.key", // ApiServerIT
           // Drill variants: DrillIT
           ".* drill .*(--kill|--fault|--orders|--service|--jar|--system|--set|--netns).*",
           ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
-          ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT,
-          // StorageIdentityIT
+          ".*hotpair (promote|accept) .*", // need a blocked watchdog: RecoveryWalkTest
           ".* watchdog .*--component .*", // extends a running system
           ".* shadow .*", // ShadowIT
           ".* drill --restore", // RestoreDrillIT
@@ -74,7 +75,10 @@ final class SmallerCommands {
     NAMES.put("\\bDIR-B\\b", JOURNALS + "/node-1");
     NAMES.put("\\bDIR(-A)?\\b", JOURNALS + "/node-0");
 
-    String bench = "--runs 1 --seconds 0.2 --warm-up 0 --size 0 --mtu 1408 --rate 500";
+    String brief = "--runs 1 --seconds 0.2 --size 0 --mtu 1408 --rate 500";
+    String cold = brief + " --warm-up 0";
+    // A cold comparison would start each cluster twice, to warm up the client.
+    String warm = brief + " --warm-up 0.01";
     LOADS.put("bench report", "");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
@@ -85,12 +89,13 @@ final class SmallerCommands {
     // A backup gets only idle time, and on a single core, polling nodes would leave it none.
     LOADS.put("bench state", "--runs 1 --warm-up 0 --state 1 --rate 500 --set hotpair.idle=wait");
     LOADS.put("bench crowd", "--runs 1 --count 2");
-    LOADS.put("bench traders", bench + " --users 3");
+    LOADS.put("bench traders", warm + " --users 3");
     // With this seed, the random delay before the fault is short.
-    LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
-    LOADS.put("bench burst", bench + " --idle 0");
-    LOADS.put("bench latency", bench + " --quick");
-    LOADS.put("bench", bench);
+    LOADS.put("bench failover", cold + " --repeat 1 --seed 121");
+    LOADS.put("bench burst", cold + " --idle 0");
+    LOADS.put("bench latency", cold + " --quick");
+    LOADS.put("bench futures", cold);
+    LOADS.put("bench", warm);
     LOADS.put(
         "drill", "--count 2000 --rate 1000 --repeat 1 --json json --html html --dir " + JOURNALS);
     // Long lives take seconds each, and cannot be shortened. Two of the commands include them.

@@ -47,7 +47,12 @@ public final class Program {
   /** A main class on the test's class path, with the JVM options that Hotpair requires. */
   public static Program java(List<String> options, Class<?> main, Object... arguments) {
     String required = "@" + TestFiles.HOME.resolve(".mvn/java-options");
-    return bareJava(required, options, main.getName(), arguments);
+    String archive = System.getenv("HOTPAIR_CLASS_ARCHIVE");
+    List<String> classes =
+        archive != null && Files.exists(Path.of(archive))
+            ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off")
+            : List.of();
+    return bareJava(required, classes, options, main.getName(), arguments);
   }
 
   /** A JVM with the test's class path, but without the options that Hotpair requires. */

@@ -1,6 +1,8 @@
 package io.hotpair.transport;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,5 +85,21 @@ class Ipv6Test {
     e = assertThrows(TransportException.class, group::build);
     assertTrue(e.getMessage().contains("[::1]"), e.getMessage());
     assertTrue(e.getMessage().contains("unicast"), e.getMessage());
+  }
+
+  @Test
+  void shouldSendToANameFromASocketThatCanReachItsLaterIpv6Address() throws UnknownHostException {
+    Assumptions.assumeTrue(isThere(), "this system has no IPv6");
+    Topology topology = Topology.builder(Topology.Mode.UNICAST).node(0, "no..address").build();
+
+    assertContains(new Channels(topology).ingressPublication().channel(), "|control=[::]:0");
+  }
+
+  @Test
+  void shouldCompareClientDestinationsWithoutResolvingTheirHosts() {
+    Topology topology = Topology.builder(Topology.Mode.UNICAST).node(0, "::1").build();
+
+    assertTrue(new Channels(topology).ingressPublication().channel().contains("[::]"));
+    assertFalse(Channels.clientDestinations(topology).get(0).channel().contains("[::]"));
   }
 }

@@ -5,6 +5,7 @@ import io.hotpair.benchmarks.system.TradingDay;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.warmup.DirectNetwork;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
@@ -51,8 +52,13 @@ final class HeadlinePipeline implements AutoCloseable {
         new PipelinePair(
             List.of(journals.get(0).journal(), journals.get(1).journal()),
             OrderBookService::new,
-            (node, id) ->
-                node.enableOutputs(outputLogs.get(id).journal(), feeds.get(id), LinkHolds.NONE));
+            id ->
+                new NodeSetup(
+                    false,
+                    List.of(),
+                    null,
+                    new NodeSetup.OutputPorts(
+                        outputLogs.get(id)::journal, feeds.get(id), LinkHolds.NONE)));
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     RuleVersions latest = pair.node(STANDBY).applicable();
     announce(latest);

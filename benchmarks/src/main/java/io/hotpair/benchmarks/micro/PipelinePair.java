@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.warmup.DirectNetwork;
 import io.hotpair.engine.internal.warmup.QuietEvents;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -17,7 +18,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ObjIntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -51,12 +52,12 @@ public final class PipelinePair implements AutoCloseable {
    * @param journals one journal per node, which the caller must close
    */
   public PipelinePair(List<Journal> journals, Supplier<ReplicatedService> services) {
-    this(journals, services, (node, id) -> {});
+    this(journals, services, id -> NodeSetup.SCRATCH);
   }
 
-  /** Like the public constructor, but passes each node and its id to {@code setUp} first. */
+  /** Like the public constructor, but with a setup for each node id. */
   PipelinePair(
-      List<Journal> journals, Supplier<ReplicatedService> services, ObjIntConsumer<Node> setUp) {
+      List<Journal> journals, Supplier<ReplicatedService> services, IntFunction<NodeSetup> setups) {
     List<Member> members = new ArrayList<>();
     for (int id = 0; id < journals.size(); id++) {
       members.add(new Member(id, 1));
@@ -69,8 +70,8 @@ public final class PipelinePair implements AutoCloseable {
                   SnapshotTransfers.NONE,
                   network.output(id, CountingChannel::new),
                   new QuietEvents(),
-                  new NodeClocks(new HostClocks(id), SystemNanoClock.INSTANCE))));
-      setUp.accept(nodes.get(id), id);
+                  new NodeClocks(new HostClocks(id), SystemNanoClock.INSTANCE)),
+              setups.apply(id)));
       nodes.get(id).onRegistered(1);
       network.join(nodes.get(id));
     }

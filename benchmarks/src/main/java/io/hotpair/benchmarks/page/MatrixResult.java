@@ -14,5 +14,14 @@ record MatrixResult(List<Cell> cells, List<String> skipped, String whySkipped) {
    * @param cell the name, such as {@code kill:primary/kv}
    * @param gapsMillis the longest gap between answers for each injected fault
    */
-  record Cell(String cell, List<Double> gapsMillis, boolean ok, List<String> problems) {}
+  record Cell(String cell, List<Double> gapsMillis, boolean ok, List<String> problems) {
+    /** A fault of several processes is a kind of its own, because it may stop the cluster. */
+    String kind() {
+      return "`" + cell.split(":", -1)[0] + (cell.contains("+") ? "`, several at once" : "`");
+    }
+
+    double longestGap() {
+      return gapsMillis.stream().max(Double::compare).orElse(0.0);
+    }
+  }
 }

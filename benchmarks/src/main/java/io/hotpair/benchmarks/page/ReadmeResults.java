@@ -29,7 +29,7 @@ final class ReadmeResults {
               SectionLayout.GAP,
               "ms"),
           new Line(
-              "Pause after the primary hangs in a calm cluster (the same timeout)",
+              "Pause after the primary hangs in a calm cluster (Aeron Cluster as above)",
               Section.STOPPED,
               SectionLayout.GAP,
               "ms"),

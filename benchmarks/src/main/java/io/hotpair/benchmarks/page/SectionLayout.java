@@ -210,7 +210,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         The benchmark sends SIGKILL to the primary, or to Aeron Cluster's leader, under the headline workload. It then restarts the node.
         Aeron Cluster's leader timeout is reduced from 10 s to 100 ms, and its other timeouts in proportion. Its restart includes a wait of
         10 s for the mark files of the killed process. With so short a timeout, a follower can fail to join the new leader's log in time,
-        which extends the gap by seconds. Times are medians over the kills, so the steps need not add up to the gap.
+        which extends the gap by seconds. The gap is the longest time between two answers. The steps start at the kill, so their sum can differ from it.
         """,
         FAILOVER);
   }
@@ -221,7 +221,7 @@ record SectionLayout(String title, String method, List<Row> rows) {
         """
         The benchmark freezes the primary or the leader with SIGSTOP, as if its host had hung, and resumes it after the failover. Both systems
         must wait for a timeout. Aeron Cluster's is 100 ms, as above. Hotpair's [adapts](tuning.md#the-failure-detection-timeout) to the heartbeats, and
-        each fault follows at least 7 s of calm. After a start or a stall, it is 100 ms or more, as the [fault matrix](#faults) shows.
+        each fault follows at least 7 s of calm. After a start or a stall, the gap is 100 ms or more, as the [fault matrix](#faults) shows.
         """,
         FAILOVER);
   }

@@ -3,9 +3,12 @@ package io.hotpair.benchmarks.page;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
-import io.hotpair.engine.lab.harness.load.Latencies;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,18 +89,27 @@ final class Tables {
   }
 
   static String faults(MatrixResult result) {
-    Table table = new Table("Fault and service", "Faults", "Longest gap, ms", "Verdict");
-    for (MatrixResult.Cell cell : result.cells()) {
-      List<String> key = List.of("`" + cell.cell() + "`");
-      List<Double> gaps = cell.gapsMillis();
-      table.put(key, "Faults", Integer.toString(gaps.size()));
-      if (!gaps.isEmpty()) {
-        String gap =
-            cell(Latencies.median(gaps), Collections.min(gaps), Collections.max(gaps), gaps.size());
-        table.put(key, "Longest gap, ms", gap);
-      }
-      table.put(key, "Verdict", cell.ok() ? "passed" : "**FAILED**");
-    }
+    Map<String, List<MatrixResult.Cell>> kinds = new LinkedHashMap<>();
+    result
+        .cells()
+        .forEach(cell -> kinds.computeIfAbsent(cell.kind(), any -> new ArrayList<>()).add(cell));
+    Table table = new Table("Kind of fault", "Faults", "Longest gap, ms", "Worst case", "Verdict");
+    kinds.forEach(
+        (kind, cells) -> {
+          List<String> key = List.of(kind);
+          int faults = cells.stream().mapToInt(cell -> cell.gapsMillis().size()).sum();
+          MatrixResult.Cell worst =
+              Collections.max(cells, Comparator.comparing(MatrixResult.Cell::longestGap));
+          table.put(key, "Faults", Integer.toString(faults));
+          if (faults > 0) {
+            table.put(key, "Longest gap, ms", number(worst.longestGap()));
+            table.put(key, "Worst case", "`" + worst.cell() + "`");
+          }
+          table.put(
+              key,
+              "Verdict",
+              cells.stream().allMatch(MatrixResult.Cell::ok) ? "passed" : "**FAILED**");
+        });
     return table.toString();
   }
 
@@ -107,8 +119,16 @@ final class Tables {
 
   private static String cell(double median, double least, double most, int runs) {
     return runs == 1 || least == most
-        ? number(median)
-        : number(median) + " (" + number(least) + " to " + number(most) + ")";
+        ? rounded(median)
+        : rounded(median) + " (" + rounded(least) + " to " + rounded(most) + ")";
+  }
+
+  /** Short runs justify no more than three significant digits. */
+  private static String rounded(double value) {
+    return number(
+        Double.isFinite(value) && value >= 1000
+            ? BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue()
+            : value);
   }
 
   /** Formats a number. Counts get no decimals. */

@@ -92,7 +92,7 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
   }
 
   private static void onError(Throwable error) {
-    System.err.println("aeron cluster client: " + error.getMessage());
+    System.err.println("aeron cluster client: " + error);
   }
 
   @Override

@@ -74,12 +74,14 @@ class ResultsPageTest {
   void shouldReportFailedAndSkippedFaults() {
     MatrixResult matrix =
         new MatrixResult(
-            List.of(new MatrixResult.Cell("kill:hot/kv", List.of(7.0), false, List.of("1 lost"))),
+            List.of(
+                new MatrixResult.Cell("kill:hot/kv", List.of(7.0), false, List.of("1 lost")),
+                new MatrixResult.Cell("kill:primary/kv", List.of(9.0), true, List.of())),
             List.of("cut:hot/kv"),
             "needs root");
     SectionResult result = new SectionResult(ORIGIN, "", Profile.SHORT, "", "", null, matrix);
     String page = page(Map.of(Section.FAULTS, result));
-    assertContains(page, "| `kill:hot/kv` | 1 | 7 | **FAILED** |");
+    assertContains(page, "| `kill` | 2 | 9 | `kill:primary/kv` | **FAILED** |");
     assertContains(page, "**Problem:** 1 lost");
     assertContains(page, "1 network faults, which need network namespaces (needs root)");
   }

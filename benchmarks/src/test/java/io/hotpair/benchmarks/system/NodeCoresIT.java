@@ -88,7 +88,7 @@ class NodeCoresIT {
   }
 
   private static BenchSystem hotpair(CorePlacement cores) {
-    return HotpairSystem.of(SIZE, cores, Map.of("hotpair.idle", "backoff"));
+    return HotpairSystem.of(SIZE, cores, Map.of("hotpair.idle", "wait"));
   }
 
   /** Returns, for each node, the allowed cores of its threads with the given name. */

@@ -32,7 +32,7 @@ final class EmbedSample {
 
           @Override
           public void onUnknown(long clientSequence) {
-            // this node stopped after sequencing it: check the state before offering it again
+            // this node stopped after sequencing it: the other node may still apply it
           }
         };
     ReplicaContext context = new ReplicaContext().settings(settings).service(new TallyService());

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotpair.docs.LinksTest;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
@@ -86,6 +88,31 @@ class ArchiveIT {
     assertTrue(names.stream().allMatch(name -> name.startsWith("io.hotpair.")), names::toString);
   }
 
+  @Test
+  void shouldListEveryLibraryWithItsChecksumAndLicence() throws IOException {
+    JsonNode components =
+        new ObjectMapper().readTree(archive.resolve("bom.json").toFile()).get("components");
+    List<String> checksums = components.findValuesAsText("content");
+    List<Path> libraries =
+        TestFiles.list(archive.resolve("lib"))
+            .filter(jar -> !jar.getFileName().toString().startsWith("hotpair-engine-"))
+            .toList();
+    assertEquals(libraries.size(), components.size());
+    for (Path jar : libraries) {
+      assertTrue(
+          checksums.contains(run(Program.of("sha256sum", jar)).split(" ", -1)[0]), jar::toString);
+    }
+    for (JsonNode each : components) {
+      String name = each.get("name").asText() + "-" + each.get("version").asText();
+      Path texts = archive.resolve("licenses").resolve(name + "-jar");
+      assertTrue(
+          name.startsWith("hotpair-")
+              || each.findValuesAsText("id").contains("Apache-2.0")
+              || (Files.exists(texts) && TestFiles.walk(texts).anyMatch(Files::isRegularFile)),
+          "add the licence of " + name + " to engine/dist/src/main/licenses");
+    }
+  }
+
   private static Path only(Path parent, String pattern) throws IOException {
     try (DirectoryStream<Path> matches = Files.newDirectoryStream(parent, pattern)) {
       List<Path> all = new ArrayList<>();
@@ -116,7 +143,9 @@ class ArchiveIT {
   @Test
   void shouldRunWithNothingButARuntime() {
     Path hotpair = archive.resolve("hotpair");
-    assertTrue(runBare(hotpair, "--version").matches("hotpair \\S+\\R"));
+    String version = runBare(hotpair, "--version");
+    assertTrue(
+        version.startsWith(archive.getFileName().toString().replaceFirst("-", " ") + "+"), version);
     assertTrue(runBare(hotpair, "settings").contains("hotpair.cluster = hotpair"));
     String simulated =
         runBare(hotpair, "simulate", "--seeds", "10", "--nodes", "2", "--kinds", "transient");

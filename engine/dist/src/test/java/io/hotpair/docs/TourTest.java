@@ -27,7 +27,7 @@ class TourTest {
   void shouldNameOnlyMethodsThatExist() throws IOException {
     List<String> missing = new ArrayList<>();
     Map<String, Path> sources = sources();
-    for (MatchResult step : steps(Files.readString(HOME.resolve("docs/tour.md")))) {
+    for (MatchResult step : steps(tour())) {
       Path source = sources.get(step.group(1));
       Pattern declaration = Pattern.compile("(?m)^  [^/*]*\\b" + step.group(2) + "\\(");
       if (source == null || !declaration.matcher(Files.readString(source)).find()) {
@@ -39,12 +39,17 @@ class TourTest {
 
   @Test
   void shouldPassFewClasses() throws IOException {
-    String[] ways = Files.readString(HOME.resolve("docs/tour.md")).split("\n## ");
+    String[] ways = tour().split("\n## One ", -1);
     assertEquals(3, ways.length, "an introduction, an operation and a failover");
     for (int i = 1; i < ways.length; i++) {
       long classes = steps(ways[i]).stream().map(step -> step.group(1)).distinct().count();
       assertTrue(classes > 0 && classes <= MOST_CLASSES, classes + " classes: " + ways[i]);
     }
+  }
+
+  private static String tour() throws IOException {
+    String page = Files.readString(HOME.resolve("engine/README.md"));
+    return page.substring(0, page.indexOf("\n## Modules"));
   }
 
   private static List<MatchResult> steps(String text) {

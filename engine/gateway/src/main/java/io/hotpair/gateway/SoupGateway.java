@@ -110,6 +110,17 @@ public final class SoupGateway implements AutoCloseable {
     return new SoupGateway(settings, newest, SystemNanoClock.INSTANCE, log);
   }
 
+  /**
+   * Checks a gateway's own settings and their files as a launch does, but starts nothing.
+   *
+   * @throws SettingsException if a setting, or a file that it names, is invalid.
+   * @throws IOException if a file cannot be parsed.
+   */
+  public static void validate(Settings settings) throws IOException {
+    new LiveSettings(settings).read(settings).parser().parse();
+    GatewayConfig.address(settings);
+  }
+
   /** Has the settings and their files reread at once, and does not wait for that. Thread-safe. */
   public void reload() {
     reloader.request();

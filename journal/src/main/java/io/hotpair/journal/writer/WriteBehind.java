@@ -11,10 +11,9 @@ import org.agrona.concurrent.Agent;
 /**
  * Writes appended data to the disk in small chunks, at a distance behind the append position.
  *
- * <p>By default, Linux writes back a file once its oldest dirty page is 30 s old (see {@code
- * vm.dirty_expire_centisecs}). It then writes hundreds of megabytes at once, including the page
- * that is being appended to. The appending thread blocks on that page, and the writeback threads
- * occupy a core for milliseconds at a time.
+ * <p>Otherwise a node's background fsync writes a second of data at once, including the page that
+ * is being appended to. The appending thread blocks on that page, and the writeback threads occupy
+ * a core for milliseconds at a time.
  *
  * <p>This agent blocks on the disk, so run it on one background thread and never on the owner
  * thread. It does not guarantee durability. A write that fails here still loses data, and therefore

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Builds the Aeron channels and stream ids for a topology. Destinations keep their host names, so
- * that Aeron can resolve them again when they become silent. Do not use this class on a hot path.
+ * that they can be resolved again. Do not use this class on a hot path.
  */
 public final class Channels {
   /**
@@ -36,10 +36,28 @@ public final class Channels {
    */
   private final boolean isV6;
 
+  /** Creates the channels. With unicast, this may wait for a name server. */
   public Channels(Topology topology) {
+    this(
+        topology,
+        topology.mode() == Topology.Mode.UNICAST && HostEndpoints.mayBeV6(topology.hosts()));
+  }
+
+  private Channels(Topology topology, boolean isV6) {
     this.topology = topology;
+    this.isV6 = isV6;
     params = new UriParams(topology);
-    isV6 = topology.mode() == Topology.Mode.UNICAST && HostEndpoints.isAnyV6(topology.hosts());
+  }
+
+  /**
+   * Returns where a client sends to, for comparisons only. It looks up no name, so it never blocks,
+   * and its result does not change with the name server's answers.
+   */
+  public static List<ChannelSpec> clientDestinations(Topology topology) {
+    Channels channels = new Channels(topology, false);
+    List<ChannelSpec> destinations = new ArrayList<>(List.of(channels.ingressPublication()));
+    topology.observerIds().forEach(id -> destinations.add(channels.observerPublication(id)));
+    return destinations;
   }
 
   /**
@@ -144,7 +162,8 @@ public final class Channels {
   /**
    * Returns the subscription on which a client receives answers.
    *
-   * @param host a local address that the nodes can reach. The operating system chooses the port.
+   * @param host a local address, as for {@link LocalAddresses#forAnswers}. The operating system
+   *     chooses the port.
    * @param uniqueId an id that is unique on the client's media driver. It distinguishes clients in
    *     IPC mode.
    */
@@ -155,7 +174,10 @@ public final class Channels {
       int streamId = (int) (uniqueId & Integer.MAX_VALUE) | 1 << 30;
       return new ChannelSpec(purpose, UriParams.ipcReceiver(kind), streamId, List.of());
     }
-    return spec(purpose, UriParams.receiver(kind) + "|" + at(host, 0), kind);
+    return spec(
+        purpose,
+        UriParams.receiver(kind) + "|" + at(LocalAddresses.forAnswers(topology, host), 0),
+        kind);
   }
 
   /**

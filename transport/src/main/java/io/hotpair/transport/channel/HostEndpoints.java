@@ -76,16 +76,16 @@ public final class HostEndpoints {
     return host + ":" + port;
   }
 
-  /** Returns whether any of the hosts resolves to an IPv6 address. */
-  static boolean isAnyV6(Collection<String> hosts) {
-    return hosts.stream().anyMatch(HostEndpoints::isV6);
+  /** Returns whether any of the hosts has an IPv6 address, or no address yet. */
+  static boolean mayBeV6(Collection<String> hosts) {
+    return hosts.stream().anyMatch(HostEndpoints::mayBeV6);
   }
 
-  private static boolean isV6(String host) {
+  private static boolean mayBeV6(String host) {
     try {
       return InetAddress.getByName(host) instanceof Inet6Address;
     } catch (UnknownHostException e) {
-      return false;
+      return LocalAddresses.hasV6();
     }
   }
 

@@ -9,22 +9,25 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * Resolves host names for an embedded driver. While a destination is silent, the driver's threads
- * resolve its name repeatedly. They get the last known address immediately. A background thread
- * performs the real lookup, so that a later call returns the new address.
+ * Resolves host names for an embedded driver. The driver's threads get the last known address
+ * immediately, without allocating. Background threads look all names up again and again, because a
+ * reply from the old address does not prove that the same host still has it.
  */
 public final class HostNames implements NameResolverAgent {
   /** The local address of a socket that sends to both IPv6 and IPv4 hosts. */
   static final String ANY_V6 = "::";
 
-  /** Limits the load on the name server while a host is down. */
+  /** Limits the load on the name server. */
   public static final long LOOKUP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** With a single thread, a name that times out would delay the other hosts' new addresses. */
+  private static final int MAX_THREADS = 4;
 
   private static final String CACHE_WARNING =
       "Hotpair cannot bypass this JVM's DNS cache, so a host that returns with a new address may be"
@@ -36,15 +39,9 @@ public final class HostNames implements NameResolverAgent {
   private final long lookupIntervalNs;
   private final ErrorHandler events;
   private final Map<String, Host> hosts = new ConcurrentHashMap<>();
-  private final ThreadPoolExecutor executor =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          HostNames::newThread,
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final ScheduledThreadPoolExecutor executor =
+      new ScheduledThreadPoolExecutor(
+          1, HostNames::newThread, new ThreadPoolExecutor.DiscardPolicy());
 
   /** Whether the sockets that send to hosts can send to IPv6 addresses. */
   private volatile boolean isV6;
@@ -52,8 +49,6 @@ public final class HostNames implements NameResolverAgent {
   private static final class Host {
     private final String name;
     private volatile InetAddress address;
-    private volatile boolean isLookupPending;
-    private volatile long lookupNs = System.nanoTime();
     private boolean isUnresolvedReported;
 
     private Host(String name) {
@@ -64,7 +59,7 @@ public final class HostNames implements NameResolverAgent {
   /**
    * Creates a resolver.
    *
-   * @param lookupIntervalNs the minimum time between two lookups of a name.
+   * @param lookupIntervalNs the time between two lookups of a name, above 0.
    * @param events receives one event when a host cannot be resolved, and one for each new address.
    */
   public HostNames(HostLookup lookup, long lookupIntervalNs, ErrorHandler events) {
@@ -81,26 +76,22 @@ public final class HostNames implements NameResolverAgent {
 
   @Override
   public InetAddress resolve(String name, String uriParamName, boolean isReResolution) {
+    Host known = hosts.get(name);
+    if (known != null) {
+      return known.address;
+    }
     if (HostEndpoints.isLiteral(name)) {
       InetAddress address = literal(name);
       isV6 |= uriParamName.equals(CommonContext.MDC_CONTROL_PARAM_NAME) && name.equals(ANY_V6);
       return address;
     }
-    Host host = hosts.get(name);
-    if (host == null) {
-      if (hosts.isEmpty() && !UncachedHostLookup.isAvailable()) {
-        events.onError(new AeronEvent(CACHE_WARNING));
-      }
-      host = new Host(name);
-      hosts.put(name, host);
-      executor.prestartCoreThread();
-      lookUp(host);
-    } else if (!host.isLookupPending && System.nanoTime() - host.lookupNs >= lookupIntervalNs) {
-      host.isLookupPending = true;
-      host.lookupNs = System.nanoTime();
-      Host again = host;
-      executor.execute(() -> refresh(again));
+    if (hosts.isEmpty() && !UncachedHostLookup.isAvailable()) {
+      events.onError(new AeronEvent(CACHE_WARNING));
     }
+    Host host = new Host(name);
+    hosts.put(name, host);
+    executor.setCorePoolSize(Math.min(hosts.size(), MAX_THREADS));
+    refresh(host);
     return host.address;
   }
 
@@ -116,7 +107,7 @@ public final class HostNames implements NameResolverAgent {
     try {
       lookUp(host);
     } finally {
-      host.isLookupPending = false;
+      var unused = executor.schedule(() -> refresh(host), lookupIntervalNs, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -146,15 +137,15 @@ public final class HostNames implements NameResolverAgent {
     }
   }
 
-  /** Chooses an address, and prefers the previous address while the host still has it. */
+  /**
+   * Chooses an address, and prefers the previous address while the host still has it. A server
+   * listens in its first address's family, so a partial answer must not fix the other for good.
+   */
   private InetAddress choose(List<InetAddress> all, InetAddress former) {
-    if (former != null && all.contains(former)) {
-      return former;
-    }
-    return all.stream()
-        .filter(address -> isV6 || address instanceof Inet4Address)
-        .findFirst()
-        .orElse(null);
+    InetAddress first =
+        all.stream().filter(each -> isV6 || each instanceof Inet4Address).findFirst().orElse(null);
+    boolean isSameFamily = first instanceof Inet4Address == former instanceof Inet4Address;
+    return former != null && isSameFamily && all.contains(former) ? former : first;
   }
 
   /**

@@ -76,7 +76,7 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets the first of the cluster's 92 consecutive ports. The default is 20400. Keep the ports
+   * Sets the first of the cluster's 100 consecutive ports. The default is 20400. Keep the ports
    * below the ephemeral range, or another socket may occasionally take one of them. On Linux that
    * range is net.ipv4.ip_local_port_range, which starts at 32768.
    *

@@ -26,7 +26,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
  * <p>A file lock shows that a directory is in use. The pid cannot show this, because containers
  * with separate pid namespaces may share the same memory.
  */
-final class DriverDirectory implements AutoCloseable {
+public final class DriverDirectory implements AutoCloseable {
   private static final Pattern NAME =
       Pattern.compile("((hotpair-.+-)(\\d+)-[0-9a-f]{8})(\\.lock)?");
 
@@ -73,6 +73,16 @@ final class DriverDirectory implements AutoCloseable {
               + ". Make it writable, or set hotpair.aeron.dir",
           e);
     }
+  }
+
+  /**
+   * Returns whether a directory's driver is embedded in a process that still runs.
+   *
+   * @param pid the process's id in its own container.
+   */
+  public static boolean isInUseBy(Path directory, String pid) {
+    Matcher name = NAME.matcher(String.valueOf(directory.getFileName()));
+    return name.matches() && name.group(3).equals(pid) && ProcessLock.isHeld(lockOf(directory));
   }
 
   private static Path lockOf(Path directory) {

@@ -82,6 +82,19 @@ final class ProcessLock implements AutoCloseable {
     }
   }
 
+  /** Returns whether a process holds the lock, or false if that cannot be determined. */
+  static synchronized boolean isHeld(Path file) {
+    if (HELD_BY_THIS_PROCESS.contains(file)) {
+      return true;
+    }
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
+        FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return lock == null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   @Override
   public void close() {
     if (channel != null) {

@@ -116,7 +116,7 @@ public final class SendEndpoint extends SendChannelEndpoint {
 
   @Override
   public void checkForReResolution(long nowNs, DriverConductorProxy conductorProxy) {
-    destinations.resolveSilent(nowNs);
+    destinations.followNames(nowNs);
   }
 
   @Override

@@ -25,7 +25,9 @@ class HostNamesTest {
   private final List<String> told = new CopyOnWriteArrayList<>();
   private final AtomicInteger asked = new AtomicInteger();
   private volatile CountDownLatch nameServer = new CountDownLatch(0);
-  private final HostNames names = new HostNames(this::lookUp, 0, e -> told.add(e.getMessage()));
+  private volatile boolean isHanging;
+  private final HostNames names =
+      new HostNames(this::lookUp, 1_000_000, e -> told.add(e.getMessage()));
 
   @AfterEach
   void close() {
@@ -35,7 +37,9 @@ class HostNamesTest {
   private InetAddress[] lookUp(String name) throws UnknownHostException {
     asked.incrementAndGet();
     try {
-      nameServer.await();
+      CountDownLatch server = nameServer;
+      isHanging = server.getCount() > 0;
+      server.await();
     } catch (InterruptedException e) {
       throw new UnknownHostException("closed");
     }
@@ -80,6 +84,7 @@ class HostNamesTest {
     addresses.put(HOST, List.of("127.0.0.2"));
     resolve(false);
     nameServer = new CountDownLatch(1);
+    WAIT.until("a lookup that hangs", () -> isHanging);
     addresses.put(HOST, List.of("127.0.0.3"));
     assertEquals("127.0.0.2", resolve(true));
     assertEquals("127.0.0.2", resolve(true));
@@ -92,9 +97,9 @@ class HostNamesTest {
     addresses.put(HOST, List.of("127.0.0.2"));
     resolve(false);
     addresses.put(HOST, List.of("127.0.0.4", "127.0.0.2"));
-    awaitAsked(2);
+    awaitAsked(asked.get() + 2);
     addresses.remove(HOST); // a failed lookup does not invalidate the last address
-    awaitAsked(4);
+    awaitAsked(asked.get() + 2);
     assertEquals(List.of(), told);
   }
 
@@ -127,5 +132,16 @@ class HostNamesTest {
     names.resolve("::", "control", false); // opens a dual-stack socket
     addresses.put(HOST, List.of("::1"));
     awaitAgain("0:0:0:0:0:0:0:1");
+  }
+
+  @Test
+  void shouldReturnToTheFirstFamilyAfterAPartialAnswer() {
+    names.resolve("::", "control", false);
+    addresses.put(HOST, List.of("::1"));
+    assertEquals("0:0:0:0:0:0:0:1", resolve(false));
+
+    addresses.put(HOST, List.of("127.0.0.2", "::1"));
+
+    awaitAgain("127.0.0.2");
   }
 }

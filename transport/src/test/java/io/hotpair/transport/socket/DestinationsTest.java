@@ -83,22 +83,50 @@ class DestinationsTest implements Destinations.Sockets {
   }
 
   @Test
-  void shouldFollowANameOnlyOnceItsHostIsSilent() throws UnknownHostException {
-    InetSocketAddress former = new InetSocketAddress(loopback(1), 4000);
-    destinations.add("node-b.test:4000", former, 0);
-    add(3);
-    resolved = loopback(2);
-    destinations.onStatusMessage(former, Destinations.SILENCE_NS);
-    destinations.resolveSilent(2 * Destinations.SILENCE_NS);
-    assertEquals(List.of("127.0.0.1", "127.0.0.3"), send());
-
-    resolved = null;
-    destinations.resolveSilent(2 * Destinations.SILENCE_NS + 1);
-    assertEquals(List.of("127.0.0.1", "127.0.0.3"), send(), "while the name is unknown");
+  void shouldLeaveASilentAddressAsSoonAsItsNameChanges() throws UnknownHostException {
+    addNamed();
+    assertEquals(List.of("127.0.0.1"), sendAfter(MS), "while the name is unknown");
 
     resolved = loopback(2);
-    destinations.resolveSilent(2 * Destinations.SILENCE_NS + 2);
-    assertEquals(List.of("127.0.0.2", "127.0.0.3"), send());
+    assertEquals(List.of("127.0.0.2"), sendAfter(MS));
+  }
+
+  @Test
+  void shouldFollowANameAlthoughAnotherHostRepliesAtItsOldAddress() throws UnknownHostException {
+    addNamed();
+    resolved = loopback(2);
+
+    assertEquals(List.of("127.0.0.2", "127.0.0.1"), sendAfter(MS, 1));
+    assertEquals(List.of("127.0.0.2", "127.0.0.1"), sendAfter(MS, 1, 2));
+    assertEquals(List.of("127.0.0.2"), sendAfter(Destinations.OVERLAP_NS, 1, 2));
+  }
+
+  @Test
+  void shouldKeepAWorkingPathWhileTheNameServerIsWrong() throws UnknownHostException {
+    addNamed();
+    resolved = loopback(2);
+    sendAfter(MS, 1);
+    assertEquals(List.of("127.0.0.2", "127.0.0.1"), sendAfter(Destinations.OVERLAP_NS, 1));
+
+    assertEquals(List.of("127.0.0.2", "127.0.0.1"), sendAfter(5_000 * MS), "the host pauses");
+    resolved = loopback(3);
+    assertEquals(List.of("127.0.0.3", "127.0.0.1"), sendAfter(MS, 1));
+
+    resolved = loopback(1);
+    assertEquals(List.of("127.0.0.1"), sendAfter(MS, 1));
+  }
+
+  private void addNamed() throws UnknownHostException {
+    destinations.add("node-b.test:4000", new InetSocketAddress(loopback(1), 4000), nowNs);
+  }
+
+  private List<String> sendAfter(long ns, int... replyingHosts) throws UnknownHostException {
+    nowNs += ns;
+    for (int host : replyingHosts) {
+      destinations.onStatusMessage(new InetSocketAddress(loopback(host), 4000), nowNs);
+    }
+    destinations.followNames(nowNs);
+    return send();
   }
 
   private void add(int host) throws UnknownHostException {

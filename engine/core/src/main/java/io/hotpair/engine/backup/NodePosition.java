@@ -1,5 +1,6 @@
 package io.hotpair.engine.backup;
 
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import java.nio.file.Path;
@@ -53,12 +54,12 @@ record NodePosition(long applied, @Nullable Instant currentAt) {
       NodeStatus node = next.get();
       long waitedNs = clock.nanoTime() - startNs;
       long silentNs = silentNs(node);
-      long counterAgeNs = node.value("silent ns");
+      long counterAgeNs = node.value(CounterName.SILENT_NS);
       if (time == null && silentNs < waitedNs - counterAgeNs) {
         time = node.clusterTime().minusNanos(silentNs + counterAgeNs);
-        needed = node.known("committed in the cluster").orElse(node.value("held"));
+        needed = node.known(CounterName.CLUSTER_COMMITTED).orElse(node.value(CounterName.APPENDED));
       }
-      long applied = node.known("applied").orElse(0);
+      long applied = node.known(CounterName.APPLIED).orElse(0);
       if (applied >= needed || waitedNs >= TIMEOUT_NS) {
         return Optional.of(new NodePosition(applied, applied >= needed ? time : null));
       }
@@ -75,7 +76,8 @@ record NodePosition(long applied, @Nullable Instant currentAt) {
       return Long.MAX_VALUE;
     }
     return Math.min(
-        Math.max(node.value("watchdog silent ns"), node.value("primary silent ns")),
-        node.known("members silent ns").orElse(Long.MAX_VALUE));
+        Math.max(
+            node.value(CounterName.WATCHDOG_SILENT_NS), node.value(CounterName.PRIMARY_SILENT_NS)),
+        node.known(CounterName.MEMBERS_SILENT_NS).orElse(Long.MAX_VALUE));
   }
 }

@@ -28,8 +28,10 @@ public interface Output {
 
   /**
    * Returns whether this output may have been delivered before, like FIX's PossDup flag. The result
-   * is true for every output that already existed when this subscriber started. It is also true for
-   * an output that is redelivered because the listener threw an exception.
+   * is true for every output that its sender already had when that node first reported to this
+   * subscriber. A lagging node may not have had all earlier outputs by then. Another node's first
+   * report can mark further outputs. The result is also true for an output that is redelivered
+   * because the listener threw an exception.
    *
    * <p>You can ignore this flag if you store the position atomically with the outputs' effects.
    */

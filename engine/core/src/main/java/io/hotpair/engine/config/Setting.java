@@ -52,9 +52,10 @@ public enum Setting {
   NODE_ID(
       Task.WHO,
       "hotpair.node.id",
-      whole(0, Topology.MAX_NODE_ID),
+      new SettingType.WholeOr(whole(0, Topology.MAX_NODE_ID), HostNameId.WORD),
       "0",
-      "Id of this node or observer.",
+      "Id of this node or observer. With `hostname`, it is the id whose host has this machine's"
+          + " name, compared up to the first dot.",
       "this process is not node 0"),
   WATCHDOG_HOST(
       Task.WHO,
@@ -106,7 +107,8 @@ public enum Setting {
       "hotpair.interface",
       TEXT,
       "127.0.0.1",
-      "Address of the network interface to use.",
+      "Address of the network interface to use. With the default, a unicast client takes the"
+          + " address from its route to the nodes.",
       "processes run on several hosts"),
   MULTICAST_GROUP(
       Task.NETWORK,
@@ -233,15 +235,14 @@ public enum Setting {
       "hotpair.force.interval.us",
       time(MICROSECONDS, 0, Integer.MAX_VALUE),
       "0",
-      "Maximum delay before an appended record is fsynced in the background. 0 disables this"
-          + " trigger.",
-      "you want to bound the loss in a power failure, but answers should not wait for the disk"),
+      "Maximum delay before an appended record is fsynced in the background. With 0, the node still fsyncs once a second.",
+      "a power failure must lose less than a second, but answers should not wait for the disk"),
   THREADS(
       Task.THREADS,
       "hotpair.threads",
       choice(ThreadingMode.class),
       "shared",
-      "One duty thread for the whole node (`shared`), or one thread for each stage (`dedicated`).",
+      "One duty thread for the whole node (`shared`), or one for sequencing, one for the service and three for the media driver (`dedicated`).",
       "applying operations takes most of the time, and the node has six cores to itself"),
   IDLE(
       Task.THREADS,
@@ -353,7 +354,7 @@ public enum Setting {
       "hotpair.gateway.status.listen",
       TEXT,
       "127.0.0.1:9871",
-      "Address and port for `/status` and `/metrics` over HTTP, which has no login. With `off`, there is no HTTP server."),
+      "Address and port for `/live`, `/ready`, `/status` and `/metrics` over HTTP, which has no login. With `off`, there is no HTTP server."),
   VOLUME_SINGLE(
       Task.EXPERT,
       "hotpair.volume.single",
@@ -373,6 +374,21 @@ public enum Setting {
       FLAG,
       "false",
       "If true, the watchdog creates a new register. The register must not exist yet."),
+  REGISTER_BOOTSTRAP(
+      Task.EXPERT,
+      "hotpair.register.bootstrap",
+      FLAG,
+      "false",
+      "If true, and the first configured watchdog has no register, it creates a cluster once every"
+          + " node reports a directory that has never belonged to one. If all of these volumes"
+          + " are missing, that creates an EMPTY cluster, even if an observer has the data."),
+  STATUS_LISTEN(
+      Task.EXPERT,
+      "hotpair.status.listen",
+      TEXT,
+      "off",
+      "Address and port, such as `0.0.0.0:8421`, on which `hotpair node` and `hotpair watchdog`"
+          + " serve `/live`, `/ready`, `/status` and `/metrics` over HTTP, which has no login."),
   WATCHDOG_ID(
       Task.EXPERT,
       "hotpair.watchdog.id",
@@ -412,7 +428,8 @@ public enum Setting {
       "What a node warms up after it has started. `auto` runs the failover code and the whole data"
           + " path, but calls your service only if you set `ReplicaContext.warmUpGenerator`. `full`"
           + " runs scratch instances of your service even without that. `failover` runs only the"
-          + " failover code. If this is not set, the environment variable `HOTPAIR_WARM_UP`"
+          + " failover code. With `off`, a watchdog also simulates only one failover."
+          + " If this is not set, the environment variable `HOTPAIR_WARM_UP`"
           + " applies."),
   RING_SIZE(
       Task.EXPERT,
@@ -520,8 +537,8 @@ public enum Setting {
       whole(0, 1 << 20),
       "128",
       "A background thread writes new journal data to disk in chunks of this many KiB. "
-          + "The setting matters only for data that is not fsynced anyway. With 0, Linux "
-          + "writes half a minute of data at once."),
+          + "The setting matters only for data that is not fsynced anyway. With 0, the background fsync "
+          + "writes a second of data at once."),
   OUTPUT_LOG_HOURS(
       Task.EXPERT,
       "hotpair.output.log.hours",
@@ -547,7 +564,7 @@ public enum Setting {
       whole(0, UNLIMITED),
       "1073741824",
       "Free disk space in bytes below which the primary pauses intake. Below 256 MiB a node"
-          + " stops."),
+          + " stops if it keeps writing."),
   SNAPSHOT_OPERATIONS(
       Task.EXPERT,
       "hotpair.snapshot.operations",

@@ -121,6 +121,19 @@ sealed interface SettingType {
     }
   }
 
+  /** A whole number, or a word that stands for one. */
+  record WholeOr(Whole number, String word) implements SettingType {
+    @Override
+    public String description() {
+      return number.description() + ", or " + word;
+    }
+
+    @Override
+    public boolean allows(String value) {
+      return word.equalsIgnoreCase(value) || number.allows(value);
+    }
+  }
+
   /** A duration, written as a whole number of the unit that ends the setting's key. */
   record Time(TimeUnit unit, Whole count) implements SettingType {
     /**

@@ -48,7 +48,7 @@ public final class Settings {
    *     are ignored.
    */
   public static Settings defaults() {
-    return new Settings(Map.of(), "the defaults").withSystemProperties();
+    return new Settings(Map.of(), "no settings file").withSystemProperties();
   }
 
   /**
@@ -210,7 +210,9 @@ public final class Settings {
     Properties properties = new Properties();
     for (Setting setting : Setting.values()) {
       boolean isChosen = isGiven(setting) && AUTOMATIC.contains(setting);
-      if (isChosen || !get(setting).equals(setting.defaultValue())) {
+      if (isHostName(setting, values.getOrDefault(setting, ""))) {
+        properties.setProperty(setting.key(), HostNameId.WORD);
+      } else if (isChosen || !get(setting).equals(setting.defaultValue())) {
         properties.setProperty(setting.key(), WrittenValue.of(get(setting)));
       }
     }
@@ -253,7 +255,28 @@ public final class Settings {
   /** Returns the value of a setting, or its default if the setting was not given. */
   public String get(Setting setting) {
     String value = values.getOrDefault(setting, setting.defaultValue());
+    if (isHostName(setting, value)) {
+      // A watchdog or a client may share the nodes' settings, and needs no id.
+      return HostNameId.ofThisHost()
+          .in(get(Setting.NODES) + "," + get(Setting.OBSERVERS))
+          .orElse(HostNameId.WORD);
+    }
     return setting.type() instanceof SettingType.Choice choice ? choice.canonical(value) : value;
+  }
+
+  private static boolean isHostName(Setting setting, String value) {
+    return setting == Setting.NODE_ID && value.equalsIgnoreCase(HostNameId.WORD);
+  }
+
+  private String number(Setting setting, String value) {
+    if (isHostName(setting, value)) {
+      throw refuse(
+          setting,
+          "exactly one host in hotpair.nodes and hotpair.observers must have this machine's name, "
+              + HostNameId.ofThisHost().hostName()
+              + ". Correct the list, or give the id as a number");
+    }
+    return value;
   }
 
   /** Returns the value after checking it against the setting's declared type and range. */
@@ -271,7 +294,7 @@ public final class Settings {
    * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
    */
   public long getLong(Setting setting) {
-    return Long.parseLong(checked(setting));
+    return Long.parseLong(number(setting, checked(setting)));
   }
 
   /**
@@ -312,7 +335,7 @@ public final class Settings {
    *     most}, inclusive.
    */
   public long getLong(Setting setting, long least, long most) {
-    String text = get(setting);
+    String text = number(setting, get(setting));
     try {
       long value = Long.parseLong(text);
       if (value >= least && value <= most) {

@@ -163,7 +163,8 @@ public final class SettingsBuilder {
   }
 
   /**
-   * Sets the interval of background fsyncs, or zero for none ({@link Setting#FORCE_INTERVAL_US}).
+   * Sets the interval of background fsyncs, or zero for one second ({@link
+   * Setting#FORCE_INTERVAL_US}).
    */
   public SettingsBuilder fsyncInterval(Duration interval) {
     return set(Setting.FORCE_INTERVAL_US, interval);

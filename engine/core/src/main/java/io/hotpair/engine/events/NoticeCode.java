@@ -79,7 +79,7 @@ public enum NoticeCode {
 
   // A blocked watchdog
   FIRST_START_INCOMPLETE(
-      "The cluster is new, and not all configured nodes are running.",
+      "The cluster is new or its register is missing, and not all configured nodes are running.",
       "Clients wait.",
       "Start every node in `hotpair.nodes`."),
   MEMBERS_MISSING(
@@ -206,7 +206,7 @@ public enum NoticeCode {
           + " stops, so the cluster is not fully redundant.",
       "Move the standby's directory aside, and start the standby with an empty"
           + " `hotpair.dir`. Then find the first operation that differs with `hotpair"
-          + " journal diff` and `hotpair check`, and fix the service."),
+          + " journal diff --replays` and `hotpair check`, and fix the service."),
   OPERATION_FAILED(
       "The service threw an exception while it applied an operation.",
       "Every node stops at this record, and stops there again after a restart. Clients wait.",
@@ -234,8 +234,8 @@ public enum NoticeCode {
           + " It has re-initialized itself from the primary.",
       "The operations in those records are LOST to the cluster, even if they were"
           + " acknowledged. The old files are in `given-up` in `hotpair.dir`.",
-      "List the lost operations with `hotpair journal diff`, giving the old journal"
-          + " and the primary's journal. Reconcile them with the clients."),
+      "Find the first lost operation with `hotpair journal diff`, giving the old journal"
+          + " and the primary's journal. Print the rest with `hotpair journal dump`, and reconcile them with the clients."),
   OUTCOME_UNKNOWN(
       "This node accepted in-process operations that it will not apply.",
       "Another node may or may not have committed them.",
@@ -266,12 +266,13 @@ public enum NoticeCode {
   DISK_LOW(
       "Free space in `hotpair.dir` is below `hotpair.disk.low.bytes`.",
       "As primary, this node accepts no new operations, so clients wait. Below 256 MiB"
-          + " the node stops.",
+          + " the node stops if it keeps writing.",
       "Free space on that disk. Intake resumes without a restart. Do not delete"
           + " journal files or snapshots by hand."),
   DISK_STALLED(
       "A write to `hotpair.dir` has not returned for 5 seconds.",
-      "A node with a stalled disk is removed from the view. A watchdog with a stalled"
+      "A node makes no fsyncs, and is removed from the view once its duty thread blocks."
+          + " A watchdog with a stalled"
           + " disk cannot fail over.",
       "Check the disk and the kernel log (`dmesg`). If the disk does not recover, stop"
           + " the process and start it with an empty `hotpair.dir` on another disk while the"
@@ -295,7 +296,7 @@ public enum NoticeCode {
           + " If the service does not restore a snapshot that it has just written, the node does"
           + " not retry, and `hotpair status --check` fails.",
       "Fix the cause that the notice names, then run `hotpair snapshot` on this host."
-          + " The heap (`-Xmx`) needs 2.5 times the size of the state. The disk needs room"
+          + " The heap (`-Xmx`) needs at least 2.5 times the size of the state. The disk needs room"
           + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB. If snapshots do"
           + " not restore the state, fix `writeSnapshot` and `readSnapshot`, and restart one node"
           + " at a time with the fixed build. Each node replays the journal that it has kept, and"
@@ -351,8 +352,8 @@ public enum NoticeCode {
       "None yet. Beyond the limit, the nodes keep serving, but snapshots fail and the journals"
           + " grow until the disks are full.",
       "Look for a restart loop or frequent failovers in the event logs, and fix the cause."
-          + " Before the limit, create a new cluster and load the service's state into it with"
-          + " your own operations. Restoring a backup does not reset the count."),
+          + " Before the limit, import the service's state into a new cluster with"
+          + " `StateImport`. Restoring a backup does not reset the count."),
   EVENT_LOG_FAILED(
       "The event log cannot be written.",
       "Events are lost. The process keeps serving.",

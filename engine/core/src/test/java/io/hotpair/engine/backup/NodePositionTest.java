@@ -3,6 +3,7 @@ package io.hotpair.engine.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import java.time.Instant;
@@ -19,10 +20,10 @@ class NodePositionTest {
   private static final long STEP_NS = 100_000_000;
   private static final long NEVER = Long.MAX_VALUE;
   private static final Instant CLUSTER_TIME = Instant.ofEpochSecond(1000);
-  private static final String WATCHDOG = "watchdog silent ns";
-  private static final String PRIMARY = "primary silent ns";
-  private static final String MEMBERS = "members silent ns";
-  private static final String COMMITTED = "committed in the cluster";
+  private static final CounterName WATCHDOG = CounterName.WATCHDOG_SILENT_NS;
+  private static final CounterName PRIMARY = CounterName.PRIMARY_SILENT_NS;
+  private static final CounterName MEMBERS = CounterName.MEMBERS_SILENT_NS;
+  private static final CounterName COMMITTED = CounterName.CLUSTER_COMMITTED;
 
   @Test
   void shouldBeCurrentAtTheClustersTimeOfItsLastContact() {
@@ -41,7 +42,7 @@ class NodePositionTest {
   void shouldNotBeCurrentEvenIfThePartitionHasJustBegun() {
     for (String role : List.of("primary", "hot", "observer")) {
       assertNull(await(role, step -> Map.of(WATCHDOG, step * STEP_NS)).currentAt());
-      assertNull(await(role, step -> Map.of("silent ns", step * STEP_NS)).currentAt());
+      assertNull(await(role, step -> Map.of(CounterName.SILENT_NS, step * STEP_NS)).currentAt());
     }
     assertNull(await("observer", step -> Map.of(PRIMARY, step * STEP_NS)).currentAt());
   }
@@ -50,21 +51,22 @@ class NodePositionTest {
   void shouldWaitForABusyObserverButNotForOneThatIsFarBehind() {
     assertEquals(
         new NodePosition(4, CLUSTER_TIME),
-        await("observer", step -> Map.of("applied", step, COMMITTED, step + 3)));
+        await("observer", step -> Map.of(CounterName.APPLIED, step, COMMITTED, step + 3)));
     assertEquals(
         new NodePosition(50, null),
-        await("observer", step -> Map.of("applied", step, COMMITTED, 1000L)));
+        await("observer", step -> Map.of(CounterName.APPLIED, step, COMMITTED, 1000L)));
     assertNull(await("catching up", step -> Map.of()).currentAt());
   }
 
   @SuppressWarnings("EnumOrdinal") // the counter holds the ordinal
-  private static NodePosition await(String role, LongFunction<Map<String, Long>> atStep) {
+  private static NodePosition await(String role, LongFunction<Map<CounterName, Long>> atStep) {
     AtomicLong step = new AtomicLong();
     Supplier<Optional<NodeStatus>> readings =
         () -> {
-          Map<String, Long> counters = new HashMap<>(atStep.apply(step.incrementAndGet()));
-          counters.put("cluster time us", CLUSTER_TIME.toEpochMilli() * 1000);
-          counters.put("state", role.equals("observer") ? NodeState.OBSERVING.ordinal() + 1L : 0);
+          Map<CounterName, Long> counters = new HashMap<>(atStep.apply(step.incrementAndGet()));
+          counters.put(CounterName.CLUSTER_TIME_US, CLUSTER_TIME.toEpochMilli() * 1000);
+          counters.put(
+              CounterName.STATE, role.equals("observer") ? NodeState.OBSERVING.ordinal() + 1L : 0);
           return Optional.of(new NodeStatus(role, counters));
         };
     return NodePosition.await(readings, () -> step.get() * STEP_NS).orElseThrow();

@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,9 @@ class EmbeddedStatusTest {
           "it is shown as primary",
           () -> node(pair, 1 - former).own().state().equals("sequencing"));
       assertEquals("primary", node(pair, 1 - former).own().role());
-      Map<String, Object> follower = node(pair, former).toJson();
-      assertEquals("hot", follower.get("state"));
+      Map<String, Object> follower =
+          Await.THREADS.state(
+              () -> node(pair, former).toJson(), it -> "hot".equals(it.get("state")));
       assertEquals((long) ReplicatedState.RULES, follower.get("rulesOfHotpair"));
       assertEquals((long) new TallyService().rulesVersion(), follower.get("rulesOfTheService"));
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.ProcessState;
@@ -47,7 +48,7 @@ class FailedSnapshotIT {
     public void readSnapshot(SnapshotInput input) {}
   }
 
-  private static long counter(PairHarness pair, int nodeId, String name) {
+  private static long counter(PairHarness pair, int nodeId, CounterName name) {
     return ProcessState.of(pair.journal(nodeId)).get(0).own().value(name);
   }
 
@@ -60,7 +61,7 @@ class FailedSnapshotIT {
           "node " + nodeId + " has 'snapshot failing' at " + expectedFailing,
           () ->
               !Files.exists(request)
-                  && counter(pair, nodeId, "snapshot failing") == expectedFailing);
+                  && counter(pair, nodeId, CounterName.SNAPSHOT_FAILING) == expectedFailing);
     }
   }
 
@@ -75,7 +76,7 @@ class FailedSnapshotIT {
       requestSnapshots(pair, 0);
       for (int nodeId : List.of(0, 1)) {
         assertNull(pair.failure(nodeId));
-        assertTrue(counter(pair, nodeId, "snapshot failures") > 0);
+        assertTrue(counter(pair, nodeId, CounterName.SNAPSHOT_FAILURES) > 0);
       }
       assertTrue(pair.isWhole());
     }

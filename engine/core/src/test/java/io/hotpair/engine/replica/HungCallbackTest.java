@@ -57,7 +57,7 @@ class HungCallbackTest {
     }
   }
 
-  private void createPair(String threads) {
+  private void createPair(String threads, int stallTimeoutMs) {
     pair =
         new PairHarness(
             directory,
@@ -66,7 +66,7 @@ class HungCallbackTest {
             settings ->
                 settings
                     .with(Setting.THREADS, threads)
-                    .with(Setting.STALL_TIMEOUT_MS, 100)
+                    .with(Setting.STALL_TIMEOUT_MS, stallTimeoutMs)
                     .with(Setting.PROGRESS_TIMEOUT_MS, 0)
                     .with(Setting.DIGEST_INTERVAL, 1));
   }
@@ -80,7 +80,8 @@ class HungCallbackTest {
   @ParameterizedTest
   @ValueSource(strings = {"shared", "dedicated"})
   void shouldReportEachCallbackOfTheServiceUntilItReturns(String threads) {
-    createPair(threads);
+    // The stack is read once, so a pause just before the callback must not count as the stall.
+    createPair(threads, 1000);
     pair.startAll();
     await("both nodes serve", pair::isWhole);
     long version = pair.view().version();
@@ -123,7 +124,7 @@ class HungCallbackTest {
 
   @Test
   void shouldReportTheSnapshotInstanceAndTheListenersWhileTheNodeServes() throws IOException {
-    createPair("shared");
+    createPair("shared", 100);
     hang = new Hang(List.of("writeSnapshot", "onRoleChange", "onNotice"));
     pair.start(0);
     pair.launch(
@@ -151,7 +152,7 @@ class HungCallbackTest {
 
   @Test
   void shouldReportARestoreThatPollsForAMissingFrame() throws IOException {
-    createPair("shared");
+    createPair("shared", 100);
     hang = new Hang(List.of("readSnapshot"));
     pair.startAll();
     try (AsyncClient client = pair.replica(1).client()) {

@@ -91,7 +91,7 @@ class ObserverTest implements StrictListener {
       awaitObserver(client);
       assertEquals(ReplicaRole.CATCHING_UP, observer.role());
       addAndAsk(client);
-      long version = pair.lastNumber(0, "view", "version");
+      long version = pair.view().version();
 
       observer.close();
       addAndAsk(client);
@@ -99,7 +99,7 @@ class ObserverTest implements StrictListener {
       awaitObserver(client);
       addAndAsk(client);
 
-      assertEquals(version, pair.lastNumber(0, "view", "version"), "no view was changed for it");
+      assertEquals(version, pair.view().version(), "no view was changed for it");
       assertTrue(pair.isWhole());
       pair.stop(pair.primary());
       add(client);

@@ -135,6 +135,9 @@ class OutputsTest implements StrictListener {
         offer(other, 10);
         await("the owner is told", owner::poll, () -> first.number == 10);
       }
+      // Each node's first report extends the marks, so only one node gives an exact count.
+      await("both are members", other::poll, pair::isWhole);
+      pair.stop(1 - pair.primary());
       offer(other, OPERATIONS);
       Taker again = new Taker(10);
       try (HotpairClient owner =

@@ -18,17 +18,20 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.TestFiles;
 import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
@@ -123,9 +126,18 @@ public final class PairHarness implements AutoCloseable {
     watchdog = next;
   }
 
-  /** Returns the view in the watchdog's register. */
+  /**
+   * Returns the view in the watchdog's register. The watchdog shows a view a little later than it
+   * sends it, so this waits until no node has a newer one.
+   */
   View view() {
-    return watchdog.view();
+    long installed =
+        Stream.of(replicas)
+            .filter(Objects::nonNull)
+            .mapToLong(replica -> replica.status().view().version())
+            .max()
+            .orElse(0);
+    return Await.THREADS.state(watchdog::view, view -> view.version() >= installed);
   }
 
   /** Creates a cluster with short journal segments, which are pruned soon after a snapshot. */

@@ -128,7 +128,7 @@ class RepairTest {
     pair.start(node);
 
     await("both are members", pair::isWhole);
-    assertTrue(pair.hasEvent(node, "outputsRebuilt"));
+    await("the rebuild", () -> pair.hasEvent(node, "outputsRebuilt"));
     assertEquals(1, JournalReader.open(outputs).firstSequence());
   }
 
@@ -192,7 +192,7 @@ class RepairTest {
   /** The repaired node must be able to serve every output by itself. */
   private void assertRepaired(int node, String keptPart) {
     await("a hot standby", pair::isWhole);
-    assertTrue(pair.hasEvent(node, "repairing"));
+    await("the repair", () -> pair.hasEvent(node, "repairing"));
     await("the notice", () -> pair.hasEvent(node, "STORAGE_REPAIRED"));
     assertTrue(Files.isDirectory(pair.journal(node).resolve("given-up/1/" + keptPart)));
     pair.stop(1 - node);

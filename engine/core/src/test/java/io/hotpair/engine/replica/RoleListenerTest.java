@@ -2,14 +2,14 @@ package io.hotpair.engine.replica;
 
 import static io.hotpair.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
-import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -22,12 +22,16 @@ class RoleListenerTest {
   private static final long FAILURE_TIMEOUT_NS = 1_000_000_000;
 
   @TempDir private Path directory;
+  private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
   @Test
   void shouldReportEachRoleToTheApplication() {
     try (PairHarness pair =
         new PairHarness(
-            directory, TallyService::new, FAILURE_TIMEOUT_NS, UnaryOperator.identity())) {
+            directory,
+            () -> InterceptedTally.before("onOperation", () -> gate.join()),
+            FAILURE_TIMEOUT_NS,
+            UnaryOperator.identity())) {
       Recorder[] told = {new Recorder(), new Recorder()};
       pair.start(0, told[0]);
       pair.start(1, told[1]);
@@ -35,6 +39,7 @@ class RoleListenerTest {
       int first = pair.primary();
       int second = 1 - first;
       await("the hot one was told", () -> told[second].isLast(ReplicaRole.HOT));
+      await("the primary was told", () -> told[first].isLast(ReplicaRole.PRIMARY));
       assertEquals(List.of(ReplicaRole.PRIMARY), told[first].roles);
       assertEquals(List.of(ReplicaRole.CATCHING_UP, ReplicaRole.HOT), told[second].roles);
 
@@ -49,10 +54,20 @@ class RoleListenerTest {
         load.awaitAnswers(client);
       }
       Recorder returned = new Recorder();
-      pair.start(first, returned);
+      // The listener polls, and would miss a short catch-up.
+      gate = new CompletableFuture<>();
+      try {
+        pair.launch(
+            first,
+            new ReplicaContext()
+                .settings(pair.settings(first).with(Setting.THREADS, "dedicated"))
+                .roleListener(returned));
+        await("it is told of all records", () -> returned.most >= 1000);
+      } finally {
+        gate.complete(null);
+      }
       await("the one that returned was told", () -> returned.isLast(ReplicaRole.HOT));
       assertEquals(List.of(ReplicaRole.CATCHING_UP, ReplicaRole.HOT), returned.roles);
-      assertTrue(returned.most >= 1000, "it was told of " + returned.most + " records");
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.samples.TallyService;
+import io.hotpair.testing.TestTimeouts;
 import io.hotpair.transport.frame.ClusterId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class TwoPairsOnOneNetworkTest implements AnswerListener {
-  private static final long FAILURE_TIMEOUT_NS = 50_000_000;
+  private static final long FAILURE_TIMEOUT_NS = TestTimeouts.FAILURE_DETECTION_US * 1000;
 
   private final int portBase = PortSearch.findBase(1).orElseThrow();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[8]);

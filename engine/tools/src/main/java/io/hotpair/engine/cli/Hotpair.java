@@ -1,5 +1,6 @@
 package io.hotpair.engine.cli;
 
+import io.hotpair.engine.command.BuildVersion;
 import io.hotpair.engine.command.OneLineErrors;
 import io.hotpair.engine.lab.commands.CheckCommand;
 import io.hotpair.engine.lab.commands.DrillCommand;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Command;
             + " automatic failover.",
     footer = "%nRun 'hotpair COMMAND --help' for a command's options.",
     mixinStandardHelpOptions = true,
-    version = "hotpair 0.1.0",
+    versionProvider = BuildVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       DrillCommand.class,

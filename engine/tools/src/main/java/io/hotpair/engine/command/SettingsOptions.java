@@ -67,6 +67,11 @@ public final class SettingsOptions {
     return inForce;
   }
 
+  /** Returns the file that {@code --system} or {@code --config} names, if any. */
+  public Optional<Path> file() {
+    return Optional.ofNullable(systemFile == null ? file : systemFile);
+  }
+
   /** Returns whether {@code --system} was given. */
   public boolean isOfSystem() {
     return systemFile != null;

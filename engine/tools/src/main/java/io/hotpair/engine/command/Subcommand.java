@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
  * Base class for the subcommands of {@code hotpair}. Provides {@code --help} and output helpers.
  * {@link #call} returns the exit code.
  */
-@Command(mixinStandardHelpOptions = true)
+@Command(mixinStandardHelpOptions = true, versionProvider = BuildVersion.class)
 public abstract class Subcommand implements Callable<Integer> {
   @Spec protected CommandSpec spec;
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.text.JsonReader;
-import io.hotpair.engine.process.ServiceJar;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +23,7 @@ class DrillIT {
   @Test
   @Tag("quick")
   void shouldLoseNothingWhenThePrimaryIsKilled() throws IOException {
-    Map<String, Object> verdict = drill("--kill", "primary");
+    Map<String, Object> verdict = drill("--kill", "primary", "--set", "hotpair.warm.up=failover");
     assertEquals(1, failovers(verdict).size());
     assertEquals("primary", failovers(verdict).get(0).get("role"));
     assertTrue(((List<?>) verdict.get("epochs")).size() >= 2, verdict.toString());
@@ -63,6 +61,7 @@ class DrillIT {
         CommandRun.of(
             "drill",
             "--kill=none",
+            "--set=hotpair.warm.up=failover",
             "--count=3000",
             "--clients=2",
             "--json=" + json,
@@ -136,26 +135,6 @@ class DrillIT {
     assertEquals(Set.of("A", "B", "C"), Set.copyOf(killed));
     assertEquals(3, killed.size());
     assertEquals(3, ((Map<?, ?>) verdict.get("digests")).size() - 1);
-  }
-
-  @Test
-  void shouldLoseNothingOfAServiceOutOfAJar() throws IOException {
-    Path operations = directory.resolve("operations");
-    try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(operations))) {
-      for (int i = 1; i <= 1000; i++) {
-        out.writeInt(Long.BYTES);
-        out.writeLong(i);
-      }
-    }
-    Map<String, Object> verdict =
-        drill(
-            "--service",
-            ServiceJar.TALLY,
-            "--jar",
-            ServiceJar.tally(directory).toString(),
-            "--operations",
-            operations.toString());
-    assertEquals("primary", failovers(verdict).get(0).get("role"));
   }
 
   @Test

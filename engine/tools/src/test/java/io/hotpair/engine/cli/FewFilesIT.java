@@ -52,7 +52,11 @@ class FewFilesIT implements Testbed {
 
   @BeforeEach
   void startPair() throws IOException {
-    pair = new ProcessPair(directory, Settings.defaults().with(Setting.SERVICE, "kv"), this);
+    pair =
+        new ProcessPair(
+            directory,
+            Settings.defaults().with(Setting.WARM_UP, "failover").with(Setting.SERVICE, "kv"),
+            this);
     pair.startAll();
   }
 

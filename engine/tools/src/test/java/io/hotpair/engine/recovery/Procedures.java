@@ -58,7 +58,7 @@ final class Procedures {
   }
 
   void createCluster() throws IOException {
-    cluster.addWatchdog().create();
+    cluster.addWatchdog().start(0);
     cluster.completePair();
     traffic.restart();
     NodeHost source = any(cluster.nodes);

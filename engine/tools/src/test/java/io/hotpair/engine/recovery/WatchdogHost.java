@@ -29,7 +29,13 @@ final class WatchdogHost {
   WatchdogHost(Path root, Settings cluster) {
     this.root = root;
     log = new HostLog(root);
-    settings = cluster.with(Setting.DIR, root.resolve("data")).with(Setting.WATCHDOG_ID, 0);
+    settings =
+        cluster
+            .with(Setting.DIR, root.resolve("data"))
+            .with(Setting.WATCHDOG_ID, 0)
+            // Every lost register in the walk is a chance to create a second cluster by mistake
+            // (W9).
+            .with(Setting.REGISTER_BOOTSTRAP, true);
   }
 
   Settings settings() {
@@ -43,11 +49,6 @@ final class WatchdogHost {
   void start(int id) throws IOException {
     settings = settings.with(Setting.WATCHDOG_ID, id);
     launch(WatchdogSettings.read(settings));
-  }
-
-  /** Starts the watchdog as {@code --create} does. */
-  void create() throws IOException {
-    launch(WatchdogSettings.read(settings.with(Setting.REGISTER_CREATE, true)));
   }
 
   /** Starts the watchdog as {@code --create-for} does. */

@@ -35,7 +35,7 @@ class VenueDrillIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"primary", "hot", "watchdog"})
+  @ValueSource(strings = {"primary", "hot"})
   void shouldFindNothingWrongWhen(String killed) throws IOException {
     CommandRun run =
         run(

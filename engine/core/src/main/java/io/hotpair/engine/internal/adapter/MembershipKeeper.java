@@ -54,7 +54,7 @@ public final class MembershipKeeper {
     this.store = store;
     this.node = node;
     nodeId = node.protocol().self().nodeId();
-    register = new FollowedRegister(store.registerId());
+    register = node.keptRegister().followed();
     if (store.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(store.clusterId());
     }
@@ -64,12 +64,10 @@ public final class MembershipKeeper {
   public void flush() {
     long version = node.sharedRole().version();
     StoredRegister kept = node.keptRegister();
-    if (kept != null) {
-      kept.flush();
-      if (kept.kept().needsPredecessorOf(new Member(nodeId, node.sharedRole().incarnation()))) {
-        // A cold start may yet examine this directory. Its version must still reveal an old copy.
-        version = 0;
-      }
+    kept.flush();
+    if (kept.kept().needsPredecessorOf(new Member(nodeId, node.sharedRole().incarnation()))) {
+      // A cold start may yet examine this directory. Its version must still reveal an old copy.
+      version = 0;
     }
     if (version > 0 || register.wanted() != register.id()) {
       store(ClusterId.UNKNOWN, register.wanted(), version);

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.PeerHeartbeats;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.streams.NodeHandlers;
 import org.agrona.CloseHelper;
@@ -25,7 +26,7 @@ public final class NodeAdapters implements AutoCloseable {
       HeartbeatSender heartbeats,
       TransportPeerOutput output,
       HostClocks clocks,
-      PeerAdapter.DivergenceHandler onDivergence) {
+      PeerHeartbeats.DivergenceHandler onDivergence) {
     this.node = node;
     this.registration = registration;
     this.heartbeats = heartbeats;

@@ -7,11 +7,11 @@ import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.StoredView;
-import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.engine.kernel.model.WireVersions;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.PeerHeartbeats;
+import io.hotpair.engine.kernel.node.WatchdogMessages;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
-import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.SnapshotChunk;
 import io.hotpair.transport.channel.Topology;
@@ -27,43 +27,41 @@ import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decodes messages from other nodes and from the watchdog, and passes them to the node. Used on the
- * sequencing thread.
+ * Decodes messages from other nodes and from the watchdog, and passes those for this node to the
+ * kernel. Used on the sequencing thread.
  */
 public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler {
   private final int nodeId;
-  private final FollowedRegister register;
   private final Consumer<WelcomeDecoder> welcomes;
   private final Node node;
-  private final DivergenceHandler onDivergence;
-  private final HostClocks hostClocks;
+  private final WatchdogMessages watchdog;
+  private final PeerHeartbeats peers;
   private final NanoClock clock;
   private final TimelineField timelines = new TimelineField();
+  private final WatchdogMessages.ViewHeader header = new WatchdogMessages.ViewHeader();
+  private final PeerHeartbeats.Heartbeat peer = new PeerHeartbeats.Heartbeat();
+  private ViewDecoder currentView;
+  private final Supplier<StoredView> viewContent = this::decodeCurrentView;
   private RelayedIngress relayed;
-
-  /** A callback that stops this node when its state differs from the primary's. */
-  @FunctionalInterface
-  public interface DivergenceHandler {
-    void onDivergence(int primaryId, long sequence);
-  }
 
   public PeerAdapter(
       Node node,
       FollowedRegister register,
       Consumer<WelcomeDecoder> welcomes,
-      DivergenceHandler onDivergence,
+      PeerHeartbeats.DivergenceHandler onDivergence,
       HostClocks hostClocks) {
     nodeId = node.protocol().self().nodeId();
-    this.register = register;
     this.welcomes = welcomes;
     this.node = node;
-    this.onDivergence = onDivergence;
-    this.hostClocks = hostClocks;
+    watchdog =
+        new WatchdogMessages(node, register, ns -> hostClocks.onHeard(Topology.WATCHDOG_ID, ns));
+    peers = new PeerHeartbeats(node, hostClocks::onHeard, onDivergence);
     clock = hostClocks.monotonic();
   }
 
@@ -77,58 +75,39 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onView(ViewDecoder view) {
-    Timeline timeline = timelines.decode(view, ViewDecoder::timeline);
-    if (!node.timeline().mayFollow(timeline) || !register.onRegisterId(view.registerId())) {
-      return;
-    }
-    boolean mayInstall = node.timeline().onView(timeline, view.primaryId());
-    int targetId = view.targetId();
-    long targetIncarnation = view.targetIncarnation();
-    if (view.edition() == ViewFrame.RELAYED) {
-      if (mayInstall && isForThis(targetId, targetIncarnation)) {
-        node.onRelayedView(ViewFrame.decodeKept(view));
-      }
-      return;
-    }
-    hostClocks.onHeard(Topology.WATCHDOG_ID, view.hostTimeNs());
-    if (node.outputs() != null) {
-      node.outputs().onCurrentEpoch(view.epoch());
-    }
-    boolean isNewer =
-        node.isNewerView(targetId, targetIncarnation, view.version(), clock.nanoTime());
-    if (view.edition() == ViewFrame.SHUTDOWN) {
-      node.protocol().onWatchdogEnd();
-      return;
-    }
-    StoredRegister kept = node.keptRegister();
-    if (mayInstall
-        && (isNewer || (kept != null && kept.isOutdated(view.version(), view.edition())))) {
-      int edition = view.edition();
-      StoredView received = ViewFrame.decodeKept(view);
-      if (kept != null && isForThis(targetId, targetIncarnation)) {
-        kept.onView(received, edition);
-      }
-      if (isNewer) {
-        node.onView(received.view());
-      }
-    }
+    header.origin =
+        switch (view.edition()) {
+          case ViewFrame.RELAYED -> WatchdogMessages.Origin.RELAY;
+          case ViewFrame.SHUTDOWN -> WatchdogMessages.Origin.SHUTDOWN;
+          default -> WatchdogMessages.Origin.WATCHDOG;
+        };
+    header.timeline = timelines.decode(view, ViewDecoder::timeline);
+    header.registerId = view.registerId();
+    header.version = view.version();
+    header.edition = view.edition();
+    header.epoch = view.epoch();
+    header.primaryId = view.primaryId();
+    header.targetId = view.targetId();
+    header.targetIncarnation = view.targetIncarnation();
+    header.hostTimeNs = view.hostTimeNs();
+    currentView = view;
+    watchdog.onView(header, viewContent, clock.nanoTime());
+  }
+
+  private StoredView decodeCurrentView() {
+    return ViewFrame.decodeKept(currentView);
   }
 
   @Override
   public void onPrepare(PrepareDecoder prepare) {
-    StoredRegister kept = node.keptRegister();
-    if (kept != null) {
-      // A watchdog that gets no promise still gets a response, from which it learns the timeline.
-      boolean mayPromise =
-          node.timeline().mayFollow(timelines.decode(prepare, PrepareDecoder::timeline));
-      kept.onPrepareRequest(
-          new StoredRegister.PrepareRequest(
-              mayPromise ? prepare.registerId() : 0,
-              prepare.clusterId(),
-              prepare.clusterName(),
-              prepare.speakerId(),
-              new WireVersions(prepare.oldestWire(), prepare.newestWire())));
-    }
+    watchdog.onPrepare(
+        timelines.decode(prepare, PrepareDecoder::timeline),
+        new StoredRegister.PrepareRequest(
+            prepare.registerId(),
+            prepare.clusterId(),
+            prepare.clusterName(),
+            prepare.speakerId(),
+            new WireVersions(prepare.oldestWire(), prepare.newestWire())));
   }
 
   @Override
@@ -138,48 +117,27 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
 
   @Override
   public void onHeartbeat(HeartbeatDecoder heartbeat) {
-    Timeline timeline = timelines.decode(heartbeat, HeartbeatDecoder::timeline);
-    if (heartbeat.role() != WireRole.OBSERVER
-        && !node.timeline().onPeer(timeline, heartbeat.forcedEpoch())) {
-      if (timeline.descendsFrom(node.timeline().stored())) {
-        // The sender is reachable, and may be the primary of the next view.
-        node.onHeard(heartbeat.nodeId(), heartbeat.incarnation(), clock.nanoTime());
-      }
-      return;
-    }
-    int fromId = heartbeat.nodeId();
-    long fromIncarnation = heartbeat.incarnation();
-    long epoch = heartbeat.epoch();
-    long nowNs = clock.nanoTime();
-    if (epoch > 0 && epoch == heartbeat.lastEpoch()) {
-      node.onAck(fromId, fromIncarnation, epoch, heartbeat.held(), heartbeat.committed(), nowNs);
-    } else {
-      node.onHeard(fromId, fromIncarnation, nowNs);
-    }
-    if (heartbeat.role() == WireRole.OBSERVER) {
-      node.onObserverAt(fromId, heartbeat.lastEpoch(), heartbeat.held());
-    }
-    node.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version(), nowNs);
-    PeerTable heard = node.protocol().peers();
-    heard.onApplied(fromId, fromIncarnation, heartbeat.applied(), heartbeat.committed());
-    heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());
-    if (heartbeat.probe() != HeartbeatDecoder.probeNullValue()) {
-      heard.onEcho(
-          fromId,
-          fromIncarnation,
-          heartbeat.probe(),
-          TimeUnit.MILLISECONDS.toNanos(heartbeat.probationMs()));
-    }
-    if (heard.incarnation(fromId) == fromIncarnation && heartbeat.role() != WireRole.OBSERVER) {
-      hostClocks.onHeard(fromId, heartbeat.hostTimeNs());
-    }
-    long differsAt =
-        node.onDigest(
-            fromId, heartbeat.lastEpoch(), heartbeat.digestSequence(), heartbeat.digest());
-    if (differsAt != 0) {
-      // The sender may be another standby, if a saved digest of the primary was compared.
-      onDivergence.onDivergence(node.protocol().view().primaryId(), differsAt);
-    }
+    peer.nodeId = heartbeat.nodeId();
+    peer.incarnation = heartbeat.incarnation();
+    peer.isObserver = heartbeat.role() == WireRole.OBSERVER;
+    peer.timeline = timelines.decode(heartbeat, HeartbeatDecoder::timeline);
+    peer.beat = heartbeat.beat();
+    peer.version = heartbeat.version();
+    peer.epoch = heartbeat.epoch();
+    peer.lastEpoch = heartbeat.lastEpoch();
+    peer.forcedEpoch = heartbeat.forcedEpoch();
+    peer.held = heartbeat.held();
+    peer.committed = heartbeat.committed();
+    peer.applied = heartbeat.applied();
+    peer.hotpairRules = heartbeat.hotpairRules();
+    peer.serviceRules = heartbeat.serviceRules();
+    peer.probe = heartbeat.probe();
+    peer.hasProbe = peer.probe != HeartbeatDecoder.probeNullValue();
+    peer.probationNs = TimeUnit.MILLISECONDS.toNanos(heartbeat.probationMs());
+    peer.hostTimeNs = heartbeat.hostTimeNs();
+    peer.digestSequence = heartbeat.digestSequence();
+    peer.digest = heartbeat.digest();
+    peers.onHeartbeat(peer, clock.nanoTime());
   }
 
   @Override
@@ -215,7 +173,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (isForThis(targetId, targetIncarnation)) {
+    if (node.is(targetId, targetIncarnation)) {
       node.onSnapshotPiece(
           epoch,
           new SnapshotChunk(
@@ -251,7 +209,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       DirectBuffer buffer,
       int offset,
       int length) {
-    return !isForThis(targetId, targetIncarnation)
+    return !node.is(targetId, targetIncarnation)
         || node.onCatchUpRecord(epoch, buffer, offset, length);
   }
 
@@ -264,9 +222,5 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   @Override
   public void onRelayRequest(int fromId, long sessionId, boolean isWanted) {
     node.relay().onRequest(fromId, sessionId, isWanted);
-  }
-
-  private boolean isForThis(int targetId, long targetIncarnation) {
-    return targetId == nodeId && targetIncarnation == node.protocol().incarnation();
   }
 }

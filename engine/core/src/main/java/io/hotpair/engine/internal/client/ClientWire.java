@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.NameRequest;
@@ -28,7 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Implements the client's ports with the wire protocol, in production and in the simulator.
  * Operations and answers allocate nothing. Not thread-safe.
  */
-public final class ClientWire implements SessionPort, AutoCloseable {
+public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoCloseable {
   /** A node that cannot serve a client reports the reason sooner than this. */
   private static final long ONE_WAY_NS = 3_000_000_000L;
 
@@ -99,6 +100,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
   }
 
   /** Receives up to {@code limit} fragments, and returns their number. */
+  @Override
   public int poll(int limit) {
     return streams.poll(limit);
   }
@@ -115,7 +117,7 @@ public final class ClientWire implements SessionPort, AutoCloseable {
         : null;
   }
 
-  /** Makes later messages reach every cluster again. */
+  @Override
   public void unbind() {
     cluster.forget();
   }

@@ -82,11 +82,7 @@ public final class ClusterStreams {
   }
 
   private static Addresses addressesOf(Use use) {
-    Channels channels = new Channels(use.topology());
-    List<ChannelSpec> destinations = new ArrayList<>();
-    destinations.add(channels.ingressPublication());
-    use.topology().observerIds().forEach(id -> destinations.add(channels.observerPublication(id)));
-    return new Addresses(destinations, use.responseHost());
+    return new Addresses(Channels.clientDestinations(use.topology()), use.responseHost());
   }
 
   /** Hands what has arrived on the shared streams to its recipients, and returns the amount. */

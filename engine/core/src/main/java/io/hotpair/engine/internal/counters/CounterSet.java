@@ -25,9 +25,19 @@ public final class CounterSet implements AutoCloseable {
     this.prefix = group.isEmpty() ? prefix : prefix + " of " + group;
   }
 
-  /** Opens a counter with the initial value 0. The label should include the unit. */
-  public Counter add(int typeId, String label) {
-    Counter counter = aeron.addCounter(typeId, prefix + ": " + label);
+  /** Opens a counter with the initial value 0. The notes explain its values in Aeron's tools. */
+  public Counter add(int typeId, CounterName name, String... notes) {
+    return open(typeId, name.label(), notes);
+  }
+
+  /** Opens one of a watchdog's counters for a node. */
+  public Counter addForNode(int nodeId, int typeId, CounterName name, String... notes) {
+    return open(typeId, "node " + nodeId + " " + name.label(), notes);
+  }
+
+  private Counter open(int typeId, String label, String... notes) {
+    String note = notes.length == 0 ? "" : " (" + String.join("; ", notes) + ")";
+    Counter counter = aeron.addCounter(typeId, prefix + ": " + label + note);
     counters.add(counter);
     return counter;
   }

@@ -49,37 +49,43 @@ public final class NodeCounters implements AutoCloseable {
   public NodeCounters(Aeron aeron, int nodeId, String group, int nodes) {
     counters = new CounterSet(aeron, "hotpair node " + nodeId, group);
     int type = CounterTypes.NODE;
-    role = counters.add(type, "role (1 recovering, 2 catching up, 3 hot, 4 primary, 5 observer)");
-    version = counters.add(type + 1, "version");
-    epoch = counters.add(type + 2, "epoch");
-    held = counters.add(type + 3, "held");
-    committed = counters.add(type + 4, "committed");
-    applied = counters.add(type + 5, "applied");
-    watchdogSilentNs = counters.add(type + 6, "watchdog silent ns");
-    firstSequence = counters.add(type + 7, "first sequence in the journal");
-    snapshotSequence = counters.add(type + 8, "sequence of the newest snapshot");
-    diskFreeBytes = counters.add(type + 9, "disk free bytes");
-    diskLow = counters.add(type + 10, "disk low (1: nothing is taken from clients)");
-    members = counters.add(type + 11, "members of the view");
-    counters.add(type + 12, "nodes of the pair").setRelease(nodes);
-    turnedAtNs = counters.add(type + 13, "turned at ns (monotonic)");
-    diskWaitsSinceNs = counters.add(type + 14, "disk waits since ns (monotonic; 0: it does not)");
-    state = counters.add(type + 15, "state (1 recovering, 2 replaying, and so on)");
-    hotpairRules = counters.add(type + 16, "rules of hotpair");
-    serviceRules = counters.add(type + 17, "rules of the service");
-    sessions = counters.add(type + 18, "sessions");
-    followers = counters.add(type + 19, "followers");
-    outputs = counters.add(type + 20, "outputs");
-    snapshotFailures = counters.add(type + 21, "snapshot failures");
-    snapshotFailing = counters.add(type + 22, "snapshot failing (1: the last attempt failed)");
-    failingStorageTasks = counters.add(type + 23, "failing storage tasks");
-    primarySilentNs = counters.add(type + 24, "primary silent ns");
-    warm = counters.add(type + 25, "warm (1: the warm-up has finished)");
-    membersSilentNs = counters.add(type + 26, "members silent ns");
-    announced = counters.add(type + 27, "committed in the cluster");
-    clockOffsetNs = counters.add(type + 28, "clock offset ns (cluster time minus monotonic time)");
-    stalledNs = counters.add(type + 29, "stalled ns (of a duty thread; 0: none is stalled)");
-    taskStalledNs = counters.add(type + 30, "task stalled ns (0: none is stalled)");
+    role =
+        counters.add(
+            type, CounterName.ROLE, "1 recovering, 2 catching up, 3 hot, 4 primary, 5 observer");
+    version = counters.add(type + 1, CounterName.VIEW_VERSION);
+    epoch = counters.add(type + 2, CounterName.EPOCH);
+    held = counters.add(type + 3, CounterName.APPENDED);
+    committed = counters.add(type + 4, CounterName.COMMITTED);
+    applied = counters.add(type + 5, CounterName.APPLIED);
+    watchdogSilentNs = counters.add(type + 6, CounterName.WATCHDOG_SILENT_NS);
+    firstSequence = counters.add(type + 7, CounterName.FIRST_SEQUENCE);
+    snapshotSequence = counters.add(type + 8, CounterName.SNAPSHOT_SEQUENCE);
+    diskFreeBytes = counters.add(type + 9, CounterName.DISK_FREE_BYTES);
+    diskLow = counters.add(type + 10, CounterName.DISK_LOW, "1: nothing is taken from clients");
+    members = counters.add(type + 11, CounterName.MEMBERS);
+    counters.add(type + 12, CounterName.CONFIGURED_NODES).setRelease(nodes);
+    turnedAtNs = counters.add(type + 13, CounterName.UPDATED_AT_NS, "monotonic");
+    diskWaitsSinceNs =
+        counters.add(type + 14, CounterName.DISK_WAITS_SINCE_NS, "monotonic; 0: it does not");
+    state = counters.add(type + 15, CounterName.STATE, "1 recovering, 2 replaying, and so on");
+    hotpairRules = counters.add(type + 16, CounterName.HOTPAIR_RULES);
+    serviceRules = counters.add(type + 17, CounterName.SERVICE_RULES);
+    sessions = counters.add(type + 18, CounterName.SESSIONS);
+    followers = counters.add(type + 19, CounterName.SUBSCRIBERS);
+    outputs = counters.add(type + 20, CounterName.OUTPUTS);
+    snapshotFailures = counters.add(type + 21, CounterName.SNAPSHOT_FAILURES);
+    snapshotFailing =
+        counters.add(type + 22, CounterName.SNAPSHOT_FAILING, "1: the last attempt failed");
+    failingStorageTasks = counters.add(type + 23, CounterName.FAILING_STORAGE_TASKS);
+    primarySilentNs = counters.add(type + 24, CounterName.PRIMARY_SILENT_NS);
+    warm = counters.add(type + 25, CounterName.WARM, "1: the warm-up has finished");
+    membersSilentNs = counters.add(type + 26, CounterName.MEMBERS_SILENT_NS);
+    announced = counters.add(type + 27, CounterName.CLUSTER_COMMITTED);
+    clockOffsetNs =
+        counters.add(type + 28, CounterName.CLOCK_OFFSET_NS, "cluster time minus monotonic time");
+    stalledNs =
+        counters.add(type + 29, CounterName.STALLED_NS, "of a duty thread; 0: none is stalled");
+    taskStalledNs = counters.add(type + 30, CounterName.TASK_STALLED_NS, "0: none is stalled");
   }
 
   /** Publishes the node's role and view. */

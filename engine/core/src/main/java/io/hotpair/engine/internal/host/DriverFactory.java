@@ -100,7 +100,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   /** Checks the driver's settings and key files as a launch does, but starts nothing. */
   public void validate(boolean isNode) {
     ErrorHandler unused = error -> {};
-    located(isNode ? serving("check", unused, CLIENTS) : context("check", unused));
+    located(isNode ? pinned(serving("check", unused, CLIENTS)) : context("check", unused));
   }
 
   private MediaDriverContext context(String name, ErrorHandler onError) {
@@ -142,12 +142,7 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
   }
 
   private ThreadFactory pinning(Setting setting) {
-    int core = settings.getInt(setting);
-    if (!PinnedAgent.canPin(core)) {
-      throw settings.refuse(
-          setting,
-          "this process cannot use that core. Choose one that lscpu lists and its cpuset allows, or -1");
-    }
+    int core = PinnedAgent.coreOf(settings, setting);
     return agent ->
         new Thread(
             () -> {

@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import java.util.BitSet;
 import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
@@ -19,8 +21,19 @@ public record PinnedAgent(Agent agent, int core) implements AgentWrapper {
     }
   }
 
+  /** Returns the core that a setting names, or refuses the setting if {@link #pin} would fail. */
+  public static int coreOf(Settings settings, Setting setting) {
+    int core = settings.getInt(setting);
+    if (!canPin(core)) {
+      throw settings.refuse(
+          setting,
+          "this process cannot use that core. Choose one that lscpu lists and its cpuset allows, or -1");
+    }
+    return core;
+  }
+
   /** Returns whether {@link #pin} works. An isolated core does, although no thread has it yet. */
-  static boolean canPin(int core) {
+  private static boolean canPin(int core) {
     if (core < 0) {
       return true;
     }

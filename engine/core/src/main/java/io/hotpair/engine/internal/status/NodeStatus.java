@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.status;
 
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  *     view), silent (no recent activity) or unknown (never seen)
  * @param counters the counter values by name, excluding the role counter
  */
-public record NodeStatus(String role, Map<String, Long> counters) {
+public record NodeStatus(String role, Map<CounterName, Long> counters) {
   /** The role of a node that has shown no recent activity. */
   public static final String SILENT = "silent";
 
@@ -33,7 +34,6 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    */
   static final long NO_VALUE = Long.MAX_VALUE;
 
-  static final String CLUSTER_TIME_US = "cluster time us";
   static final String UNKNOWN = "unknown";
   private static final String DROPPED = "dropped";
   private static final String PRIMARY = "primary";
@@ -54,16 +54,17 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    * Creates the status from a node's own counters. The role is "silent" if the node has not updated
    * its counters recently.
    */
-  static NodeStatus ofItself(Map<String, Long> counters) {
-    return new NodeStatus(isSilent(counters) ? SILENT : role(counters), without("role", counters));
+  static NodeStatus ofItself(Map<CounterName, Long> counters) {
+    return new NodeStatus(
+        isSilent(counters) ? SILENT : role(counters), without(CounterName.ROLE, counters));
   }
 
   /** Creates the status from the watchdog's counters for a node. */
-  static NodeStatus ofHeard(Map<String, Long> counters) {
-    return new NodeStatus(heardRole(counters), without("role", counters));
+  static NodeStatus ofHeard(Map<CounterName, Long> counters) {
+    return new NodeStatus(heardRole(counters), without(CounterName.ROLE, counters));
   }
 
-  private static String heardRole(Map<String, Long> counters) {
+  private static String heardRole(Map<CounterName, Long> counters) {
     String told = role(counters);
     if (told.equals(UNKNOWN)) {
       return UNKNOWN;
@@ -72,21 +73,21 @@ public record NodeStatus(String role, Map<String, Long> counters) {
       return SILENT;
     }
     boolean isServing = told.equals(PRIMARY) || told.equals(HOT);
-    return isServing && counters.getOrDefault("member", 1L) == 0 ? DROPPED : told;
+    return isServing && counters.getOrDefault(CounterName.MEMBER, 1L) == 0 ? DROPPED : told;
   }
 
-  static boolean isSilent(Map<String, Long> counters) {
-    long silentNs = counters.getOrDefault("silent ns", NO_VALUE);
+  static boolean isSilent(Map<CounterName, Long> counters) {
+    long silentNs = counters.getOrDefault(CounterName.SILENT_NS, NO_VALUE);
     return silentNs != NO_VALUE && silentNs >= SILENT_NS;
   }
 
-  private static String role(Map<String, Long> counters) {
-    long value = counters.getOrDefault("role", 0L);
+  private static String role(Map<CounterName, Long> counters) {
+    long value = counters.getOrDefault(CounterName.ROLE, 0L);
     return value >= 0 && value < ROLES.length ? ROLES[(int) value] : UNKNOWN;
   }
 
-  private static Map<String, Long> without(String name, Map<String, Long> counters) {
-    Map<String, Long> rest = new TreeMap<>(counters);
+  private static Map<CounterName, Long> without(CounterName name, Map<CounterName, Long> counters) {
+    Map<CounterName, Long> rest = new TreeMap<>(counters);
     rest.remove(name);
     return rest;
   }
@@ -104,7 +105,7 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    * if the counters do not include a state.
    */
   public String state() {
-    int number = (int) value("state");
+    int number = (int) value(CounterName.STATE);
     return number > 0 && number <= STATES.length
         ? STATES[number - 1].name().toLowerCase(Locale.ROOT).replace('_', ' ')
         : "";
@@ -115,14 +116,11 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    * the watchdog's counters.
    */
   public boolean isObserver() {
-    return role.equals(OBSERVER) || !counters.containsKey("patience ns");
+    return role.equals(OBSERVER) || !counters.containsKey(CounterName.TIMEOUT_NS);
   }
 
-  /**
-   * Returns a counter's value, or 0 if there is no such counter. The name excludes the process
-   * prefix.
-   */
-  public long value(String name) {
+  /** Returns a counter's value, or 0 if the process does not publish that counter. */
+  public long value(CounterName name) {
     return counters.getOrDefault(name, 0L);
   }
 
@@ -130,7 +128,7 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    * Returns a counter's value for display. The result is empty if the counter has no value yet, or
    * the process's build lacks the counter.
    */
-  public OptionalLong known(String name) {
+  public OptionalLong known(CounterName name) {
     long value = counters.getOrDefault(name, NO_VALUE);
     return value == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(value);
   }
@@ -140,7 +138,7 @@ public record NodeStatus(String role, Map<String, Long> counters) {
    * clock on the node's host. Returns the host's time if the node's build publishes no other.
    */
   public Instant clusterTime() {
-    long timeUs = value(CLUSTER_TIME_US);
+    long timeUs = value(CounterName.CLUSTER_TIME_US);
     return timeUs == 0 ? Instant.now() : Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS);
   }
 }

@@ -5,6 +5,8 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.text.Build;
+import io.hotpair.transport.driver.DriverDirectory;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -29,7 +31,7 @@ import java.util.TreeMap;
  *
  * <p>The file is in shared memory, so a full or stalled disk cannot block writing or reading it.
  * The process deletes the file when it exits. A file left by a killed process is recognized by its
- * pid and start time.
+ * pid and start time. A sidecar has other pids, so the lock on the media driver counts too.
  */
 public final class ProcessFile implements AutoCloseable {
   private static final String PREFIX = "hotpair.process-";
@@ -67,6 +69,7 @@ public final class ProcessFile implements AutoCloseable {
   public record Entry(
       String name,
       long pid,
+      Build build,
       boolean isAlive,
       Path directory,
       Path counters,
@@ -86,6 +89,7 @@ public final class ProcessFile implements AutoCloseable {
     Properties properties = new Properties();
     properties.setProperty("name", name);
     properties.setProperty("pid", pid);
+    properties.setProperty("build", Build.CURRENT.toString());
     properties.setProperty("started", startOf(pid));
     properties.setProperty("directory", directory.toString());
     properties.setProperty("realDirectory", realPath(directory).toString());
@@ -133,7 +137,7 @@ public final class ProcessFile implements AutoCloseable {
     Instant old = Instant.now().minus(LEFT_BEHIND);
     for (Written one : Written.all()) {
       boolean isReplaced = one.says("name", name) && one.says("directory", directory.toString());
-      if (!one.isAlive() && (isReplaced || one.isOlderThan(old))) {
+      if ((isReplaced || one.isOlderThan(old)) && !one.isAlive()) {
         one.delete();
       }
     }
@@ -241,7 +245,8 @@ public final class ProcessFile implements AutoCloseable {
     }
 
     boolean isAlive() {
-      return !get("started").isEmpty() && get("started").equals(startOf(get("pid")));
+      return (!get("started").isEmpty() && get("started").equals(startOf(get("pid"))))
+          || DriverDirectory.isInUseBy(Path.of(get("counters")), get("pid"));
     }
 
     boolean isOlderThan(Instant time) {
@@ -270,6 +275,7 @@ public final class ProcessFile implements AutoCloseable {
       return new Entry(
           get("name"),
           Long.parseLong(get("pid")),
+          Build.parse(get("build")),
           isAlive(),
           Path.of(get("directory")),
           Path.of(get("counters")),

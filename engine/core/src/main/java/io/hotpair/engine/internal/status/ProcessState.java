@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CountersFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,16 +33,19 @@ public record ProcessState(
 
   private static final Pattern OWN = Pattern.compile("(?:node \\d+|watchdog) (.+)");
   private static final Pattern NODE = Pattern.compile("watchdog node (\\d+) (.+)");
-  private static final String SILENT_NS = "silent ns";
-  private static final String WATCHDOG_SILENT_NS = "watchdog silent ns";
-  private static final String STALLED_NS = "stalled ns";
-  private static final String TASK_STALLED_NS = "task stalled ns";
   private static final double NS_PER_S = 1e9;
 
   /** The watchdog's counters for a node that have no value before the node's first heartbeat. */
-  private static final List<String> FROM_HEARTBEATS =
+  private static final List<CounterName> FROM_HEARTBEATS =
       List.of(
-          "incarnation", "version", "epoch", "held", "applied", "lag", SILENT_NS, "silence max ns");
+          CounterName.INCARNATION,
+          CounterName.VIEW_VERSION,
+          CounterName.EPOCH,
+          CounterName.APPENDED,
+          CounterName.APPLIED,
+          CounterName.LAG,
+          CounterName.SILENT_NS,
+          CounterName.SILENCE_MAX_NS);
 
   public ProcessState {
     nodes = Collections.unmodifiableSortedMap(nodes);
@@ -94,33 +98,35 @@ public record ProcessState(
    * each node, and computes how long ago the counters were updated.
    */
   public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
-    Map<String, Long> own = new TreeMap<>();
-    SortedMap<Integer, Map<String, Long>> nodes = new TreeMap<>();
+    Map<CounterName, Long> own = new TreeMap<>();
+    SortedMap<Integer, Map<CounterName, Long>> nodes = new TreeMap<>();
     counters.forEach(
         (label, value) -> {
           Matcher node = NODE.matcher(label);
           Matcher plain = OWN.matcher(label);
           if (node.matches()) {
-            nodes
-                .computeIfAbsent(Integer.valueOf(node.group(1)), id -> new TreeMap<>())
-                .put(node.group(2), value);
+            Map<CounterName, Long> row =
+                nodes.computeIfAbsent(Integer.valueOf(node.group(1)), id -> new TreeMap<>());
+            CounterName.of(node.group(2)).ifPresent(name -> row.put(name, value));
           } else if (plain.matches()) {
-            own.put(plain.group(1), value);
+            CounterName.of(plain.group(1)).ifPresent(name -> own.put(name, value));
           }
         });
-    long turnedAtNs = taken(own, "turned at ns");
+    long turnedAtNs = taken(own, CounterName.UPDATED_AT_NS);
     long ageNs = turnedAtNs == 0 ? 0 : Math.max(0, nowNs - turnedAtNs);
-    long clockOffsetNs = taken(own, "clock offset ns");
+    long clockOffsetNs = taken(own, CounterName.CLOCK_OFFSET_NS);
     if (clockOffsetNs != 0) {
-      own.put(NodeStatus.CLUSTER_TIME_US, TimeUnit.NANOSECONDS.toMicros(nowNs + clockOffsetNs));
+      own.put(CounterName.CLUSTER_TIME_US, TimeUnit.NANOSECONDS.toMicros(nowNs + clockOffsetNs));
     }
-    long waitsSinceNs = taken(own, "disk waits since ns");
-    own.put(SILENT_NS, process.isAlive() ? ageNs : NodeStatus.NO_VALUE);
-    own.computeIfPresent(WATCHDOG_SILENT_NS, (name, ns) -> aged(ns, ageNs));
+    long waitsSinceNs = taken(own, CounterName.DISK_WAITS_SINCE_NS);
+    own.put(CounterName.SILENT_NS, process.isAlive() ? ageNs : NodeStatus.NO_VALUE);
+    own.computeIfPresent(CounterName.WATCHDOG_SILENT_NS, (name, ns) -> aged(ns, ageNs));
     markUnset(own, turnedAtNs != 0);
-    own.put("disk wait ns", waitsSinceNs == 0 ? 0 : Math.max(0, nowNs - waitsSinceNs));
-    if (own.containsKey("held") && own.containsKey("applied")) {
-      own.put("lag", Math.max(0, own.get("held") - own.get("applied")));
+    own.put(CounterName.DISK_WAIT_NS, waitsSinceNs == 0 ? 0 : Math.max(0, nowNs - waitsSinceNs));
+    if (own.containsKey(CounterName.APPENDED) && own.containsKey(CounterName.APPLIED)) {
+      own.put(
+          CounterName.LAG,
+          Math.max(0, own.get(CounterName.APPENDED) - own.get(CounterName.APPLIED)));
     }
     return new ProcessState(process, NodeStatus.ofItself(own), heard(nodes, ageNs));
   }
@@ -133,15 +139,15 @@ public record ProcessState(
    * Sets the counters that have no value yet to {@link NodeStatus#NO_VALUE}. The raw counters use
    * different placeholders for this, such as -1 or 0.
    */
-  private static void markUnset(Map<String, Long> own, boolean hasRun) {
-    own.replace("primary node", -1L, NodeStatus.NO_VALUE);
-    own.replace("wire version", 0L, NodeStatus.NO_VALUE);
+  private static void markUnset(Map<CounterName, Long> own, boolean hasRun) {
+    own.replace(CounterName.PRIMARY_NODE, -1L, NodeStatus.NO_VALUE);
+    own.replace(CounterName.WIRE_VERSION, 0L, NodeStatus.NO_VALUE);
     if (!hasRun) {
-      own.replace("primary node", 0L, NodeStatus.NO_VALUE);
-      own.replace(WATCHDOG_SILENT_NS, 0L, NodeStatus.NO_VALUE);
+      own.replace(CounterName.PRIMARY_NODE, 0L, NodeStatus.NO_VALUE);
+      own.replace(CounterName.WATCHDOG_SILENT_NS, 0L, NodeStatus.NO_VALUE);
     }
-    if (own.getOrDefault("disk low", 0L) == 0) {
-      own.replace("disk free bytes", 0L, NodeStatus.NO_VALUE); // not measured yet
+    if (own.getOrDefault(CounterName.DISK_LOW, 0L) == 0) {
+      own.replace(CounterName.DISK_FREE_BYTES, 0L, NodeStatus.NO_VALUE); // not measured yet
     }
   }
 
@@ -149,7 +155,7 @@ public record ProcessState(
    * Removes and returns a counter. Returns 0 if the process runs an earlier build that lacks the
    * counter.
    */
-  private static long taken(Map<String, Long> from, String name) {
+  private static long taken(Map<CounterName, Long> from, CounterName name) {
     Long value = from.remove(name);
     return value == null ? 0 : value;
   }
@@ -159,15 +165,20 @@ public record ProcessState(
    * each node's time of silence, because a stalled watchdog does not update them.
    */
   private static SortedMap<Integer, NodeStatus> heard(
-      SortedMap<Integer, Map<String, Long>> nodes, long ageNs) {
+      SortedMap<Integer, Map<CounterName, Long>> nodes, long ageNs) {
     long mostHeld =
-        nodes.values().stream().mapToLong(node -> node.getOrDefault("held", 0L)).max().orElse(0);
+        nodes.values().stream()
+            .mapToLong(node -> node.getOrDefault(CounterName.APPENDED, 0L))
+            .max()
+            .orElse(0);
     SortedMap<Integer, NodeStatus> states = new TreeMap<>();
     nodes.forEach(
         (id, node) -> {
-          node.put("lag", Math.max(0, mostHeld - node.getOrDefault("applied", 0L)));
-          node.put(SILENT_NS, aged(node.getOrDefault(SILENT_NS, 0L), ageNs));
-          if (node.getOrDefault("role", 0L) == 0) {
+          node.put(
+              CounterName.LAG, Math.max(0, mostHeld - node.getOrDefault(CounterName.APPLIED, 0L)));
+          node.put(
+              CounterName.SILENT_NS, aged(node.getOrDefault(CounterName.SILENT_NS, 0L), ageNs));
+          if (node.getOrDefault(CounterName.ROLE, 0L) == 0) {
             FROM_HEARTBEATS.forEach(name -> node.replace(name, NodeStatus.NO_VALUE));
           }
           states.put(id, NodeStatus.ofHeard(node));
@@ -182,7 +193,7 @@ public record ProcessState(
 
   /** Returns how long the process's disk has been stalled, or 0 if the disk is responding. */
   public long diskWaitNs() {
-    long waitNs = own.value("disk wait ns");
+    long waitNs = own.value(CounterName.DISK_WAIT_NS);
     return waitNs >= NodeStatus.SILENT_NS ? waitNs : 0;
   }
 
@@ -204,15 +215,17 @@ public record ProcessState(
               + " has not returned for "
               + seconds(diskWaitNs()));
     }
-    if (own.value(TASK_STALLED_NS) > 0) {
-      troubles.add(stall("the snapshot thread or a listener", own.value(TASK_STALLED_NS)));
+    if (own.value(CounterName.TASK_STALLED_NS) > 0) {
+      troubles.add(
+          stall("the snapshot thread or a listener", own.value(CounterName.TASK_STALLED_NS)));
     }
-    if (own.value(STALLED_NS) > 0) {
-      troubles.add(stall("this node answers nothing: a duty thread", own.value(STALLED_NS)));
+    if (own.value(CounterName.STALLED_NS) > 0) {
+      troubles.add(
+          stall("this node answers nothing: a duty thread", own.value(CounterName.STALLED_NS)));
     } else if (NodeStatus.isSilent(own.counters())) {
       troubles.add(
           "the process has been stalled for "
-              + seconds(own.value(SILENT_NS))
+              + seconds(own.value(CounterName.SILENT_NS))
               + ": it is suspended, gets no CPU time, or waits for its disk");
     }
     if (isNode()) {
@@ -234,18 +247,18 @@ public record ProcessState(
     if (own.role().equals(NodeStatus.SILENT)) {
       return; // Its information about other processes is stale.
     }
-    if (own.value(WATCHDOG_SILENT_NS) >= NodeStatus.SILENT_NS) {
+    if (own.value(CounterName.WATCHDOG_SILENT_NS) >= NodeStatus.SILENT_NS) {
       troubles.add("the watchdog is unreachable, so there is no failover");
     }
-    if (own.value("disk low") != 0) {
-      troubles.add("the disk is nearly full, so intake is paused");
+    if (own.value(CounterName.DISK_LOW) != 0) {
+      troubles.add("the disk is nearly full, so intake is paused while this node is primary");
     }
     if (process.notices().containsKey(FAILED_PROOF_NOTICE)) {
       troubles.add("the service cannot restore its snapshots, so the journal will fill the disk");
     }
     if (own.isServing()) {
-      long members = own.value("members of the view");
-      long wanted = own.value("nodes of the pair");
+      long members = own.value(CounterName.MEMBERS);
+      long wanted = own.value(CounterName.CONFIGURED_NODES);
       if (members < wanted) {
         troubles.add(members + " of " + wanted + " nodes are serving");
       }
@@ -261,7 +274,7 @@ public record ProcessState(
               + id
               + switch (node.role()) {
                 case NodeStatus.SILENT ->
-                    " has sent no heartbeat for " + seconds(node.value(SILENT_NS));
+                    " has sent no heartbeat for " + seconds(node.value(CounterName.SILENT_NS));
                 case NodeStatus.UNKNOWN -> " has sent no heartbeat yet";
                 default -> " is not serving: it is " + node.role();
               });
@@ -280,6 +293,7 @@ public record ProcessState(
     Map<String, Object> object = new LinkedHashMap<>();
     object.put("name", process.name());
     object.put("pid", process.pid());
+    object.put("build", process.build().toString());
     object.putAll(named(own));
     object.put("alive", process.isAlive());
     object.put("notices", process.notices());
@@ -303,7 +317,7 @@ public record ProcessState(
 
   private static Map<String, Object> named(NodeStatus node) {
     Map<String, Object> named = new TreeMap<>();
-    node.counters().forEach((label, value) -> named.put(camelCase(label), orNull(value)));
+    node.counters().forEach((name, value) -> named.put(camelCase(name.label()), orNull(value)));
     named.put("role", node.role());
     named.computeIfPresent("state", (name, number) -> node.state());
     return named;

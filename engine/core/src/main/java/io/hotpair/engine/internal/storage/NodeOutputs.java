@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.storage;
 
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.outputs.LaggingFeeds;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputSender;
@@ -35,9 +36,16 @@ public final class NodeOutputs implements Agent {
   private final StorageHealth health;
   private long nextUpkeepNs;
 
-  /** Opens the output log, if the service uses outputs, and connects it to the node. */
-  public NodeOutputs(NodeStorage files, Node node, LinkHolds holds, Runnable wake) {
-    this.holds = holds;
+  /** Returns the ports with which to create the node, and then this agent. */
+  public static NodeSetup.OutputPorts ports(NodeStorage files, LinkHolds holds, Runnable wake) {
+    LaggingFeeds late =
+        new LaggingFeeds(wake, why -> files.plan.log().event("outputsNotRead", "reason", why));
+    return new NodeSetup.OutputPorts(files::outputLog, late, holds);
+  }
+
+  public NodeOutputs(NodeStorage files, Node node, NodeSetup.OutputPorts ports) {
+    late = ports.late();
+    holds = ports.holds();
     StoragePlan plan = files.plan;
     clock = files.port.clock();
     wallClock = files.port.wallClock();
@@ -48,9 +56,6 @@ public final class NodeOutputs implements Agent {
     log = node.replicated().outputStreams() == null ? null : files.outputLog();
     toucher = log == null ? null : log.pageToucher();
     force = log == null ? null : new PeriodicForce(log, 0, FORCE_NS, clock);
-    late = new LaggingFeeds(wake, why -> plan.log().event("outputsNotRead", "reason", why));
-
-    node.enableOutputs(log, late, holds);
     sender = node.outputs();
   }
 

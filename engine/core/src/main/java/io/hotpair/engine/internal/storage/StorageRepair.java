@@ -119,7 +119,7 @@ public final class StorageRepair {
                       : "records that the primary does not have")
                   + ". It re-initializes itself from the primary, and keeps its old files in "
                   + kept
-                  + ". To list the lost operations, run 'hotpair journal diff' on that directory"
+                  + ". To find the first lost operation, run 'hotpair journal diff' on that directory"
                   + " and the primary's journal.");
     }
   }

@@ -90,8 +90,8 @@ public final class Upkeep {
             + directory
             + ", and "
             + (lowBytes >> 20)
-            + " MiB are required (hotpair.disk.low.bytes). Intake is paused. Free disk"
-            + " space to resume it";
+            + " MiB are required (hotpair.disk.low.bytes). Intake is paused while this node is"
+            + " primary. Free disk space to resume it";
     node.sharedRole().stopIntake(isLow ? why : null);
     log.event(
         isLow ? "diskLow" : "diskEnough",

@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.PeerTable;
@@ -144,7 +145,8 @@ final class NodeWarmUp implements AutoCloseable {
                 SnapshotTransfers.NONE,
                 network.output(id, client::channel),
                 events,
-                new NodeClocks(epochClock, this::nowNs)));
+                new NodeClocks(epochClock, this::nowNs)),
+            NodeSetup.SCRATCH);
     node.onRegistered(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);

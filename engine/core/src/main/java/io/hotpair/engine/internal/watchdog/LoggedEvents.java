@@ -15,6 +15,7 @@ import io.hotpair.engine.kernel.watchdog.status.WireAwaited;
 import io.hotpair.engine.kernel.watchdog.suspicion.StuckReason;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.frame.ClusterId;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -273,6 +274,11 @@ final class LoggedEvents implements WatchdogEvents {
   @Override
   public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
     log.event("stateChanged", "from", from, "to", to);
+    boolean isWithoutTakeover =
+        from == WatchdogState.DISCOVERING || from == WatchdogState.TAKEOVER_BLOCKED;
+    if (isWithoutTakeover && to == WatchdogState.ACTIVE) {
+      log.event("createdEmptyCluster", "clusterId", ClusterId.text(register.clusterId()));
+    }
   }
 
   @Override
@@ -280,7 +286,10 @@ final class LoggedEvents implements WatchdogEvents {
     Reason reason = blocker.reason();
     String why = BlockerTexts.describe(blocker);
     boolean isBlank = register.isBlank();
-    if (reason instanceof Reason.RegisterMissing && isBlank && roster.watchdogs() == 1) {
+    if (reason instanceof Reason.RegisterMissing
+        && isBlank
+        && roster.watchdogs() == 1
+        && !roster.isBootstrapping()) {
       // Most likely hotpair.dir is wrong. A standby, in contrast, starts without a register.
       throw new RegisterException(register.path() + ": " + why);
     }

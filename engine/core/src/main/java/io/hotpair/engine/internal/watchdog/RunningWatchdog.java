@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
@@ -201,12 +202,19 @@ public final class RunningWatchdog implements AutoCloseable {
         "primary",
         view.primaryId(),
         "damagedSlot",
-        register.damagedSlot());
+        register.damagedSlot(),
+        "build",
+        Build.CURRENT);
   }
 
   /** Returns the register's view, which may be about a millisecond old. */
   public View view() {
     return agent.view();
+  }
+
+  /** Returns what {@link WatchdogProtocol#isReady} has just returned on the watchdog's thread. */
+  public boolean isReady() {
+    return agent.isReady();
   }
 
   /** Returns the media driver's directory, which contains the counters. */

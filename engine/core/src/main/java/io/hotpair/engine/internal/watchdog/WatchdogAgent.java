@@ -52,6 +52,9 @@ final class WatchdogAgent implements Agent, LivenessHandler {
   private static final long SHOW_INTERVAL_NS = 1_000_000;
   private static final long MIRROR_DELAY_NS = 200_000_000;
 
+  /** Readiness expires, so that neither a partition nor a hung duty thread keeps it. */
+  private static final long READY_NS = 1_000_000_000;
+
   private final Topology topology;
   private final EventLog log;
   private final ErrorHandler errors;
@@ -70,6 +73,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
 
   private final OperatorQueue operators = new OperatorQueue();
   private volatile View view;
+  private volatile long readyUntilNs = System.nanoTime();
   private long viewChangedAtNs;
   private long shownAtNs;
   private boolean isReceiving;
@@ -251,6 +255,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
       view = protocol.view();
       viewChangedAtNs = nowNs;
     }
+    readyUntilNs = nowNs + (protocol.isReady(nowNs - READY_NS) ? READY_NS : 0);
     counters.update(protocol, register, nowNs);
     events.onTime(protocol.wireVersion(), nowNs);
     clockNotices.onDuty(nowNs);
@@ -285,6 +290,10 @@ final class WatchdogAgent implements Agent, LivenessHandler {
    */
   AtomicCounter diskWaitsSinceNs() {
     return counters.diskWaitsSinceNs();
+  }
+
+  boolean isReady() {
+    return !isClosed && System.nanoTime() - readyUntilNs < 0;
   }
 
   boolean isClosed() {

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.Counter;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CounterSet;
 import io.hotpair.engine.internal.counters.CounterTypes;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
@@ -44,20 +45,22 @@ final class WatchdogCounters implements AutoCloseable {
     this.notices = notices;
     counters = new CounterSet(aeron, "hotpair watchdog", group);
     int type = CounterTypes.WATCHDOG;
-    version = counters.add(type, "version");
-    epoch = counters.add(type + 1, "epoch");
-    primary = counters.add(type + 2, "primary node (-1 none)");
+    version = counters.add(type, CounterName.VIEW_VERSION);
+    epoch = counters.add(type + 1, CounterName.EPOCH);
+    primary = counters.add(type + 2, CounterName.PRIMARY_NODE, "-1 none");
     tallies =
         new LoggedEvents.Tallies(
-            counters.add(type + 3, "view changes"),
-            counters.add(type + 4, "suspicions"),
-            counters.add(type + 5, "false suspicions"),
-            counters.add(type + 6, "own stalls"));
-    maxForceNs = counters.add(type + 7, "register force max ns");
-    isStandby = counters.add(type + 10, "stands by (0: it decides)");
-    wireVersion = counters.add(type + 11, "wire version (of the pair; 0: it has not begun)");
-    turnedAtNs = counters.add(type + 8, "turned at ns (monotonic)");
-    diskWaitsSinceNs = counters.add(type + 9, "disk waits since ns (monotonic; 0: it does not)");
+            counters.add(type + 3, CounterName.VIEW_CHANGES),
+            counters.add(type + 4, CounterName.SUSPICIONS),
+            counters.add(type + 5, CounterName.FALSE_SUSPICIONS),
+            counters.add(type + 6, CounterName.OWN_STALLS));
+    maxForceNs = counters.add(type + 7, CounterName.REGISTER_FSYNC_MAX_NS);
+    isStandby = counters.add(type + 10, CounterName.STANDBY, "0: it decides");
+    wireVersion =
+        counters.add(type + 11, CounterName.WIRE_VERSION, "of the pair; 0: it has not begun");
+    turnedAtNs = counters.add(type + 8, CounterName.UPDATED_AT_NS, "monotonic");
+    diskWaitsSinceNs =
+        counters.add(type + 9, CounterName.DISK_WAITS_SINCE_NS, "monotonic; 0: it does not");
     nodeIds.forEach(id -> rows.add(new NodeRow(id)));
     observerIds.forEach(id -> rows.add(new ObserverRow(id)));
   }
@@ -106,17 +109,17 @@ final class WatchdogCounters implements AutoCloseable {
 
     Row(int nodeId, String roles) {
       this.nodeId = nodeId;
-      role = add(0, "role (0 unknown, " + roles + ")");
-      incarnation = add(1, "incarnation");
-      adopted = add(2, "version");
-      itsEpoch = add(3, "epoch");
-      held = add(4, "held");
-      applied = add(5, "applied");
-      silentNs = add(6, "silent ns");
+      role = add(0, CounterName.ROLE, "0 unknown, " + roles);
+      incarnation = add(1, CounterName.INCARNATION);
+      adopted = add(2, CounterName.VIEW_VERSION);
+      itsEpoch = add(3, CounterName.EPOCH);
+      held = add(4, CounterName.APPENDED);
+      applied = add(5, CounterName.APPLIED);
+      silentNs = add(6, CounterName.SILENT_NS);
     }
 
-    final Counter add(int index, String label) {
-      return counters.add(CounterTypes.WATCHDOG_NODE + index, "node " + nodeId + " " + label);
+    final Counter add(int index, CounterName name, String... notes) {
+      return counters.addForNode(nodeId, CounterTypes.WATCHDOG_NODE + index, name, notes);
     }
 
     abstract void update(WatchdogProtocol protocol, long nowNs);
@@ -133,10 +136,10 @@ final class WatchdogCounters implements AutoCloseable {
   }
 
   private final class NodeRow extends Row {
-    private final Counter patienceNs = add(7, "patience ns");
-    private final Counter maxGapNs = add(8, "silence max ns");
-    private final Counter suspected = add(9, "suspected");
-    private final Counter member = add(10, "member (1: of the view, as this process)");
+    private final Counter patienceNs = add(7, CounterName.TIMEOUT_NS);
+    private final Counter maxGapNs = add(8, CounterName.SILENCE_MAX_NS);
+    private final Counter suspected = add(9, CounterName.SUSPECTED);
+    private final Counter member = add(10, CounterName.MEMBER, "1: of the view, as this process");
 
     NodeRow(int nodeId) {
       super(nodeId, "1 recovering, 2 catching up, 3 hot, 4 primary");

@@ -29,6 +29,7 @@ public final class WatchdogInbox implements ControlHandler {
   static final long DISCOVERY_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private final String clusterName;
+  private final ClusterId cluster;
   private final ClusterDiscovery pairs;
   private final HostClocks clocks;
   private final NanoClock clock;
@@ -38,6 +39,7 @@ public final class WatchdogInbox implements ControlHandler {
   public WatchdogInbox(
       String clusterName, ClusterId cluster, Notices notices, long discoveryNs, HostClocks clocks) {
     this.clusterName = clusterName;
+    this.cluster = cluster;
     pairs = new ClusterDiscovery(cluster, notices, clusterName, discoveryNs);
     this.clocks = clocks;
     clock = clocks.monotonic();
@@ -61,12 +63,16 @@ public final class WatchdogInbox implements ControlHandler {
     RegistrationRequestFrame frame = RegistrationRequestFrame.decode(join);
     if (frame.isFor(clusterName)) {
       protocol.onClaim(frame.request(), clock.nanoTime());
+      if (!cluster.isKnown() && protocol.clusterId() != ClusterId.UNKNOWN) {
+        cluster.set(protocol.clusterId()); // the request has made the watchdog create a cluster
+      }
     }
   }
 
   @Override
   public void onPromise(PromiseDecoder promise) {
     long nowNs = clock.nanoTime();
+    protocol.onExistingCluster();
     Promise said = pairs.isOfPair(promise.clusterId(), nowNs) ? PromiseFrame.decode(promise) : null;
     if (said != null) {
       protocol.onPromise(said, nowNs);

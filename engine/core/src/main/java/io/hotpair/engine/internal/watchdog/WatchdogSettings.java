@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.IdleMode;
@@ -55,7 +56,12 @@ public record WatchdogSettings(
     return new WatchdogSettings(
         settings,
         host,
-        new Roster(topology.observerIds(), topology.watchdogs().size(), number, SpeaksFrame.OWN),
+        new Roster(
+            topology.observerIds(),
+            topology.watchdogs().size(),
+            number,
+            SpeaksFrame.OWN,
+            settings.getBoolean(Setting.REGISTER_BOOTSTRAP)),
         timings,
         IdleMode.of(settings, Setting.WATCHDOG_IDLE),
         settings.getBoolean(Setting.REGISTER_CREATE),
@@ -96,7 +102,11 @@ public record WatchdogSettings(
             Setting.PATIENCE_START_MS,
             settings.getDuration(Setting.PATIENCE_START_MS).toNanos());
     long progressNs = settings.getDuration(Setting.PROGRESS_TIMEOUT_MS).toNanos();
-    return new WatchdogTimings()
+    WatchdogTimings timings = new WatchdogTimings();
+    if (WarmUpMode.of(settings) == WarmUpMode.OFF) {
+      timings.warmUpNs(0); // One simulated failover still loads the classes.
+    }
+    return timings
         .heartbeatIntervalNs(heartbeatNs)
         .patienceFloorNs(floorNs)
         .patienceCeilingNs(ceilingNs)

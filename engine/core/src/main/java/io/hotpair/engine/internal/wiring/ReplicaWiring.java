@@ -6,7 +6,6 @@ import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.HeartbeatSender;
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
-import io.hotpair.engine.internal.adapter.PeerAdapter;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
@@ -37,9 +36,13 @@ import io.hotpair.engine.internal.storage.StoragePlan;
 import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.storage.Upkeep;
+import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RegistrationRequest;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.NodeSetup;
+import io.hotpair.engine.kernel.node.PeerHeartbeats;
+import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -88,6 +91,8 @@ public final class ReplicaWiring {
   private final TransportPeerOutput output;
   private final HostClocks clocks;
   private final EpochNanoClock epochClock;
+  private final NodeDirectory directory;
+  private final NodeSetup.OutputPorts outputPorts;
   private final Node node;
   private StallMonitor stalls;
 
@@ -113,7 +118,13 @@ public final class ReplicaWiring {
     journal = storage.journal();
     snapshots = files.snapshots();
     log.event(
-        "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
+        "recovered",
+        "lastEpoch",
+        journal.epochs().lastEpoch(),
+        "held",
+        journal.lastSequence(),
+        "build",
+        Build.CURRENT);
     driver = openDriver();
     output = new TransportPeerOutput(settings.nodeId, driver::invoke);
     clocks = new HostClocks(settings.nodeId);
@@ -121,6 +132,11 @@ public final class ReplicaWiring {
         plan.application().clock() == null
             ? clocks
             : new GuardedClock(plan.application().clock(), new IsolatedFaults(log));
+    directory = new NodeDirectory(settings.directory, journal);
+    // No link reads from an observer, so an observer retains no outputs for links.
+    LinkHolds holds =
+        settings.isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
+    outputPorts = NodeOutputs.ports(files, holds, driver::wake);
     node = opened(newNode(roles));
   }
 
@@ -178,29 +194,29 @@ public final class ReplicaWiring {
             snapshots.transfers(),
             output,
             new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
-            new NodeClocks(epochClock, SystemNanoClock.INSTANCE)));
+            new NodeClocks(epochClock, SystemNanoClock.INSTANCE)),
+        new NodeSetup(
+            settings.isObserver, settings.host.topology().nodeIds(), openRegister(), outputPorts));
+  }
+
+  private StoredRegister openRegister() {
+    StoredViewFile file = opened(StoredViewFile.open(settings.directory));
+    return new StoredRegister(
+        new FollowedRegister(directory.registerId()), file, file.found(), file.foundNewcomer());
   }
 
   /** Restores the node's snapshot, opens the network and starts the threads. */
-  public ReplicaThreads start(PeerAdapter.DivergenceHandler onDivergence) {
-    if (settings.isObserver) {
-      node.observe();
-    }
-    // No link reads from an observer, so an observer retains no outputs for links.
-    LinkHolds holds =
-        settings.isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
-    NodeOutputs outputs = new NodeOutputs(files, node, holds, driver::wake);
+  public ReplicaThreads start(PeerHeartbeats.DivergenceHandler onDivergence) {
+    NodeOutputs outputs = new NodeOutputs(files, node, outputPorts);
     files.restore(node);
     Topology topology = settings.host.topology();
-    NodeDirectory directory = new NodeDirectory(settings.directory, journal);
     ClusterId cluster = new ClusterId(new OtherClusters(log));
     MembershipKeeper keeper = new MembershipKeeper(directory, node, cluster);
-    NodeAdapters adapters = opened(newAdapters(directory, keeper, onDivergence));
+    NodeAdapters adapters = opened(newAdapters(keeper, onDivergence));
     NodeTransport transport = connect(adapters.handlers(), cluster);
     int nodes = topology.nodeIds().size();
     NodeCounters counters =
         openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
-    node.protocol().peers().expect(topology.nodeIds());
     Upkeep upkeep = new Upkeep(settings, files, node, log);
     NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep);
     Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
@@ -217,7 +233,7 @@ public final class ReplicaWiring {
     if (!settings.isObserver) {
       threads.startLivenessConnections(cluster, node.sharedRole());
     }
-    startStorageTasks(threads, outputs, directory, keeper, upkeep);
+    startStorageTasks(threads, outputs, keeper, upkeep);
     Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
     threads.startIsolated(probe, DiskProbe.IDLE_NS);
     return threads;
@@ -229,11 +245,7 @@ public final class ReplicaWiring {
   }
 
   private NodeAdapters newAdapters(
-      NodeDirectory directory,
-      MembershipKeeper keeper,
-      PeerAdapter.DivergenceHandler onDivergence) {
-    StoredViewFile file = StoredViewFile.open(settings.directory);
-    node.keep(new StoredRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
+      MembershipKeeper keeper, PeerHeartbeats.DivergenceHandler onDivergence) {
     AdapterSettings own =
         new AdapterSettings(
             settings.clusterName,
@@ -263,9 +275,8 @@ public final class ReplicaWiring {
     node.sharedRole().limitClients(driver::lackForClients);
     if (!settings.isObserver) {
       for (ReplicaPlan.Link link : plan.application().links()) {
-        node.linkTo(
-            link.component() + "." + link.stream(),
-            openOnDriver(() -> new LinkSubscriber(link, settings.clusterName, driver.aeron())));
+        LinkWire wire = openOnDriver(() -> new LinkWire(link, settings, driver.aeron()));
+        node.linkTo(link.component() + "." + link.stream(), wire.subscriber());
       }
     }
     return transport;
@@ -273,11 +284,7 @@ public final class ReplicaWiring {
 
   /** Starts the background tasks, each on its own thread. */
   private void startStorageTasks(
-      ReplicaThreads threads,
-      NodeOutputs outputs,
-      NodeDirectory directory,
-      MembershipKeeper keeper,
-      Upkeep upkeep) {
+      ReplicaThreads threads, NodeOutputs outputs, MembershipKeeper keeper, Upkeep upkeep) {
     threads.repeat(
         "hotpair-membership",
         () -> {

@@ -112,7 +112,7 @@ public final class ClientSession {
 
   private boolean mayEnter(State next) {
     boolean isNamed = options.name() != null;
-    boolean isIdle = !requests.hasOperationsInFlight() && requests.queriesInFlight() == 0;
+    boolean isIdle = requests.isIdle();
     boolean hasOneCluster = state == State.OPENING && !finder.isAmbiguous();
     return switch (next) {
       case OPENING -> false;
@@ -285,7 +285,7 @@ public final class ClientSession {
         port.check(sessionId);
       }
     }
-    if (!requests.hasOperationsInFlight() && requests.queriesInFlight() == 0) {
+    if (requests.isIdle()) {
       lastAnswerNs = nowNs;
     } else if (nowNs - lastAnswerNs > options.timeoutNs()) {
       loseToSilence();
@@ -307,9 +307,7 @@ public final class ClientSession {
       }
       return;
     }
-    // A node responds to probes even if it cannot commit, which must not delay the timeout.
-    boolean isProbeResponse = state == State.OPEN && reply.kind == Reply.Kind.SESSION_OPENED;
-    if (!isProbeResponse || !requests.hasOperationsInFlight()) {
+    if (delaysTimeout(reply)) {
       lastAnswerNs = nowNs;
     }
     switch (reply.kind) {
@@ -350,6 +348,18 @@ public final class ClientSession {
         // handled above
       }
     }
+  }
+
+  /**
+   * A node responds to probes even if it cannot commit. After a forced promotion, it may also keep
+   * answering a query from a state that is too old. Neither gets the client any further.
+   */
+  private boolean delaysTimeout(Reply reply) {
+    return switch (reply.kind) {
+      case SESSION_OPENED -> state != State.OPEN || requests.isIdle();
+      case QUERY_ANSWER -> !requests.isOutdated(reply);
+      default -> true;
+    };
   }
 
   private void onClosed(Reply reply, long nowNs) {

@@ -191,13 +191,17 @@ public final class SessionRequests {
     if (observer != null) {
       observer.onAnswer(reply.nodeId, nowNs);
     }
-    // Two nodes answer a resent query, and one may answer from an older state than the other did.
-    if (reply.sequence >= answeredFrom && queries.onAnswer(reply.number)) {
+    if (!isOutdated(reply) && queries.onAnswer(reply.number)) {
       answeredFrom = reply.sequence;
       onSeen(reply.sequence);
       listener.onQueryAnswer(
           reply.number, reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length);
     }
+  }
+
+  /** Two nodes answer a resent query, and one may answer from an older state than the other did. */
+  boolean isOutdated(Reply queryAnswer) {
+    return queryAnswer.sequence < answeredFrom;
   }
 
   void onQueryRefused(Reply reply) {
@@ -209,6 +213,10 @@ public final class SessionRequests {
   /** Returns whether an operation up to the given client sequence is unanswered. */
   boolean awaitsAnswerUpTo(long clientSequence) {
     return !outbox.isEmpty() && outbox.answered() < clientSequence;
+  }
+
+  boolean isIdle() {
+    return outbox.isEmpty() && queries.open() == 0;
   }
 
   boolean hasOperationsInFlight() {

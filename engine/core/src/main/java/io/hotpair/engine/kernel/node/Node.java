@@ -3,7 +3,6 @@ package io.hotpair.engine.kernel.node;
 import io.hotpair.engine.kernel.model.NodeIds;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
-import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.links.LinkStream;
@@ -30,8 +29,6 @@ import io.hotpair.engine.kernel.node.sessions.Egress;
 import io.hotpair.engine.kernel.node.sessions.InProcessClients;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.node.sessions.RingIngress;
-import io.hotpair.engine.kernel.outputs.LaggingFeeds;
-import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputLog;
 import io.hotpair.engine.kernel.outputs.OutputSender;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -49,6 +46,7 @@ import io.hotpair.journal.record.RecordFlyweight;
 import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One replica without its network. Messages come in through the methods that begin with "on", and
@@ -65,6 +63,7 @@ public final class Node implements AutoCloseable {
   private static final long TICK_INTERVAL_NS = 50_000;
   private static final long EXPIRY_INTERVAL_NS = 1_000_000_000;
 
+  private final int nodeId;
   private final NodePorts ports;
   private final PipelineSettings settings;
   private final RuleVersions applicable;
@@ -95,9 +94,9 @@ public final class Node implements AutoCloseable {
   private final JournalAligner aligner;
   private final FollowedTimeline timeline;
   private final RelayInbox relayInbox;
-  private OutputSender outputs;
-  private StoredRegister register;
-  private ViewRelay viewRelay;
+  private final @Nullable OutputSender outputs;
+  private final @Nullable StoredRegister register;
+  private final @Nullable ViewRelay viewRelay;
   private long nextTickNs;
   private long nextExpiryNs;
   private boolean isTimeKnown;
@@ -105,8 +104,11 @@ public final class Node implements AutoCloseable {
   private long partialBytes;
 
   /** Creates a node, and starts its service. */
-  public Node(NodeSettings nodeSettings, ReplicatedService service, NodePorts ports) {
+  public Node(
+      NodeSettings nodeSettings, ReplicatedService service, NodePorts ports, NodeSetup setup) {
     this.ports = ports;
+    nodeId = nodeSettings.nodeId();
+    register = setup.register();
     settings = nodeSettings.pipeline();
     journal = ports.journal();
     applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
@@ -141,7 +143,8 @@ public final class Node implements AutoCloseable {
     comparison = new DigestComparison(applyStage.digests(), protocol, ports.events());
 
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);
-    views = new ViewChange(protocol, pipeline, ingress, role, settings.durability(), ports);
+    views =
+        new ViewChange(protocol, pipeline, ingress, role, settings.durability(), register, ports);
     admitter = new Admitter(protocol, pipeline, ports.network());
     joinProgress = new JoinProgress(protocol, pipeline, applyStage, ports.snapshots());
     prober = new Prober(protocol, ports.network(), nodeSettings.protocol());
@@ -153,35 +156,42 @@ public final class Node implements AutoCloseable {
             ports.network(),
             pipeline.budget(),
             ports.events()::onUnreadableRecord);
-    skips = new SkipExchange(protocol, applyStage, ports);
-    timeline = new FollowedTimeline(protocol, journal.epochs());
+    boolean hasOutputLog = setup.outputs() != null && state.outputStreams() != null;
+    Journal outputLog = hasOutputLog ? setup.outputs().log().get() : null;
+    outputs = setup.outputs() == null ? null : newOutputSender(setup.outputs(), outputLog);
+    skips = new SkipExchange(protocol, applyStage, outputLog, ports);
+    timeline = new FollowedTimeline(protocol, journal.epochs(), register);
     aligner = new JournalAligner(protocol, pipeline, catchUp, skips, timeline, ports);
+    viewRelay = register == null ? null : new ViewRelay(register, ports.network()::passOn);
+    configureProtocol(setup);
   }
 
-  /**
-   * Sets up the logging of outputs and their delivery to subscribers. Like all setup methods, this
-   * must be called before the node starts.
-   *
-   * @param log the output log, or null if the service publishes no outputs.
-   * @param late the feeds that serve lagging subscribers on a separate thread.
-   */
-  public void enableOutputs(Journal log, LaggingFeeds late, LinkHolds holds) {
-    OutputLog kept =
-        log == null
-            ? null
-            : new OutputLog(log, journal.lastSequence(), ports.events()::onCorruptOutputReplaced);
-    outputs =
+  private OutputSender newOutputSender(NodeSetup.OutputPorts storage, @Nullable Journal log) {
+    OutputLog kept = null;
+    if (log != null) {
+      kept = new OutputLog(log, journal.lastSequence(), ports.events()::onCorruptOutputReplaced);
+      catchUp.withOutputs(kept::end, log, ports.events()::onUnreadableOutput);
+    }
+    OutputSender sender =
         new OutputSender(
             replicated().outputStreams(),
             kept,
             ports.network()::openOutputs,
-            late,
-            holds,
+            storage.late(),
+            storage.holds(),
             settings.maxSessions());
-    egress.outputs(outputs);
-    skips.outputs(log);
-    if (kept != null) {
-      catchUp.withOutputs(kept::end, log, ports.events()::onUnreadableOutput);
+    egress.outputs(sender);
+    return sender;
+  }
+
+  private void configureProtocol(NodeSetup setup) {
+    protocol.peers().expect(setup.nodeIds());
+    if (setup.isObserver()) {
+      protocol.observe();
+    }
+    if (register != null) {
+      protocol.newcomers().noteIn(register);
+      protocol.peers().registrationTest(register::isStorageKnown);
     }
   }
 
@@ -195,14 +205,6 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Makes this node an observer, which replicates and answers queries but never joins the view
-   * (P12).
-   */
-  public void observe() {
-    protocol.observe();
-  }
-
-  /**
    * Marks every operation as a possible repeat, for a node that runs operations a second time to
    * warm up. Call this before the node's threads start.
    */
@@ -210,14 +212,9 @@ public final class Node implements AutoCloseable {
     pipeline.markAllAsPossibleRepeats();
   }
 
-  /** Sets the node's copy of the register, which a standby watchdog needs to take over. */
-  public void keep(StoredRegister kept) {
-    register = kept;
-    views.syncWith(kept);
-    timeline.readFrom(kept);
-    viewRelay = new ViewRelay(kept, ports.network()::passOn);
-    protocol.newcomers().noteIn(kept);
-    protocol.peers().registrationTest(kept::isStorageKnown);
+  /** Returns whether an address is this process's, and not an earlier one's with the same id. */
+  public boolean is(int nodeId, long incarnation) {
+    return nodeId == this.nodeId && incarnation == protocol.incarnation();
   }
 
   public JoinProgress joinProgress() {
@@ -324,16 +321,6 @@ public final class Node implements AutoCloseable {
     views.onView(view);
   }
 
-  /**
-   * Handles a view that another member has relayed on behalf of the watchdog. A relayed view does
-   * not count as a heartbeat from the watchdog.
-   */
-  public void onRelayedView(StoredView passed) {
-    if (register.onRelayedView(passed)) {
-      onView(passed.view());
-    }
-  }
-
   /** Publishes a record that cancels an Admit record. Returns false if the ring is full. */
   public boolean cancelAdmit(long version, Member newcomer) {
     return admitter.cancel(version, newcomer);
@@ -362,14 +349,14 @@ public final class Node implements AutoCloseable {
    * Handles an observer's append position, which is no ack (P12) but shows that its catch-up has
    * ended.
    */
-  public void onObserverAt(int fromId, long lastEpoch, long held) {
+  void onObserverAt(int fromId, long lastEpoch, long held) {
     if (NodeIds.isValid(fromId)) {
       catchUp.onAck(fromId, lastEpoch, held);
     }
   }
 
   /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
-  public void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
+  void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
     protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
     catchUp.onHeartbeat(fromId);
     if (viewRelay != null && !protocol.isOutside()) {
@@ -594,7 +581,7 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Returns the sender of the service's outputs, or null before {@link #enableOutputs} is called.
+   * Returns the sender of the service's outputs, or null if this node exists only for the warm-up.
    */
   public OutputSender outputs() {
     return outputs;
@@ -634,8 +621,5 @@ public final class Node implements AutoCloseable {
     pipeline.close();
     catchUp.close();
     egress.closeAll();
-    if (register != null) {
-      register.close();
-    }
   }
 }

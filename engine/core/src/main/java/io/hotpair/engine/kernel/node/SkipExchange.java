@@ -14,6 +14,7 @@ import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.record.SkipTable.Skip;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a joining replica or an observer the primary's skips (R4). Equal journals can have
@@ -35,17 +36,15 @@ final class SkipExchange {
   private long epoch;
 
   /** The output log, or null if the service has no outputs. */
-  private Journal outputs;
+  private final @Nullable Journal outputs;
 
-  SkipExchange(ReplicaProtocol protocol, ApplyStage applyStage, NodePorts ports) {
+  SkipExchange(
+      ReplicaProtocol protocol, ApplyStage applyStage, @Nullable Journal outputs, NodePorts ports) {
+    this.outputs = outputs;
     this.protocol = protocol;
     this.applyStage = applyStage;
     journal = ports.journal();
     transfers = ports.snapshots();
-  }
-
-  void outputs(Journal log) {
-    outputs = log;
   }
 
   /** On the primary: returns the row that a replica has requested. */

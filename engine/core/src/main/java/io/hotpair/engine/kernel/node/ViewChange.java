@@ -14,6 +14,7 @@ import io.hotpair.engine.kernel.state.SnapshotHeader;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Installs a new view on this node. {@link #install} selects one of four transitions, and each
@@ -40,7 +41,7 @@ final class ViewChange {
   private final Durability durability;
   private final RolePublisher role;
   private final SwitchoverDelay switchoverDelay = new SwitchoverDelay();
-  private Runnable syncStoredView = () -> {};
+  private final Runnable syncStoredView;
   private long installedNs;
 
   ViewChange(
@@ -49,6 +50,7 @@ final class ViewChange {
       IngressFeed ingress,
       RolePublisher role,
       Durability durability,
+      @Nullable StoredRegister register,
       NodePorts ports) {
     this.protocol = protocol;
     this.pipeline = pipeline;
@@ -60,11 +62,7 @@ final class ViewChange {
     output = ports.network();
     events = ports.events();
     nanoClock = ports.clocks().monotonic();
-  }
-
-  /** Sets the node's stored copy of the view, which is fsynced together with the journal. */
-  void syncWith(StoredRegister register) {
-    syncStoredView = register::force;
+    syncStoredView = register == null ? () -> {} : register::force;
   }
 
   /**

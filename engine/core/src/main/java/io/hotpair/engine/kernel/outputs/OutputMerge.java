@@ -65,6 +65,7 @@ public final class OutputMerge {
   private final long[] fingerprints = new long[CHECKED];
   private final long[] heardNs = new long[MAX_NODES];
   private final boolean[] isHeard = new boolean[MAX_NODES];
+  private final boolean[] hasReported = new boolean[MAX_NODES];
 
   /**
    * The first output number that each node still has, indexed by node id. An entry is 0 unless that
@@ -125,6 +126,7 @@ public final class OutputMerge {
       known = Math.max(known, next);
       return;
     }
+    noteExisting(nodeId, next);
     number = next;
     epoch = output.epoch();
     fingerprints[(int) next & (CHECKED - 1)] = output.fingerprint(checksum);
@@ -135,6 +137,13 @@ public final class OutputMerge {
   private void onHeard(int nodeId, long nowNs) {
     isHeard[nodeId] = true;
     heardNs[nodeId] = nowNs;
+  }
+
+  /** Each node's first report counts, because the first node to respond may be isolated (O7). */
+  private void noteExisting(int nodeId, long last) {
+    if (!hasReported[nodeId]) {
+      existing = Math.max(existing, last);
+    }
   }
 
   private void onProgress(long nowNs) {
@@ -164,8 +173,9 @@ public final class OutputMerge {
     onHeard(nodeId, nowNs);
     earliest[nodeId] = 0;
     known = Math.max(known, last);
+    noteExisting(nodeId, last);
+    hasReported[nodeId] = true;
     if (ask == 0) {
-      existing = last;
       ask = 1;
       if (number == NOW) {
         number = last;
@@ -297,7 +307,7 @@ public final class OutputMerge {
     return ask;
   }
 
-  /** Returns the stream's last number at the time of the first response from a node. */
+  /** Returns the last number that a node may have had when this subscriber started. */
   public long existing() {
     return existing;
   }

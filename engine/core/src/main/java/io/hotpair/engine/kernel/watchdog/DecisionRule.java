@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.watchdog.status.OperatorDecision;
 import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
+import java.util.Optional;
 
 /**
  * Checks that an operator's decision, such as a forced promotion, still applies (I5). A check
@@ -26,7 +27,11 @@ final class DecisionRule {
    * alive and the watchdog is blocked.
    */
   static void checkNeeded(
-      OperatorDecision decision, int forcedNodeId, boolean isPrimaryAlive, boolean isBlocked) {
+      OperatorDecision decision,
+      int forcedNodeId,
+      boolean isPrimaryAlive,
+      Optional<Blocker> blocker) {
+    boolean isBlocked = blocker.isPresent();
     if (decision.kind() == OperatorDecision.Kind.FORCE && forcedNodeId == decision.nodeId()) {
       throw new SpentDecisionException(OperatorTexts.alreadyForced(decision));
     }
@@ -35,6 +40,12 @@ final class DecisionRule {
     }
     if (!isBlocked) {
       throw new IllegalStateException("the watchdog does not know yet whether this is needed");
+    }
+    // Any other directory may be an empty mount point. The moved one may still appear.
+    if (decision.kind() == OperatorDecision.Kind.ACCEPT
+        && blocker.get().movedDirectory(decision.nodeId()).isEmpty()) {
+      throw new IllegalStateException(
+          OperatorTexts.nothingToAccept(decision.nodeId(), blocker.get()));
     }
   }
 

@@ -143,8 +143,8 @@ final class OperatorActions {
       if (decision.version() != OperatorDecision.UNNAMED) {
         DecisionRule.checkVersion(decision, roles.view());
       } else {
-        boolean isBlocked = roles.machine().blocker().isPresent();
-        DecisionRule.checkNeeded(decision, role.forcedNodeId(), isPrimaryAlive(nowNs), isBlocked);
+        DecisionRule.checkNeeded(
+            decision, role.forcedNodeId(), isPrimaryAlive(nowNs), roles.machine().blocker());
       }
     }
     switch (decision.kind()) {

@@ -66,4 +66,7 @@ sealed interface Role permits ActiveRole, StandbyRole {
 
   /** The sizes of this role's tables. */
   List<TableSize> tableSizes();
+
+  /** See {@link WatchdogProtocol#onExistingCluster}. */
+  default void onExistingCluster() {}
 }

@@ -24,6 +24,7 @@ import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeWatch;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.kernel.watchdog.takeover.AcceptanceRule;
+import io.hotpair.engine.kernel.watchdog.takeover.BootstrapRule;
 import io.hotpair.engine.kernel.watchdog.takeover.JournalEnds;
 import io.hotpair.engine.kernel.watchdog.takeover.NewProcesses;
 import io.hotpair.engine.kernel.watchdog.takeover.OverdueFailover;
@@ -74,6 +75,7 @@ final class StandbyRole implements Role {
   private final Promises promises;
   private final TakeoverQuorum quorum;
   private final NewProcesses newProcesses;
+  private final BootstrapRule bootstrap;
   private final JournalEnds journalEnds;
   private final OverdueFailover failover;
   private long polledAtNs;
@@ -113,6 +115,7 @@ final class StandbyRole implements Role {
     promises = new Promises(FRESH_POLLS * pollIntervalNs);
     quorum = new TakeoverQuorum(register, promises, cluster.timelines());
     newProcesses = new NewProcesses(timeoutNs);
+    bootstrap = new BootstrapRule(register, roles.roster(), newProcesses, timeoutNs, nowNs);
     journalEnds = new JournalEnds(cluster.nodes());
     failover = new OverdueFailover(cluster.nodes(), OVERDUE_TIMEOUTS * timeoutNs, nowNs);
     discover(nowNs);
@@ -130,6 +133,10 @@ final class StandbyRole implements Role {
   @Override
   public void onClaim(RegistrationRequest request, long nowNs) {
     if (!request.isObserver() && register.nodeIds().contains(request.nodeId())) {
+      if (bootstrap.onClaim(request, nowNs)) {
+        roles.activate(bootstrap.newCluster(), GrantReason.FIRST_START, nowNs);
+        return;
+      }
       newProcesses.onClaim(request, nowNs);
       journalEnds.onClaim(request);
     }
@@ -143,6 +150,11 @@ final class StandbyRole implements Role {
   @Override
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
     // This is for the active watchdog.
+  }
+
+  @Override
+  public void onExistingCluster() {
+    bootstrap.onExistingCluster();
   }
 
   @Override
@@ -313,9 +325,18 @@ final class StandbyRole implements Role {
   }
 
   private Blocker withoutStoredView(long nowNs) {
+    List<AwaitedNode> silent = silentNodes(nowNs);
+    if (bootstrap.isPossible()) {
+      // Once all nodes run, the wait lasts only for another takeover timeout.
+      List<AwaitedNode> awaited =
+          silent.isEmpty()
+              ? register.nodeIds().stream().map(AwaitedNode::anyProcess).toList()
+              : silent;
+      return Blocker.of(new Reason.FirstStartIncomplete(AwaitedNode.ids(awaited)), awaited);
+    }
     // Nodes that answer belong to an existing cluster, which a new register would lock out.
     boolean hasLostRegister = register.id() == 0 && !promises.all().isEmpty();
-    return Blocker.of(hasLostRegister ? new Reason.NoStoredView() : cause, silentNodes(nowNs));
+    return Blocker.of(hasLostRegister ? new Reason.NoStoredView() : cause, silent);
   }
 
   private List<AwaitedNode> silentNodes(long nowNs) {

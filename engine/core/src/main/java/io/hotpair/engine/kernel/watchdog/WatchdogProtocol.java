@@ -160,6 +160,16 @@ public final class WatchdogProtocol {
     }
   }
 
+  /** Notes that a node of some cluster has responded, so that no new one is created (W9). */
+  public void onExistingCluster() {
+    roles.current().onExistingCluster();
+  }
+
+  /** Returns the cluster's id, or 0 while the register is empty. */
+  public long clusterId() {
+    return ports.register().clusterId();
+  }
+
   /** Handles a primary's request to add a node that has appended its Admit record (P8c). */
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
     roles.current().onAdmitRequest(request, nowNs);
@@ -322,6 +332,26 @@ public final class WatchdogProtocol {
   /** Whether this watchdog is in one of the standby states. */
   public boolean isStandingBy() {
     return !roles.isActive();
+  }
+
+  /**
+   * Returns whether every member has reported this watchdog's view since the given time, or this is
+   * an ordinary standby. An only watchdog is a standby just while the nodes remember its
+   * predecessor.
+   */
+  public boolean isReady(long sinceNs) {
+    if (state() == WatchdogState.STANDBY) {
+      return roles.roster().watchdogs() > 1;
+    }
+    View view = view();
+    for (NodeWatch node : nodes.all()) {
+      boolean isInStep =
+          node.heardAtNs() - sinceNs >= 0 && node.report().version() == view.version();
+      if (view.incarnationOf(node.nodeId()) != 0 && !isInStep) {
+        return false;
+      }
+    }
+    return state() == WatchdogState.ACTIVE && view.version() > 0;
   }
 
   /** The newest view that this watchdog knows of. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.internal.text.Build;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ class ProcessStateTest {
   private static ProcessFile.Entry process(String name, boolean isAlive) {
     Path directory = Path.of("/var/lib/hotpair");
     return new ProcessFile.Entry(
-        name, 17, isAlive, directory, directory, "", directory, new TreeMap<>());
+        name, 17, Build.CURRENT, isAlive, directory, directory, "", directory, new TreeMap<>());
   }
 
   private ProcessState state(String name) {

@@ -17,7 +17,8 @@ class WatchdogSettingsTest {
   @Test
   void shouldHaveTheDefaultsOfTheTimingsThemselves() throws ReflectiveOperationException {
     WatchdogTimings own = new WatchdogTimings();
-    WatchdogTimings set = WatchdogSettings.timingsOf(Settings.defaults());
+    WatchdogTimings set =
+        WatchdogSettings.timingsOf(Settings.defaults().with(Setting.WARM_UP, "auto"));
     for (Method method : WatchdogTimings.class.getDeclaredMethods()) {
       if (method.getParameterCount() == 0 && method.getName().endsWith("Ns")) {
         assertEquals(method.invoke(own), method.invoke(set), method.getName());
@@ -78,5 +79,12 @@ class WatchdogSettingsTest {
             .getMessage();
     assertTrue(refusal.startsWith(low.key() + " = '" + lowValue + "'"), refusal);
     assertTrue(refusal.contains(high.key() + ", " + least + ";"), refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"off, 0", "failover, 500000000", "auto, 500000000"})
+  void shouldSpendNoTimeOnAWarmUpThatIsOff(String mode, long expectedNs) {
+    Settings settings = Settings.defaults().with(Setting.WARM_UP, mode);
+    assertEquals(expectedNs, WatchdogSettings.timingsOf(settings).warmUpNs());
   }
 }

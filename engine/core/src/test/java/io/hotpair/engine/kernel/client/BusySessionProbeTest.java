@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Only a probe shows a primary that it has lost operations, as after a forced promotion. */
@@ -27,6 +28,23 @@ class BusySessionProbeTest extends SessionFixture {
     passWithProbeResponses(100);
 
     assertEquals(List.of("answer 1", "no answer for 60000 ms"), told);
+  }
+
+  @Test
+  void shouldTimeOutIfAQueryIsAnsweredOnlyFromAnOlderState() {
+    List.of(1, 2, 3).forEach(this::receiveAnswer);
+    UnsafeBuffer any = new UnsafeBuffer(new byte[1]);
+    receive(Reply.Kind.QUERY_ANSWER, session.query(any, 0, 1, true), 900, any);
+    long query = session.query(any, 0, 1, true);
+    told.clear();
+
+    for (int second = 0; second <= 60; second++) {
+      assertEquals(List.of(), told);
+      receive(Reply.Kind.QUERY_ANSWER, query, 100, any);
+      passWithProbeResponses(1_000);
+    }
+
+    assertEquals(List.of("no answer for 60000 ms"), told);
   }
 
   private void passWithProbeResponses(long ms) {

@@ -79,8 +79,12 @@ abstract class SessionFixture implements SessionListener {
   }
 
   void receive(Reply.Kind kind, long number, DirectBuffer payload) {
+    receive(kind, number, number, payload);
+  }
+
+  void receive(Reply.Kind kind, long number, long sequence, DirectBuffer payload) {
     session.onReply(
-        new Reply().header(kind, 0, ID, number, number).payload(payload, 0, payload.capacity()));
+        new Reply().header(kind, 0, ID, number, sequence).payload(payload, 0, payload.capacity()));
   }
 
   @Override

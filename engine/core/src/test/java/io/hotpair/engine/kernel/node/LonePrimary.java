@@ -144,7 +144,8 @@ public final class LonePrimary implements AutoCloseable {
                 transfers,
                 Silent.except(PeerOutput.class, this::send),
                 Silent.except(NodeEvents.class, this::onEvent),
-                new NodeClocks(() -> hostNs, () -> nowNs += readingNs)));
+                new NodeClocks(() -> hostNs, () -> nowNs += readingNs)),
+            NodeSetup.SCRATCH);
     node.onRegistered(INCARNATION);
     long epoch = journal.epochs().lastEpoch() + 1;
     adopt(new View(epoch, epoch, 0, members));

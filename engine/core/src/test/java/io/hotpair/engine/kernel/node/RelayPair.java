@@ -110,7 +110,8 @@ public final class RelayPair implements AutoCloseable {
                 SnapshotTransfers.NONE,
                 Silent.except(PeerOutput.class, id == 0 ? this::fromPrimary : this::fromStandby),
                 Silent.except(NodeEvents.class, this::onEvent),
-                new NodeClocks(() -> nowNs, () -> nowNs)));
+                new NodeClocks(() -> nowNs, () -> nowNs)),
+            NodeSetup.SCRATCH);
     node.onRegistered(1);
     return node;
   }

@@ -59,6 +59,22 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
+  void shouldCountOutputsAsExistingAlthoughAnIsolatedNodeRespondsFirst() {
+    OutputMerge merge = new OutputMerge(190, 1, this);
+    merge.onUpTo(0, 100, nowNs);
+    send(merge, 1, 191, 1, 1);
+    assertEquals(191, merge.existing());
+
+    merge.onUpTo(1, 192, nowNs);
+    send(merge, 1, 192, 1, 1);
+    send(merge, 1, 193, 1, 1);
+    merge.onUpTo(1, 193, nowNs);
+
+    assertEquals(List.of(191L, 192L, 193L), taken);
+    assertEquals(192, merge.existing());
+  }
+
+  @Test
   void shouldNotAskAgainForOutputsThatWaitUnread() {
     OutputMerge merge = merge(0, 0);
     merge.onUpTo(0, 9, nowNs);

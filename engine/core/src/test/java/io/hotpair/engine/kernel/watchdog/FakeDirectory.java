@@ -29,7 +29,7 @@ public final class FakeDirectory {
   /** Whether writes hang, so that no promise can be stored. */
   boolean isHung;
 
-  private boolean wasEmptied;
+  boolean wasEmptied;
 
   public FakeDirectory(FakeHost host, String path) {
     this.host = host;

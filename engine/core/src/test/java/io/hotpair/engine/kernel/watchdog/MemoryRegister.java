@@ -25,6 +25,7 @@ public final class MemoryRegister implements Register {
   private List<Member> former = List.of();
   private ClusterMetadata metadata = ClusterMetadata.NEW;
   private SplittableRandom random = new SplittableRandom(1);
+  long clusterId = CLUSTER_ID;
   private long id = ID;
   private boolean isMoved;
   long wallClockMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
@@ -74,7 +75,7 @@ public final class MemoryRegister implements Register {
 
   @Override
   public long clusterId() {
-    return CLUSTER_ID;
+    return clusterId;
   }
 
   @Override
@@ -95,6 +96,7 @@ public final class MemoryRegister implements Register {
       List<Member> nextFormer,
       ClusterMetadata nextMetadata) {
     id = nextId;
+    this.clusterId = clusterId;
     isMoved = false;
     history.add(view);
     former = nextFormer;

@@ -179,6 +179,10 @@ final class Scenario {
             site.watchdog.carryOut(
                 new OperatorDecision(Kind.FORCE, parseInt(words[2]), OperatorDecision.UNNAMED),
                 site.nowNs);
+        case "--accept" ->
+            site.watchdog.carryOut(
+                new OperatorDecision(Kind.ACCEPT, parseInt(words[2]), OperatorDecision.UNNAMED),
+                site.nowNs);
         default -> throw new AssertionError("unknown command operator " + words[1]);
       }
     } catch (SpentDecisionException | IllegalStateException | IllegalArgumentException e) {

@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "simulate",
     description = {
-      "Runs the production code against a simulated network, disks and clocks, and checks every"
-          + " invariant after every step. Each seed determines one run with its own faults. With"
+      "Runs the production code against a simulated network, disks and clocks, and checks most"
+          + " invariants after every step. Each seed determines one run with its own faults. With"
           + " --service or --jar, your service runs alongside the simulator's own.",
       "The exit code is 0 only if no run failed (with --breaks: if every injected bug was detected)."
     })

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.harness;
 
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CountersFile;
 import io.hotpair.engine.internal.status.ProcessFile;
 import java.io.IOException;
@@ -21,8 +22,8 @@ public record NodeProgress(PairSite site) {
       for (ProcessFile.Entry entry : ProcessFile.running(site.directoryOf(nodeId))) {
         try (CountersFile counters = CountersFile.open(entry.counters())) {
           Map<String, Long> values = counters.read(entry.group());
-          Long held = values.get("node " + nodeId + " held");
-          Long applied = values.get("node " + nodeId + " applied");
+          Long held = values.get("node " + nodeId + " " + CounterName.APPENDED.label());
+          Long applied = values.get("node " + nodeId + " " + CounterName.APPLIED.label());
           if (held != null && applied != null) {
             return Optional.of(new Reading(held, applied));
           }

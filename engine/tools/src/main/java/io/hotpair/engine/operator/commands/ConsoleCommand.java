@@ -2,13 +2,11 @@ package io.hotpair.engine.operator.commands;
 
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
-import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.operator.console.ConsoleServer;
 import io.hotpair.engine.operator.console.ShownPair;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
 import java.net.InetSocketAddress;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +26,7 @@ public final class ConsoleCommand extends Subcommand {
 
   @Option(
       names = "--port",
-      defaultValue = "8420",
+      defaultValue = ConsoleServer.DEFAULT_PORT,
       description = "HTTP port. Use the same port on all hosts (default: ${DEFAULT-VALUE}).")
   private int port;
 
@@ -54,22 +52,12 @@ public final class ConsoleCommand extends Subcommand {
       throw new CommandException("--listen " + listen + " is not an address of this host");
     }
     Lifetime lifetime = new Lifetime(isTied);
-    try (ConsoleServer server = ConsoleServer.start(address, options.onThisHost(), pairs())) {
+    try (ConsoleServer server =
+        ConsoleServer.start(address, options.onThisHost(), ShownPair.of(options))) {
       String host = server.address().getAddress().getHostAddress();
       printLine("hotpair console: http://" + host + ":" + server.address().getPort());
       lifetime.await();
     }
     return 0;
-  }
-
-  private List<ShownPair> pairs() {
-    String start = options.toString();
-    if (!options.isOfSystem()) {
-      return List.of(new ShownPair("", options.settings(), List.of(), start));
-    }
-    SystemSettings system = options.system();
-    return options.chosen(system.components()).stream()
-        .map(name -> new ShownPair(name, system.component(name), system.hosts(), start))
-        .toList();
   }
 }

@@ -53,7 +53,7 @@ public final class GatewayCommand extends Subcommand {
   private volatile boolean isEnding;
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     Settings settings = options.settings();
     if (user != null) {
       printLine(newPassword(settings));
@@ -62,6 +62,14 @@ public final class GatewayCommand extends Subcommand {
     Hangup.handle(() -> {});
     Lifetime lifetime = new Lifetime(isTied);
     IdleStrategy idle = idleStrategy(settings);
+    if (!OwnName.awaitListeners(
+        settings,
+        lifetime,
+        this::printError,
+        Setting.GATEWAY_LISTEN,
+        Setting.GATEWAY_STATUS_LISTEN)) {
+      return 0;
+    }
     try (SoupGateway gateway = launch(settings);
         ConsoleServer monitor = GatewayMonitor.start(settings, gateway)) {
       Hangup.handle(gateway::reload);

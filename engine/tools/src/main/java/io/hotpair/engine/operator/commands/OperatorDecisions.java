@@ -7,9 +7,15 @@ import io.hotpair.engine.kernel.watchdog.status.OperatorTexts;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
+import io.hotpair.journal.disk.DurableFiles;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -54,6 +60,9 @@ final class OperatorDecisions {
           "Confirm that the register has moved and that its previous watchdog is stopped. "
               + "Counts for this view version only. 'hotpair accept' does the same without a restart.")
   private Long acceptedRegister;
+
+  /** The nodes whose acceptance was skipped. They may have operations that a forced node lacks. */
+  private final Set<Integer> unaccepted = new HashSet<>();
 
   /**
    * The argument of an option such as {@code --force NODE@VERSION}: a node id, and the view version
@@ -104,34 +113,65 @@ final class OperatorDecisions {
 
   /**
    * Executes the decisions, unless the process is stopped first. Each decision waits up to a minute
-   * for the node that it names. A decision that no longer applies is reported and skipped, so it
-   * can safely remain in a start script.
+   * for the node that it names. A decision that no longer applies is reported and skipped.
    */
-  void carryOut(RunningWatchdog watchdog, Lifetime lifetime, PrintWriter out)
+  void carryOut(RunningWatchdog watchdog, Path directory, Lifetime lifetime, PrintWriter out)
       throws InterruptedException {
     for (OperatorDecision decision : all()) {
-      out.println(outcome(watchdog, lifetime, decision));
+      out.println(outcome(watchdog, directory, lifetime, decision));
       out.flush();
     }
   }
 
-  private static String outcome(
-      RunningWatchdog watchdog, Lifetime lifetime, OperatorDecision decision)
+  private String outcome(
+      RunningWatchdog watchdog, Path directory, Lifetime lifetime, OperatorDecision decision)
       throws InterruptedException {
+    if (decision.kind() == Kind.FORCE
+        && unaccepted.stream().anyMatch(id -> id != decision.nodeId())) {
+      return decision + " does nothing: another node was not accepted. See 'hotpair status'";
+    }
+    // The register does not remember this decision, which could later accept an old copy (I5).
+    boolean needsMark =
+        decision.kind() == Kind.ACCEPT && decision.version() == OperatorDecision.UNNAMED;
+    Path mark = directory.resolve("accepted-" + decision.nodeId());
+    if (needsMark && Files.exists(mark)) {
+      unaccepted.add(decision.nodeId());
+      return decision + " does nothing: it has been used before. Run 'hotpair accept' instead";
+    }
     long startNs = System.nanoTime();
     do {
       try {
-        return OperatorTexts.done(decision, watchdog.carryOut(decision).get());
+        String done = OperatorTexts.done(decision, watchdog.carryOut(decision).get());
+        return needsMark ? done + create(mark) : done;
       } catch (ExecutionException e) {
         if (e.getCause() instanceof SpentDecisionException) {
+          if (decision.kind() == Kind.ACCEPT) {
+            unaccepted.add(decision.nodeId());
+          }
           return decision + " does nothing: " + e.getCause().getMessage();
         }
         boolean isHopeless = !(e.getCause() instanceof IllegalStateException);
-        if (isHopeless || System.nanoTime() - startNs > TIMEOUT_NS) {
+        boolean isLate = System.nanoTime() - startNs > TIMEOUT_NS;
+        if (isLate && decision.kind() == Kind.ACCEPT) {
+          // The operator needs a running watchdog for the next remedy.
+          unaccepted.add(decision.nodeId());
+          return decision + " does nothing: " + e.getCause().getMessage();
+        }
+        if (isHopeless || isLate) {
           throw new CommandException(decision + ": " + e.getCause().getMessage(), e);
         }
       }
     } while (!lifetime.endsWithin(RETRY_MS));
     return decision + " was not carried out: the watchdog was stopped first";
+  }
+
+  /** Returns a warning, or an empty text. A full disk must not stop the watchdog. */
+  private static String create(Path mark) {
+    try {
+      DurableFiles.replace(mark, "");
+      return "";
+    } catch (IOException e) {
+      return "\nRemove this option before the next start, because its use cannot be recorded: " + e;
+    }
   }
 }

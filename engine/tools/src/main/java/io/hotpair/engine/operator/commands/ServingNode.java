@@ -7,6 +7,7 @@ import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
+import io.hotpair.engine.operator.console.ServerMonitor;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.process.ServiceKind;
@@ -29,6 +30,7 @@ final class ServingNode {
   private final ReplicaHost host;
   private final List<Consumer<ReplicaContext>> links = new ArrayList<>();
   private final Lifetime lifetime;
+  private final ServerMonitor monitor;
   private final PrintWriter out;
 
   /**
@@ -37,7 +39,13 @@ final class ServingNode {
    * @param host the runtime shared with the nodes of other components, or null if this is the only
    *     node in the process
    */
-  ServingNode(Settings settings, ReplicaHost host, Lifetime lifetime, PrintWriter out) {
+  ServingNode(
+      Settings settings,
+      ReplicaHost host,
+      Lifetime lifetime,
+      ServerMonitor monitor,
+      PrintWriter out) {
+    this.monitor = monitor;
     this.settings = settings;
     this.host = host;
     this.lifetime = lifetime;
@@ -90,7 +98,10 @@ final class ServingNode {
     try (Replica replica = Replica.launch(context)) {
       log.events().event("serving", "counters", replica.driverDirectory());
       StartLine.print(out, name, settings, "service " + settings.get(Setting.SERVICE));
+      monitor.onStarted(settings, replica);
       return lifetime.await();
+    } finally {
+      monitor.onStopped(settings);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.commands;
 import io.hotpair.engine.command.NodeNames;
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.internal.watchdog.Drains;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
       "0:the cluster is fully redundant, or --check was not given",
       "1:no process is running with this hotpair.dir",
       "2:an option or a setting is invalid",
-      "3:with --check: the cluster is not fully redundant"
+      "3:with --check: the cluster is not fully redundant, or a local process is degraded"
     })
 public final class StatusCommand extends Subcommand {
   private static final int NOT_REDUNDANT = 3;
@@ -87,6 +88,7 @@ public final class StatusCommand extends Subcommand {
     } else {
       printWatchdog(state, names);
     }
+    out().println("  build: " + state.process().build());
     shown.storageText().forEach(out()::println);
     state.troubles().forEach(trouble -> out().println("  DEGRADED: " + names.in(trouble)));
     state.process().notices().values().forEach(notice -> out().println("  NOTICE: " + notice));
@@ -97,18 +99,18 @@ public final class StatusCommand extends Subcommand {
     printf(
         ": %sview %s, epoch %s, primary %s; view changes %d, suspicions %d (false %d), own stalls"
             + " %d, slowest register write %.1f ms; wire %s%n",
-        own.value("stands by") == 0 ? "" : "standby; ",
-        shortForm(own, "version"),
-        shortForm(own, "epoch"),
-        own.known("primary node").isEmpty()
+        own.value(CounterName.STANDBY) == 0 ? "" : "standby; ",
+        shortForm(own, CounterName.VIEW_VERSION),
+        shortForm(own, CounterName.EPOCH),
+        own.known(CounterName.PRIMARY_NODE).isEmpty()
             ? "none"
-            : "node " + names.of((int) own.value("primary node")),
-        own.value("view changes"),
-        own.value("suspicions"),
-        own.value("false suspicions"),
-        own.value("own stalls"),
-        own.value("register force max ns") / NS_PER_MS,
-        plain(own, "wire version"));
+            : "node " + names.of((int) own.value(CounterName.PRIMARY_NODE)),
+        own.value(CounterName.VIEW_CHANGES),
+        own.value(CounterName.SUSPICIONS),
+        own.value(CounterName.FALSE_SUSPICIONS),
+        own.value(CounterName.OWN_STALLS),
+        own.value(CounterName.REGISTER_FSYNC_MAX_NS) / NS_PER_MS,
+        plain(own, CounterName.WIRE_VERSION));
     printf(
         ROW,
         "node",
@@ -128,15 +130,15 @@ public final class StatusCommand extends Subcommand {
           ROW,
           names.of(each.getKey()),
           node.role(),
-          shortForm(node, "version"),
-          shortForm(node, "epoch"),
-          grouped(node, "held"),
-          grouped(node, "applied"),
-          grouped(node, "lag"),
-          ms(node, "silent ns"),
-          ms(node, "silence max ns"),
-          ms(node, "patience ns"),
-          node.value("suspected") == 0 ? "" : "SUSPECTED");
+          shortForm(node, CounterName.VIEW_VERSION),
+          shortForm(node, CounterName.EPOCH),
+          grouped(node, CounterName.APPENDED),
+          grouped(node, CounterName.APPLIED),
+          grouped(node, CounterName.LAG),
+          ms(node, CounterName.SILENT_NS),
+          ms(node, CounterName.SILENCE_MAX_NS),
+          ms(node, CounterName.TIMEOUT_NS),
+          node.value(CounterName.SUSPECTED) == 0 ? "" : "SUSPECTED");
     }
   }
 
@@ -145,46 +147,46 @@ public final class StatusCommand extends Subcommand {
         ": %s in view %s, epoch %s (%s, rules version %d.%d); appended %s, committed %s, applied"
             + " %s, lag %s%s; watchdog %s%n",
         own.role(),
-        shortForm(own, "version"),
-        shortForm(own, "epoch"),
+        shortForm(own, CounterName.VIEW_VERSION),
+        shortForm(own, CounterName.EPOCH),
         own.state(),
-        own.value("rules of hotpair"),
-        own.value("rules of the service"),
-        grouped(own, "held"),
-        grouped(own, "committed"),
-        grouped(own, "applied"),
-        grouped(own, "lag"),
+        own.value(CounterName.HOTPAIR_RULES),
+        own.value(CounterName.SERVICE_RULES),
+        grouped(own, CounterName.APPENDED),
+        grouped(own, CounterName.COMMITTED),
+        grouped(own, CounterName.APPLIED),
+        grouped(own, CounterName.LAG),
         warmth(own),
-        own.known("watchdog silent ns").isEmpty()
+        own.known(CounterName.WATCHDOG_SILENT_NS).isEmpty()
             ? "never seen"
-            : "seen " + ms(own, "watchdog silent ns") + " ms ago");
+            : "seen " + ms(own, CounterName.WATCHDOG_SILENT_NS) + " ms ago");
   }
 
   /** Returns an empty string for a node whose build does not report whether it is warm. */
   private static String warmth(NodeStatus own) {
-    if (own.known("warm").isEmpty()) {
+    if (own.known(CounterName.WARM).isEmpty()) {
       return "";
     }
-    return own.value("warm") == 1 ? "; warm" : "; not warm yet";
+    return own.value(CounterName.WARM) == 1 ? "; warm" : "; not warm yet";
   }
 
-  private static String plain(NodeStatus node, String name) {
+  private static String plain(NodeStatus node, CounterName name) {
     return text(node, name, Long::toString);
   }
 
-  private static String shortForm(NodeStatus node, String name) {
+  private static String shortForm(NodeStatus node, CounterName name) {
     return text(node, name, ViewNumbers::format);
   }
 
-  private static String grouped(NodeStatus node, String name) {
+  private static String grouped(NodeStatus node, CounterName name) {
     return text(node, name, value -> String.format(Locale.ROOT, "%,d", value));
   }
 
-  private static String ms(NodeStatus node, String name) {
+  private static String ms(NodeStatus node, CounterName name) {
     return text(node, name, ns -> String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS));
   }
 
-  private static String text(NodeStatus node, String name, LongFunction<String> format) {
+  private static String text(NodeStatus node, CounterName name, LongFunction<String> format) {
     OptionalLong value = node.known(name);
     return value.isPresent() ? format.apply(value.getAsLong()) : "-";
   }

@@ -11,10 +11,12 @@ import io.hotpair.engine.internal.watchdog.WatchdogErrors;
 import io.hotpair.engine.internal.watchdog.WatchdogGroup;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.kernel.model.ViewNumbers;
+import io.hotpair.engine.operator.console.ServerMonitor;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.protocol.PlacementPolicy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -60,18 +62,32 @@ public final class WatchdogCommand extends Subcommand {
   }
 
   private int run() throws Exception {
-    if (options.isOfWholeSystem()) {
-      watchSystem();
+    List<Settings> all =
+        options.isOfWholeSystem() ? ofComponents() : List.of(options.watchdogSettings(null));
+    OwnName name = OwnName.ofWatchdog(all.get(0));
+    Lifetime lifetime = new Lifetime(isTied);
+    if (!OwnName.awaitListeners(all.get(0), lifetime, this::printError, Setting.STATUS_LISTEN)) {
       return 0;
     }
-    WatchdogSettings settings = read(options.watchdogSettings(null));
-    Lifetime lifetime = new Lifetime(isTied);
-    new Server("the watchdog", () -> serve(settings, RunningWatchdog::launch, lifetime))
-        .serveAlone();
+    try (ServerMonitor monitor = new ServerMonitor(options, all)) {
+      if (!name.await(lifetime, this::printError)) {
+        return 0;
+      }
+      // Validate first, so that invalid settings leave no files behind.
+      List<WatchdogSettings> read = all.stream().map(this::read).toList();
+      if (options.isOfWholeSystem()) {
+        watchSystem(lifetime, monitor);
+      } else {
+        new Server(
+                "the watchdog",
+                () -> serve(read.get(0), RunningWatchdog::launch, lifetime, monitor))
+            .serveAlone();
+      }
+    }
     return 0;
   }
 
-  private void watchSystem() throws InterruptedException {
+  private List<Settings> ofComponents() {
     if (decisions.areAny() || lostClusterId != 0) {
       throw new CommandException(
           "--force, --accept, --accept-register and --create-for apply to one component. Add "
@@ -79,9 +95,11 @@ public final class WatchdogCommand extends Subcommand {
               + "or 'hotpair accept COMPONENT'");
     }
     SystemSettings system = options.system();
-    // Validate first, so that invalid settings leave no files behind.
-    system.components().forEach(each -> read(system.watchdog(each)));
-    Lifetime lifetime = new Lifetime(isTied);
+    return system.components().stream().map(system::watchdog).toList();
+  }
+
+  private void watchSystem(Lifetime lifetime, ServerMonitor monitor) throws InterruptedException {
+    SystemSettings system = options.system();
     try (WatchdogGroup watch =
         new WatchdogGroup(system, PlacementPolicy.PREFERRED_THEN_IDLEST, lifetime::fail)) {
       List<Server> servers = new ArrayList<>();
@@ -90,7 +108,7 @@ public final class WatchdogCommand extends Subcommand {
         String title = "the watchdog of " + each.all().get(Setting.CLUSTER);
         RunningWatchdog.Launcher launcher = watch.launcher(name);
         Lifetime part = lifetime.part();
-        servers.add(new Server(title, () -> serve(each, launcher, part)));
+        servers.add(new Server(title, () -> serve(each, launcher, part, monitor)));
       }
       watch.serveOperators();
       Server.serveAll(servers, err());
@@ -104,7 +122,10 @@ public final class WatchdogCommand extends Subcommand {
 
   /** Runs the watchdog of one cluster or component until it is stopped. */
   private Throwable serve(
-      WatchdogSettings settings, RunningWatchdog.Launcher launcher, Lifetime lifetime)
+      WatchdogSettings settings,
+      RunningWatchdog.Launcher launcher,
+      Lifetime lifetime,
+      ServerMonitor monitor)
       throws Exception {
     try (ProcessLog log = ProcessLog.open(settings.all(), NAME)) {
       Throwable failure;
@@ -113,7 +134,8 @@ public final class WatchdogCommand extends Subcommand {
         log.events().event("serving", "counters", watchdog.driverDirectory());
         StartLine.print(
             out(), NAME, settings.all(), "view " + ViewNumbers.format(watchdog.view().version()));
-        decisions.carryOut(watchdog, lifetime, out());
+        monitor.onStarted(settings.all(), watchdog);
+        decisions.carryOut(watchdog, Path.of(settings.all().get(Setting.DIR)), lifetime, out());
         failure = lifetime.await();
       }
       log.end(failure == null ? null : OneLineErrors.describe(failure));

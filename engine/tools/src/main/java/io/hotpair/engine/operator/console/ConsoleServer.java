@@ -4,14 +4,17 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.report.PageParts;
+import io.hotpair.gateway.Addresses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +28,13 @@ import java.util.function.Supplier;
  *
  * <p>To prevent DNS rebinding, the {@code Host} header must be an IP address, {@code localhost} or
  * a host name from the settings. Cross-origin reads are allowed only for pages served by another
- * console of the same clusters. A gateway's server also accepts a request without that header,
+ * console of the same clusters. A server with probes also accepts a request without that header,
  * which load balancers send and browsers cannot.
  */
 public final class ConsoleServer implements AutoCloseable {
+  /** The port of {@code hotpair console}, as the default of an option. */
+  public static final String DEFAULT_PORT = "8420";
+
   private static final int THREADS = 4;
   private static final int OK = 200;
   private static final int FORBIDDEN = 403;
@@ -41,14 +47,14 @@ public final class ConsoleServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
   private final List<String> hosts;
-  private final boolean isGateway;
+  private final boolean hasProbes;
 
   /** The expected URLs of the consoles on the clusters' hosts. */
   private final List<String> consoles;
 
-  private ConsoleServer(HttpServer server, List<String> hosts, boolean isGateway) {
+  private ConsoleServer(HttpServer server, List<String> hosts, boolean hasProbes) {
     this.server = server;
-    this.isGateway = isGateway;
+    this.hasProbes = hasProbes;
     this.hosts = hosts;
     int port = server.getAddress().getPort();
     consoles = hosts.stream().map(host -> "http://" + bracketed(host) + ":" + port).toList();
@@ -74,7 +80,10 @@ public final class ConsoleServer implements AutoCloseable {
                 address,
                 "the console",
                 "Give an address of this host with --listen, and a free port with --port"),
-            pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList(),
+            pairs.stream()
+                .flatMap(pair -> ShownPair.hostsOf(pair.settings()).stream())
+                .distinct()
+                .toList(),
             false);
     Console answers = new Console(processes, pairs, console.consoles);
     byte[] page = PageParts.read(ConsoleServer.class, "console.html");
@@ -84,32 +93,42 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * Starts a server that has a readiness page, and no page for browsers.
+   * Starts the server of one process, which has probes and no page for browsers.
    *
-   * @param whyNotReady returns null if the gateway is ready
+   * @param setting the setting that has the address
+   * @param whyNotReady returns null if the process is ready
    */
-  static ConsoleServer startForGateway(
-      InetSocketAddress address,
+  static ConsoleServer startWithProbes(
+      Settings settings,
+      Setting setting,
       Supplier<String> whyNotReady,
       Supplier<byte[]> status,
       Supplier<byte[]> metrics) {
-    String remedy = "Set hotpair.gateway.status.listen to an address of this host and a free port";
+    InetSocketAddress address = Addresses.parse(settings, setting);
+    String remedy = "Set " + setting.key() + " to an address of this host and a free port";
+    List<String> hosts = new ArrayList<>(ShownPair.hostsOf(settings));
+    hosts.add(address.getHostString());
     ConsoleServer console =
-        new ConsoleServer(
-            listen(address, "the gateway's status server", remedy),
-            List.of(address.getHostString()),
-            true);
+        new ConsoleServer(listen(address, "the status server", remedy), hosts, true);
     // HAProxy's default check is "OPTIONS /".
+    List<String> methods = List.of("GET", "HEAD", "OPTIONS");
     for (String path : List.of("/", "/ready")) {
       console.serve(
           path,
-          List.of("GET", "HEAD", "OPTIONS"),
+          methods,
           exchange -> {
             String why = whyNotReady.get();
             sendText(exchange, why == null ? OK : UNAVAILABLE, why == null ? "ready" : why);
           });
     }
+    // A stricter check could kill both nodes at once, because they run the same operations.
+    console.serve("/live", methods, exchange -> sendText(exchange, OK, "live"));
     return console.start(status, metrics);
+  }
+
+  /** Returns whether a setting with the address of a status server turns that server off. */
+  public static boolean isOff(Settings settings, Setting setting) {
+    return settings.get(setting).equalsIgnoreCase("off");
   }
 
   private static HttpServer listen(InetSocketAddress address, String who, String remedy) {
@@ -183,7 +202,7 @@ public final class ConsoleServer implements AutoCloseable {
     } else if (!methods.contains(exchange.getRequestMethod())) {
       sendText(exchange, WRONG_METHOD, "this console is read-only");
     } else if (!exchange.getRequestURI().getPath().equals(path)) {
-      String first = isGateway ? "/ready" : "/";
+      String first = hasProbes ? "/live, /ready" : "/";
       sendText(exchange, NOT_FOUND, "the available paths are " + first + ", /status and /metrics");
     } else {
       page.handle(exchange);
@@ -206,7 +225,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   private boolean isAllowedHost(String called) {
     if (called == null) {
-      return isGateway;
+      return hasProbes;
     }
     String host = called.replaceFirst(":\\d+$", "");
     return host.equals("localhost")

@@ -2,8 +2,8 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.report.Json;
-import io.hotpair.gateway.Addresses;
 import io.hotpair.gateway.GatewayStatus;
 import io.hotpair.gateway.SoupGateway;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -25,12 +25,13 @@ public final class GatewayMonitor {
 
   /** Starts the server, or returns null if the settings turn it off. */
   public static @Nullable ConsoleServer start(Settings settings, SoupGateway gateway) {
-    if (settings.get(Setting.GATEWAY_STATUS_LISTEN).equalsIgnoreCase("off")) {
+    if (ConsoleServer.isOff(settings, Setting.GATEWAY_STATUS_LISTEN)) {
       return null;
     }
     GatewayMonitor monitor = new GatewayMonitor(gateway, settings.get(Setting.CLUSTER));
-    return ConsoleServer.startForGateway(
-        Addresses.parse(settings, Setting.GATEWAY_STATUS_LISTEN),
+    return ConsoleServer.startWithProbes(
+        settings,
+        Setting.GATEWAY_STATUS_LISTEN,
         gateway::whyNotReady,
         monitor::json,
         monitor::metrics);
@@ -46,6 +47,7 @@ public final class GatewayMonitor {
     Json json =
         new Json()
             .put("cluster", cluster)
+            .put("build", Build.CURRENT.toString())
             .put("logins", status.logins())
             .put("unauthenticated", status.unauthenticated())
             .put("operations", status.operations())
@@ -69,6 +71,7 @@ public final class GatewayMonitor {
     GatewayStatus status = status();
     Labels labels = Labels.of("cluster", cluster);
     Metrics metrics = new Metrics();
+    metrics.add(Build.CURRENT, labels.add("process", "gateway"));
     metrics.add(Metric.GATEWAY_READY, labels, gateway.whyNotReady() == null ? 1 : 0);
     metrics.add(Metric.GATEWAY_CONNECTIONS, labels, status.clients().size());
     long waiting = status.clients().stream().filter(client -> client.problem() != null).count();

@@ -1,6 +1,7 @@
 package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.status.NodeStatus;
@@ -52,7 +53,8 @@ final class HostMetrics {
     if (!process.isAlive()) {
       return;
     }
-    seconds(Metric.PROCESS_SILENT, of, state.own(), "silent ns");
+    metrics.add(process.build(), of);
+    seconds(Metric.PROCESS_SILENT, of, state.own(), CounterName.SILENT_NS);
     metrics.add(Metric.DISK_WAIT, of, state.diskWaitNs() / NS_PER_S);
     if (state.isNode()) {
       addNode(state, of);
@@ -70,26 +72,26 @@ final class HostMetrics {
     for (String role : ROLES) {
       metrics.add(Metric.NODE_ROLE, of.add("role", role), own.role().equals(role) ? 1 : 0);
     }
-    number(Metric.NODE_VIEW_VERSION, of, own, "version");
-    number(Metric.NODE_EPOCH, of, own, "epoch");
-    number(Metric.NODE_APPENDED, of, own, "held");
-    number(Metric.NODE_COMMITTED, of, own, "committed");
-    number(Metric.NODE_APPLIED, of, own, "applied");
-    number(Metric.NODE_LAG, of, own, "lag");
-    number(Metric.NODE_MEMBERS, of, own, "members of the view");
-    number(Metric.NODE_EXPECTED_MEMBERS, of, own, "nodes of the pair");
-    number(Metric.NODE_WARM, of, own, "warm");
-    number(Metric.NODE_SESSIONS, of, own, "sessions");
-    number(Metric.NODE_OUTPUTS, of, own, "outputs");
-    number(Metric.NODE_SUBSCRIBERS, of, own, "followers");
-    number(Metric.DISK_FREE, of, own, "disk free bytes");
-    number(Metric.SNAPSHOT_FAILURES, of, own, "snapshot failures");
-    number(Metric.SNAPSHOT_FAILING, of, own, "snapshot failing");
-    number(Metric.STORAGE_TASKS_FAILING, of, own, "failing storage tasks");
-    number(Metric.DISK_LOW, of, own, "disk low");
-    seconds(Metric.NODE_STALLED, of, own, "stalled ns");
-    seconds(Metric.NODE_TASK_STALLED, of, own, "task stalled ns");
-    seconds(Metric.NODE_WATCHDOG_SILENT, of, own, "watchdog silent ns");
+    number(Metric.NODE_VIEW_VERSION, of, own, CounterName.VIEW_VERSION);
+    number(Metric.NODE_EPOCH, of, own, CounterName.EPOCH);
+    number(Metric.NODE_APPENDED, of, own, CounterName.APPENDED);
+    number(Metric.NODE_COMMITTED, of, own, CounterName.COMMITTED);
+    number(Metric.NODE_APPLIED, of, own, CounterName.APPLIED);
+    number(Metric.NODE_LAG, of, own, CounterName.LAG);
+    number(Metric.NODE_MEMBERS, of, own, CounterName.MEMBERS);
+    number(Metric.NODE_EXPECTED_MEMBERS, of, own, CounterName.CONFIGURED_NODES);
+    number(Metric.NODE_WARM, of, own, CounterName.WARM);
+    number(Metric.NODE_SESSIONS, of, own, CounterName.SESSIONS);
+    number(Metric.NODE_OUTPUTS, of, own, CounterName.OUTPUTS);
+    number(Metric.NODE_SUBSCRIBERS, of, own, CounterName.SUBSCRIBERS);
+    number(Metric.DISK_FREE, of, own, CounterName.DISK_FREE_BYTES);
+    number(Metric.SNAPSHOT_FAILURES, of, own, CounterName.SNAPSHOT_FAILURES);
+    number(Metric.SNAPSHOT_FAILING, of, own, CounterName.SNAPSHOT_FAILING);
+    number(Metric.STORAGE_TASKS_FAILING, of, own, CounterName.FAILING_STORAGE_TASKS);
+    number(Metric.DISK_LOW, of, own, CounterName.DISK_LOW);
+    seconds(Metric.NODE_STALLED, of, own, CounterName.STALLED_NS);
+    seconds(Metric.NODE_TASK_STALLED, of, own, CounterName.TASK_STALLED_NS);
+    seconds(Metric.NODE_WATCHDOG_SILENT, of, own, CounterName.WATCHDOG_SILENT_NS);
   }
 
   private void addStorage(StorageStatus kept, Labels of) {
@@ -114,28 +116,28 @@ final class HostMetrics {
 
   private void addWatchdog(ProcessState state, Labels of, Labels pair) {
     NodeStatus own = state.own();
-    number(Metric.WATCHDOG_STANDBY, of, own, "stands by");
-    number(Metric.WATCHDOG_VIEW_CHANGES, of, own, "view changes");
-    number(Metric.WATCHDOG_SUSPICIONS, of, own, "suspicions");
-    number(Metric.WATCHDOG_FALSE_SUSPICIONS, of, own, "false suspicions");
-    number(Metric.WATCHDOG_OWN_STALLS, of, own, "own stalls");
+    number(Metric.WATCHDOG_STANDBY, of, own, CounterName.STANDBY);
+    number(Metric.WATCHDOG_VIEW_CHANGES, of, own, CounterName.VIEW_CHANGES);
+    number(Metric.WATCHDOG_SUSPICIONS, of, own, CounterName.SUSPICIONS);
+    number(Metric.WATCHDOG_FALSE_SUSPICIONS, of, own, CounterName.FALSE_SUSPICIONS);
+    number(Metric.WATCHDOG_OWN_STALLS, of, own, CounterName.OWN_STALLS);
     state
         .nodes()
         .forEach(
             (id, node) -> {
               Labels ofNode = pair.add("node", Integer.toString(id));
               metrics.add(Metric.WATCHDOG_NODE_SERVING, ofNode, node.isServing() ? 1 : 0);
-              number(Metric.WATCHDOG_NODE_LAG, ofNode, node, "lag");
-              seconds(Metric.WATCHDOG_NODE_SILENT, ofNode, node, "silent ns");
-              seconds(Metric.WATCHDOG_NODE_TIMEOUT, ofNode, node, "patience ns");
+              number(Metric.WATCHDOG_NODE_LAG, ofNode, node, CounterName.LAG);
+              seconds(Metric.WATCHDOG_NODE_SILENT, ofNode, node, CounterName.SILENT_NS);
+              seconds(Metric.WATCHDOG_NODE_TIMEOUT, ofNode, node, CounterName.TIMEOUT_NS);
             });
   }
 
-  private void number(Metric metric, Labels labels, NodeStatus node, String counter) {
+  private void number(Metric metric, Labels labels, NodeStatus node, CounterName counter) {
     node.known(counter).ifPresent(value -> metrics.add(metric, labels, (double) value));
   }
 
-  private void seconds(Metric metric, Labels labels, NodeStatus node, String counter) {
+  private void seconds(Metric metric, Labels labels, NodeStatus node, CounterName counter) {
     node.known(counter).ifPresent(ns -> metrics.add(metric, labels, ns / NS_PER_S));
   }
 

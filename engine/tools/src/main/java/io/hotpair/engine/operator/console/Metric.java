@@ -17,6 +17,11 @@ public enum Metric {
       "hotpair_cluster_watchdogs",
       "Watchdogs in the console's settings.",
       List.of("cluster")),
+  BUILD(
+      Type.GAUGE,
+      "hotpair_build_info",
+      "Always 1. The labels identify the build of a running node, watchdog or gateway.",
+      List.of("cluster", "process", "version", "commit")),
   PROCESS_UP(
       Type.GAUGE,
       "hotpair_process_up",

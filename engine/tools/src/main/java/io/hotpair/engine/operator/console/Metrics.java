@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.console;
 
+import io.hotpair.engine.internal.text.Build;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
@@ -32,6 +33,10 @@ final class Metrics {
     } else {
       gauge(metric, labels, value);
     }
+  }
+
+  void add(Build build, Labels process) {
+    gauge(Metric.BUILD, process.add("version", build.version()).add("commit", build.commit()), 1);
   }
 
   private void gauge(Metric metric, Labels labels, double value) {

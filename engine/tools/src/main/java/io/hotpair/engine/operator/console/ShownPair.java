@@ -1,7 +1,9 @@
 package io.hotpair.engine.operator.console;
 
+import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
 import java.net.InetSocketAddress;
@@ -20,15 +22,27 @@ import java.util.Set;
  * @param start the console's command-line options, quoted for a shell
  */
 public record ShownPair(String component, Settings settings, List<String> hostNames, String start) {
+  /** Returns the clusters that a command's options select. */
+  public static List<ShownPair> of(SettingsOptions options) {
+    String start = options.toString();
+    if (!options.isOfSystem()) {
+      return List.of(new ShownPair("", options.settings(), List.of(), start));
+    }
+    SystemSettings system = options.system();
+    return options.chosen(system.components()).stream()
+        .map(name -> new ShownPair(name, system.component(name), system.hosts(), start))
+        .toList();
+  }
+
   String cluster() {
     return settings.get(Setting.CLUSTER);
   }
 
   /** Returns the hosts of the cluster's nodes, observers and watchdogs. */
-  List<String> hosts() {
+  static List<String> hostsOf(Settings settings) {
     List<String> hosts = new ArrayList<>(TopologySettings.nodesOf(settings).values());
     hosts.addAll(TopologySettings.observersOf(settings).values());
-    hosts.addAll(watchdogHosts());
+    WatchdogHosts.of(settings).forEach(watchdog -> hosts.add(watchdog.getHostString()));
     return hosts;
   }
 

@@ -47,7 +47,7 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
    * or if the disk is stalled.
    */
   public List<String> storageText() {
-    return storage().map(storage -> storage.text(state.own().counters())).orElse(List.of());
+    return storage().map(storage -> storage.text(state.own())).orElse(List.of());
   }
 
   private Optional<StorageStatus> storage() {

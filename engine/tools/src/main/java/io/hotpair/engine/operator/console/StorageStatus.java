@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.NodeStatus;
@@ -98,9 +99,9 @@ record StorageStatus(
   }
 
   /** Formats the status for display, using the counters of the running node. */
-  List<String> text(Map<String, Long> counters) {
-    long free = new NodeStatus("", counters).known("disk free bytes").orElse(DiskUsage.UNKNOWN);
-    boolean isLow = counters.getOrDefault("disk low", 0L) != 0;
+  List<String> text(NodeStatus node) {
+    long free = node.known(CounterName.DISK_FREE_BYTES).orElse(DiskUsage.UNKNOWN);
+    boolean isLow = node.value(CounterName.DISK_LOW) != 0;
     String newest =
         snapshots == 0
             ? "none"
@@ -116,7 +117,7 @@ record StorageStatus(
         String.format(
             Locale.ROOT,
             "  journal from record %,d, %s; retention: %s%s",
-            counters.getOrDefault("first sequence in the journal", 0L),
+            node.value(CounterName.FIRST_SEQUENCE),
             Sizes.text(journalBytes),
             retention,
             archiveBytes == DiskUsage.UNKNOWN ? "" : ", archive " + Sizes.text(archiveBytes)),

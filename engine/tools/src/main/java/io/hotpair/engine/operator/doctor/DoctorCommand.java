@@ -5,16 +5,20 @@ import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.internal.host.NativeAccess;
+import io.hotpair.engine.operator.console.ConsoleServer;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.report.Json;
 import io.hotpair.transport.TransportException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -33,6 +37,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {"0:no check failed", "1:a check failed", "2:an option or a setting is invalid"})
 public final class DoctorCommand extends Subcommand {
   private static final int MAX_WAIT_S = 3_600;
+  private static final int MAX_PORT = 65_535;
 
   @Mixin private SettingsOptions options;
 
@@ -55,6 +60,14 @@ public final class DoctorCommand extends Subcommand {
   @Option(names = "--firewall", description = "Only print this host's inbound rules, for nftables.")
   private boolean isFirewall;
 
+  @Option(
+      names = "--console-port",
+      paramLabel = "PORT",
+      defaultValue = ConsoleServer.DEFAULT_PORT,
+      description =
+          "The console's port for --firewall, or 0 for no rule. Default: ${DEFAULT-VALUE}.")
+  private int consolePort;
+
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean isJson;
 
@@ -73,20 +86,29 @@ public final class DoctorCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     OptionChecks.requireIn(spec, "--wait", waitSeconds, 1, MAX_WAIT_S);
+    OptionChecks.requireIn(spec, "--console-port", consolePort, 0, MAX_PORT);
     if (isFirewall) {
       Setup setup = Setup.of(options.settings());
-      List<String> rules = Firewall.rules(setup, clients(setup), kernel.ephemeralPorts());
+      List<String> rules =
+          Firewall.rules(setup, clients(setup), kernel.ephemeralPorts(), consolePort);
       printLine(isJson ? new Json().put("rules", rules) : String.join("\n", rules));
       return 0;
     }
     try {
       Settings settings = options.read();
       report(SettingsChecks.values(settings));
+      Optional<Path> file = options.file().filter(Files::isRegularFile); // a pipe is empty now
+      if (file.isPresent()) {
+        report(SettingsChecks.duplicates(file.get()));
+      }
       if (count(Finding.Level.FAIL) == 0) {
         check(Setup.of(settings.inEffect()));
         return conclude(count(Finding.Level.FAIL) == 0 ? 0 : 1);
       }
-    } catch (SettingsException | TransportException | CommandException e) {
+    } catch (SettingsException
+        | TransportException
+        | CommandException
+        | NativeAccess.UnavailableException e) {
       report(List.of(Finding.fail(SettingsChecks.CHECK, e.getMessage())));
     }
     return conclude(CommandLine.ExitCode.USAGE);
@@ -94,7 +116,11 @@ public final class DoctorCommand extends Subcommand {
 
   private void check(Setup setup) throws IOException {
     report(List.of(SettingsChecks.inEffect(setup)));
+    report(SettingsChecks.gateway(setup));
+    report(SettingsChecks.placement(setup.hosts()));
     report(new HostChecks(setup, kernel).run());
+    report(AccessChecks.run(setup));
+    report(Listener.of(setup).stream().map(each -> each.check(setup)).toList());
     NetworkChecks network = new NetworkChecks(setup, clients(setup));
     report(List.of(network.ownPorts(kernel)));
     if (!isLocal && network.hasPeers()) {

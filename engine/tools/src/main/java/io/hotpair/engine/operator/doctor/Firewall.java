@@ -16,7 +16,8 @@ final class Firewall {
 
   private Firewall() {}
 
-  static List<String> rules(Setup setup, List<InetAddress> clients, PortRange ephemeral) {
+  static List<String> rules(
+      Setup setup, List<InetAddress> clients, PortRange ephemeral, int consolePort) {
     Map<Flow.Purpose, List<Flow>> inbound = new EnumMap<>(Flow.Purpose.class);
     for (Flow flow : Traffic.inbound(setup, clients)) {
       inbound.computeIfAbsent(flow.purpose(), purpose -> new ArrayList<>()).add(flow);
@@ -36,6 +37,14 @@ final class Firewall {
           String ports = set(flows, flow -> flow.port() == 0 ? ephemeral : flow.port());
           rules.add(rule(groups(flows) + protocol + " dport " + ports, purpose));
         });
+    for (Listener listener : Listener.of(setup)) {
+      if (listener.isForOtherHosts()) {
+        rules.add(rule("tcp dport " + listener.address().getPort(), listener.purpose()));
+      }
+    }
+    if (consolePort != 0 && setup.role() != Setup.Role.CLIENT) {
+      rules.add(rule("tcp dport " + consolePort, "console"));
+    }
     return rules;
   }
 

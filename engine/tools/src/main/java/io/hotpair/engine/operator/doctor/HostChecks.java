@@ -214,7 +214,7 @@ record HostChecks(Setup setup, Kernel kernel) {
     return directory + " has " + (directory.toFile().getUsableSpace() >> 20) + " MiB free.";
   }
 
-  private static Path existing(Path path) {
+  static Path existing(Path path) {
     return Files.exists(path) ? path : existing(path.toAbsolutePath().getParent());
   }
 }

@@ -9,13 +9,16 @@ import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.gateway.Addresses;
 import io.hotpair.transport.channel.Channels;
+import io.hotpair.transport.channel.LocalAddresses;
 import io.hotpair.transport.channel.Topology;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A settings file, and the role and address that it gives this host. */
 record Setup(Settings settings, Hosts hosts, Role role, InetAddress address) {
@@ -33,11 +36,15 @@ record Setup(Settings settings, Hosts hosts, Role role, InetAddress address) {
       local.forEach(
           host -> requireReachable(hosts, host, "its entry in the settings or in /etc/hosts"));
     }
-    InetAddress replica = hosts.replicas().get(settings.getInt(Setting.NODE_ID));
+    // With hotpair.node.id = hostname, only a replica's host must have an id.
+    boolean needsId =
+        !settings.get(Setting.NODE_ID).equals("hostname")
+            || local.stream().anyMatch(hosts.replicas()::containsValue);
+    InetAddress replica = needsId ? hosts.replicas().get(settings.getInt(Setting.NODE_ID)) : null;
     if (replica != null && local.contains(replica)) {
       return new Setup(settings, hosts, Role.REPLICA, replica);
     }
-    boolean hasId = settings.isGiven(Setting.NODE_ID);
+    boolean hasId = needsId && settings.isGiven(Setting.NODE_ID);
     boolean isForReplica = hasId && local.stream().anyMatch(hosts.replicas()::containsValue);
     if (!isForReplica && local.stream().anyMatch(hosts.watchdogs()::contains)) {
       return new Setup(
@@ -51,7 +58,8 @@ record Setup(Settings settings, Hosts hosts, Role role, InetAddress address) {
               + actual
               + ". Correct the id or hotpair.nodes. A client's settings need no id.");
     }
-    InetAddress address = Hosts.resolve(settings.get(Setting.INTERFACE));
+    InetAddress address =
+        Hosts.resolve(LocalAddresses.forAnswers(hosts.topology(), settings.get(Setting.INTERFACE)));
     requireReachable(hosts, address, "hotpair.interface, or list this host if it is a server");
     if (!Hosts.isLocal(address)) {
       throw settings.refuse(Setting.INTERFACE, "must be an address of this host");
@@ -68,6 +76,14 @@ record Setup(Settings settings, Hosts hosts, Role role, InetAddress address) {
 
   Topology topology() {
     return hosts.topology();
+  }
+
+  /** A server may share its file with a gateway that listens on another host. */
+  boolean hasGateway() {
+    return Stream.of(Setting.GATEWAY_USERS, Setting.GATEWAY_LISTEN).anyMatch(settings::isGiven)
+        && (role == Role.CLIENT
+            || LocalAddresses.isOwn(
+                Addresses.parse(settings, Setting.GATEWAY_LISTEN).getHostString()));
   }
 
   boolean isMulticast() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.inspect;
 
+import io.hotpair.engine.command.BuildVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Spec;
     description =
         "Inspects, verifies and replays a journal. It only reads, so the node may be running.",
     mixinStandardHelpOptions = true,
+    versionProvider = BuildVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       ListCommand.class,

@@ -1,5 +1,6 @@
 package io.hotpair.engine.operator.shadow;
 
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CountersFile;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.process.CommandException;
@@ -59,7 +60,10 @@ public final class CommittedPosition implements LongSupplier, AutoCloseable {
       CountersFile found = CountersFile.open(process.counters());
       close();
       counters = found;
-      counter = found.follow(process.group(), process.name().replace('-', ' ') + " committed");
+      counter =
+          found.follow(
+              process.group(),
+              process.name().replace('-', ' ') + " " + CounterName.COMMITTED.label());
     } catch (IOException e) {
       // The process exited after its process file was read.
     }

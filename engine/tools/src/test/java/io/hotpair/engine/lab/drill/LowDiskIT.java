@@ -70,6 +70,7 @@ class LowDiskIT {
   void startPair() throws IOException {
     Settings settings =
         Settings.defaults()
+            .with(Setting.WARM_UP, "failover")
             .with(Setting.SERVICE, "kv")
             .with(Setting.DISK_LOW_BYTES, LOW_BYTES)
             .with(Setting.SESSION_TIMEOUT_MS, TIMEOUT_MS);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.lab.harness.Site;
-import io.hotpair.testing.Await;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.Program.Result;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs {@code hotpair promote} or {@code accept} as a process without a terminal. */
+/** Runs {@code hotpair promote} as a process without a terminal. */
 final class OperatorCommand {
 
   private OperatorCommand() {}
@@ -25,25 +24,6 @@ final class OperatorCommand {
     Result result = execute(pair, arguments);
     assertEquals(exitCode, result.exitCode(), result.out());
     return result.out();
-  }
-
-  /**
-   * Like {@link #run}, for a watchdog whose takeover is blocked. Such a watchdog counts a node as
-   * running only while the node answers its polls, so a pause hides the node. The command is
-   * repeated only if it changed nothing and the takeover is still blocked.
-   */
-  static String repeatUntil(ProcessPair pair, int exitCode, String expected, String... arguments) {
-    Result last =
-        Await.PROCESSES.state(
-            () -> execute(pair, arguments),
-            result -> result.out().contains(expected) || !isBlocked(result));
-    assertTrue(last.out().contains(expected), last.out());
-    assertEquals(exitCode, last.exitCode(), last.out());
-    return last.out();
-  }
-
-  private static boolean isBlocked(Result result) {
-    return result.exitCode() == 1 && result.out().contains("PROMISES_MISSING");
   }
 
   private static Result execute(ProcessPair pair, String... arguments) {

@@ -77,7 +77,9 @@ class SmallContainerIT implements Testbed {
 
   @Test
   void shouldServeAMillionOperationsAndRejoinWithinTheMemoryLimit() throws IOException {
-    pair = new ProcessPair(directory.resolve("pair"), Settings.defaults(), this);
+    pair =
+        new ProcessPair(
+            directory.resolve("pair"), Settings.defaults().with(Setting.WARM_UP, "failover"), this);
     for (String process : pair.site().processes()) {
       TmpfsDisk.mount(sharedMemoryOf(process), SHARED_MEMORY_BYTES).ifPresent(sharedMemories::add);
     }

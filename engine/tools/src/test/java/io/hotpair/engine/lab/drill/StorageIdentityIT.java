@@ -18,15 +18,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests duplicated processes, and copied or restored directories, with real processes. */
+/** Tests the options that accept copied or restored directories, with real processes. */
 class StorageIdentityIT {
   private static final String A = Site.nameOf(0);
   private static final String B = Site.nameOf(1);
@@ -52,35 +49,6 @@ class StorageIdentityIT {
   void endPair() throws InterruptedException {
     others.forEach(ChildProcess::kill);
     pair.close();
-  }
-
-  @Test
-  void shouldRegisterOnlyTheDirectoryThatServed() throws IOException, InterruptedException {
-    kill(B);
-    await("A serves alone", () -> observer.primary() == 0 && !observer.isFullyRedundant());
-    ChildProcess empty = startElsewhere(A, directory.resolve("empty"));
-    awaitRefusal("Node 0 is already running", pid(A), pid(empty));
-    stop(empty);
-    Path copy = directory.resolve("copy");
-    copyInUse(pair.directoryOf(A), copy);
-    assertTrue(Files.exists(copy.resolve("MEMBERSHIP")), "it passes for the one that served");
-    ChildProcess clone = startElsewhere(A, copy);
-    awaitRefusal("Node 0 is already running", pid(A), pid(clone));
-    assertServes();
-
-    kill(A);
-    awaitRefusal("Node 0 last served as", "hotpair accept", pid(A), pid(clone));
-    pair.fleet().start(A);
-    await("A goes on at once, with the clone beside it", () -> isPrimary(0));
-    assertServes();
-    stop(clone);
-    pair.fleet().start(B);
-    await("the pair is fully redundant again", observer::isFullyRedundant);
-
-    kill(B);
-    kill(A);
-    pair.fleet().start(A);
-    await("the last primary goes on alone", () -> isPrimary(0));
   }
 
   @Test
@@ -112,9 +80,8 @@ class StorageIdentityIT {
     assertServes();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void shouldResumeWithOneCommandAfterTheClusterIsRestored(boolean hasRegister)
+  @Test
+  void shouldResumeWithOneCommandAfterTheClusterIsRestored()
       throws IOException, InterruptedException {
     assertServes();
     stop(pair.fleet().process(WATCHDOG));
@@ -125,45 +92,36 @@ class StorageIdentityIT {
       Path former = Files.move(pair.directoryOf(name), directory.resolve("former-" + name));
       copyInUse(former, pair.directoryOf(name));
     }
-    if (!hasRegister) {
-      Files.delete(pair.directoryOf(WATCHDOG).resolve("register"));
-    }
     observer = new PairObserver(site.pair());
     long restartNs = System.nanoTime();
     pair.fleet().start(A);
     pair.fleet().start(B);
     await(
-        "both nodes listen, because a watchdog without a register waits only for seconds",
+        "both nodes listen",
         () ->
             observer.events().stream().filter(e -> e.atNs() >= restartNs && e.is("serving")).count()
                 == 2);
-    String options = "--accept 0@" + version + " --accept 1@" + version;
+    String options = "--accept 0 --accept 1@" + version;
     ChildProcess waiting = startWith(WATCHDOG);
     await("it names the command", () -> said(waiting).contains("If the data of nodes 0, 1"));
     Callable<Boolean> isAdmitted = since("granted", "ADMITTED");
-    if (!hasRegister) {
-      String plan = OperatorCommand.repeatUntil(pair, 1, "--node 0,1 --yes", "accept");
-      String confirmed = OperatorCommand.versionToConfirm(plan, "--node 0,1");
-      OperatorCommand.repeatUntil(
-          pair, 0, "accepted: the process", "accept", "--node", "0,1", "--yes", confirmed);
-      await("the running standby takes over", isAdmitted);
-      assertServes();
-      return;
-    }
-
     stop(waiting);
     ChildProcess told = startWith(WATCHDOG, options.split(" "));
     await("both are members again", isAdmitted);
-    assertTrue(said(told).contains("the process that waits as node 1"), said(told));
+    await(
+        "the acceptance is printed", () -> said(told).contains("the process that waits as node 1"));
     assertServes();
 
     stop(told);
-    ChildProcess again = startWith(WATCHDOG, options.split(" "));
+    ChildProcess again = startWith(WATCHDOG, (options + " --force 1").split(" "));
     await("it counts once", () -> said(again).contains("1@" + version + " does nothing"));
-  }
+    assertTrue(said(again).contains("it has been used before"), said(again));
+    await("the force is skipped", () -> said(again).contains("another node was not accepted"));
+    stop(again);
 
-  private boolean isPrimary(int nodeId) {
-    return observer.role(nodeId).equals("primary");
+    ChildProcess stale = startWith(WATCHDOG, "--accept", "1@" + version, "--force", "0");
+    await("the force is skipped", () -> said(stale).contains("--force 0 does nothing"));
+    assertTrue(said(stale).contains("another node was not accepted"), said(stale));
   }
 
   private LoggedEvent lastGrant() {
@@ -179,10 +137,6 @@ class StorageIdentityIT {
     ChildProcess client = started("client", load);
     assertTrue(client.awaitEnd(60_000), () -> "the client ends: " + said(client));
     assertEquals(0, client.exitCode(), () -> said(client));
-  }
-
-  private ChildProcess startElsewhere(String name, Path itsDirectory) throws IOException {
-    return startWith(name, "--set", Setting.DIR.key() + "=" + itsDirectory);
   }
 
   private ChildProcess startWith(String name, String... options) throws IOException {
@@ -202,14 +156,6 @@ class StorageIdentityIT {
     return TestFiles.text(directory.resolve("other-" + others.indexOf(process) + ".out"));
   }
 
-  private String pid(String name) {
-    return pid(pair.fleet().process(name));
-  }
-
-  private static String pid(ChildProcess process) {
-    return "process " + process.pid() + " ";
-  }
-
   private void kill(String name) throws InterruptedException {
     stop(pair.fleet().process(name));
     observer.poll();
@@ -219,15 +165,6 @@ class StorageIdentityIT {
   private static void stop(ChildProcess process) throws InterruptedException {
     process.kill();
     assertTrue(process.awaitEnd(10_000), process.name() + " is dead");
-  }
-
-  private void awaitRefusal(String... parts) {
-    await(
-        "a refusal that says " + List.of(parts),
-        () ->
-            observer.events().stream()
-                .filter(event -> event.is("turnedAway"))
-                .anyMatch(event -> Stream.of(parts).allMatch(event.text("why")::contains)));
   }
 
   private Callable<Boolean> since(String name, String part) {

@@ -39,7 +39,11 @@ class KernelCoverageTest {
     String agent =
         "-javaagent:" + jarOf(RT.class) + "=includes=io.hotpair.engine.kernel.*,destfile=" + data;
     Program.java(
-            List.of(agent, "-XX:TieredStopAtLevel=4"),
+            List.of(
+                agent,
+                "-XX:TieredStopAtLevel=4",
+                "-XX:FreqInlineSize=50",
+                "-XX:InlineSmallCode=500"),
             Hotpair.class,
             "simulate",
             "--seeds=" + SEEDS,

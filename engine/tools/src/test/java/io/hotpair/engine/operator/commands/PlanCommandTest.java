@@ -40,11 +40,12 @@ class PlanCommandTest {
   }
 
   @Test
-  void shouldPrintWhatTheManualShows() throws IOException {
-    Path manual = HOME.resolve("docs/plan.md");
-    assertTrue(
-        Files.readString(manual).contains(printed("--components", "2")),
-        manual + " must have what './hotpair plan --components 2' prints");
+  void shouldPrintTheDowntimeAndItsLargestCause() {
+    String text = printed("--components", "2");
+    assertTrue(text.contains("availability                99.9995 %        99.9995 %\n"), text);
+    assertTrue(text.contains("downtime per year           2 min 33 s       2 min 28 s\n"), text);
+    assertTrue(text.contains("once in 27 years        1 h       2 min 12 s\n"), text);
+    assertTrue(text.contains("Largest cause: all hosts fail at once."), text);
   }
 
   @Test

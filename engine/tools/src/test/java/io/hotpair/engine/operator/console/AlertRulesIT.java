@@ -127,6 +127,12 @@ class AlertRulesIT {
             .with("n0", "watchdog silent ns", Long.MAX_VALUE),
         List.of("NoWatchdog", "NobodyServes"));
     expect(
+        running("only-standbys")
+            .with("w0", "stands by", 1)
+            .with("n0", "watchdog silent ns", Long.MAX_VALUE)
+            .with("n1", "watchdog silent ns", Long.MAX_VALUE),
+        List.of("NoWatchdog"));
+    expect(
         running("catching-up")
             .with("n0", "members of the view", 1)
             .with("n1", "role", 2)

@@ -105,9 +105,10 @@ class ConsoleServerTest {
   void shouldServeALoadBalancersChecksOnlyAtAGateway() throws IOException {
     assertContains(askWithoutHost("GET /status"), "HTTP/1.1 403");
     AtomicReference<String> why = new AtomicReference<>();
-    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    Settings any = Settings.defaults().with(Setting.GATEWAY_STATUS_LISTEN, "127.0.0.1:0");
     try (ConsoleServer gateway =
-        ConsoleServer.startForGateway(any, why::get, () -> new byte[1], () -> new byte[1])) {
+        ConsoleServer.startWithProbes(
+            any, Setting.GATEWAY_STATUS_LISTEN, why::get, () -> new byte[1], () -> new byte[1])) {
       port = gateway.address().getPort();
       for (String check : List.of("OPTIONS /", "GET /ready")) {
         why.set(null);
@@ -115,6 +116,7 @@ class ConsoleServerTest {
         why.set("no cluster");
         assertContains(askWithoutHost(check), "HTTP/1.1 503", "no cluster");
       }
+      assertContains(askWithoutHost("GET /live"), "HTTP/1.1 200");
       assertContains(askWithoutHost("GET /status"), "HTTP/1.1 200");
       assertContains(ask("GET /status", "evil.example"), "HTTP/1.1 403");
       assertContains(ask("GET /ready", "evil.example"), "HTTP/1.1 403");

@@ -6,6 +6,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.engine.internal.text.Build;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ class NoticeMetricTest {
     notices.put("disk", "a notice of an earlier release");
     Path path = Path.of("node");
     ProcessFile.Entry process =
-        new ProcessFile.Entry("node-0", 1, true, path, path, "", path, notices);
+        new ProcessFile.Entry("node-0", 1, Build.CURRENT, true, path, path, "", path, notices);
     ShownProcess shown =
         new ShownProcess("node-0", ProcessState.of(process, Map.of(), 0), Settings.defaults());
 

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.engine.internal.text.Build;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -166,7 +167,8 @@ final class ScrapedCluster {
     }
     Path path = Path.of(host);
     return ProcessState.of(
-        new ProcessFile.Entry(process, 1, isAlive, path, path, "", path, new TreeMap<>()),
+        new ProcessFile.Entry(
+            process, 1, Build.CURRENT, isAlive, path, path, "", path, new TreeMap<>()),
         counters,
         NOW_NS);
   }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.status.LastBackup;
+import io.hotpair.engine.internal.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,24 +45,25 @@ class StorageStatusTest {
     assertEquals(2_000, status.snapshotSequence());
     assertEquals(3_000, status.snapshotBytes());
     assertEquals(400, status.snapshotAgeS());
-    String text = status.text(Map.of()).get(1);
+    String text = status.text(node(Map.of())).get(1);
     assertTrue(text.contains("newest at record 2,000 (2.9 KiB, 6 min old)"), text);
   }
 
   @Test
   void shouldReportThatThereIsNoSnapshot() {
-    assertEquals("  snapshots: none", status().text(Map.of()).get(1));
+    assertEquals("  snapshots: none", status().text(node(Map.of())).get(1));
     assertEquals(0L, status().toJson().get("snapshotSequence"));
   }
 
   @Test
   void shouldShowTheAgeOfTheLastBackup() throws IOException {
-    assertEquals("  backup: none of this node", status().text(Map.of()).get(3));
+    assertEquals("  backup: none of this node", status().text(node(Map.of())).get(3));
 
     new LastBackup(Instant.ofEpochMilli(NOW_MS - 300_000), 1_234, "/my backup").write(directory);
 
     assertEquals(
-        "  backup: 5 min old, up to record 1,234, in /my backup", status().text(Map.of()).get(3));
+        "  backup: 5 min old, up to record 1,234, in /my backup",
+        status().text(node(Map.of())).get(3));
     assertEquals(300L, status().toJson().get("backupAgeSeconds"));
   }
 
@@ -71,7 +74,7 @@ class StorageStatusTest {
       assertTrue(json.containsKey(key), key);
       assertNull(json.get(key), key);
     }
-    String disk = status().text(Map.of("disk free bytes", Long.MAX_VALUE)).get(2);
+    String disk = status().text(node(Map.of(CounterName.DISK_FREE_BYTES, Long.MAX_VALUE))).get(2);
     assertTrue(disk.startsWith("  disk: unknown free"), disk);
   }
 
@@ -82,15 +85,19 @@ class StorageStatusTest {
     Files.write(segment.resolve("data"), new byte[1 << 20]);
     long bytes = status().journalBytes();
     assertTrue(bytes >= 1 << 20 && bytes < 2 << 20, Long.toString(bytes));
-    String text = status().text(Map.of("first sequence in the journal", 4_321L)).get(0);
+    String text = status().text(node(Map.of(CounterName.FIRST_SEQUENCE, 4_321L))).get(0);
     assertTrue(text.contains("journal from record 4,321, 1.0 MiB; retention: delete"));
   }
 
   @Test
   void shouldReportThatTheDiskIsLow() {
-    List<String> fine = status().text(Map.of("disk free bytes", 5L << 30, "disk low", 0L));
+    List<String> fine =
+        status()
+            .text(node(Map.of(CounterName.DISK_FREE_BYTES, 5L << 30, CounterName.DISK_LOW, 0L)));
     assertEquals("  disk: 5.0 GiB free, intake pauses below 1.0 GiB", fine.get(2));
-    List<String> low = status().text(Map.of("disk free bytes", 1L << 29, "disk low", 1L));
+    List<String> low =
+        status()
+            .text(node(Map.of(CounterName.DISK_FREE_BYTES, 1L << 29, CounterName.DISK_LOW, 1L)));
     assertTrue(low.get(2).startsWith("  disk: 512.0 MiB free"), low.get(2));
     assertTrue(low.get(2).contains("INTAKE IS PAUSED"), low.get(2));
   }
@@ -99,5 +106,9 @@ class StorageStatusTest {
   void shouldNotTakeABackupFromTheFutureForFresh() throws IOException {
     new LastBackup(Instant.ofEpochMilli(NOW_MS + 300_000), 1, "/backup").write(directory);
     assertEquals(300L, status().toJson().get("backupAgeSeconds"));
+  }
+
+  private static NodeStatus node(Map<CounterName, Long> counters) {
+    return new NodeStatus("primary", counters);
   }
 }

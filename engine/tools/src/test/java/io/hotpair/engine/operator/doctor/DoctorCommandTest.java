@@ -3,10 +3,12 @@ package io.hotpair.engine.operator.doctor;
 import static io.hotpair.engine.operator.doctor.DoctorLab.assertLine;
 import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
@@ -60,6 +62,11 @@ class DoctorCommandTest {
     "patience.ceiling.us=100, 2, must not be below",
     "key.file=missing.key, 2, does not exist",
     "service=no.Such, 2, no.Such",
+    "cpu.sequencer=1023, 2, cannot use that core",
+    "cpu.receiver=1023, 2, cannot use that core",
+    "node.id=hostname, 2, must have this machine",
+    "status.listen=8421, 2, an address and a port",
+    "status.listen=203.0.113.7:8421, 1, not an address of this host",
     "aeron.dir=/dev/null, 1, not a writable directory",
     "disk.low.bytes=4000000000000000000, 1, Free disk space"
   })
@@ -67,6 +74,54 @@ class DoctorCommandTest {
     CommandRun run = doctor("--set=hotpair." + entry);
     assertLine(run, "FAIL", cause);
     assertEquals(exitCode, run.exitCode());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "gateway.users=a=session:a | gateway.passwords=missing | FAIL | hotpair.gateway.passwords",
+        "retention=archive | retention.archive.dir=/dev/null/a | FAIL | cannot write /dev/null/a",
+        "node.id=0 | nodes=0=127.0.0.1,1=127.0.0.2 | WARN | The only watchdog shares 127.0.0.1",
+        "node.id=0 | cluster=$(NAMESPACE) | WARN | $(NAMESPACE) has an unexpanded variable"
+      })
+  void shouldJudgeSettingsTogether(String one, String other, String level, String text) {
+    assertLine(doctor("--local", "--set=hotpair." + one, "--set=hotpair." + other), level, text);
+  }
+
+  @Test
+  void shouldRefuseIpcBetweenHosts() {
+    Settings settings =
+        Settings.defaults().with(Setting.CHANNEL, "ipc").with(Setting.NODES, "0=203.0.113.7");
+
+    assertContains(
+        SettingsChecks.placement(Hosts.of(Host.of(settings).topology())).toString(),
+        "FAIL",
+        "ipc reaches no other host");
+  }
+
+  @Test
+  void shouldWarnAboutADuplicateKey() throws IOException {
+    write(
+        "twice",
+        "\ufeffhotpair.mtu = 1408\r\n#hotpair.idle=spin\r\nhotpair.idle=wait\r\nhotpair.mtu:512");
+
+    CommandRun run = doctor("--config=" + directory.resolve("twice"));
+
+    assertLine(run, "WARN", "sets hotpair.mtu more than once");
+    assertFalse(run.out().contains("hotpair.idle more"), run::out);
+  }
+
+  @Test
+  void shouldOpenTheFirewallForWhatOtherHostsReachOverTcp() {
+    CommandRun run =
+        doctor(
+            "--firewall",
+            "--set=hotpair.status.listen=0.0.0.0:8421",
+            "--set=hotpair.gateway.listen=0.0.0.0:9870");
+
+    assertContains(run.out(), "tcp dport 8420 ", "tcp dport 8421 ", "tcp dport 9870 ");
+    assertFalse(run.out().contains("dport 9871"), "it listens on loopback");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.hotpair.engine.kernel.node.membership;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.model.Timeline;
 import io.hotpair.journal.record.EpochTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's rules for timelines (R2): which watchdogs and peers the node heeds, and when it enters a
@@ -12,7 +13,7 @@ import io.hotpair.journal.record.EpochTable;
 public final class FollowedTimeline {
   private final ReplicaProtocol protocol;
   private final EpochTable epochs;
-  private StoredRegister register;
+  private final @Nullable StoredRegister register;
 
   /** The newest timeline that a peer has stored. */
   private Timeline ofPeer = Timeline.ROOT;
@@ -22,13 +23,11 @@ public final class FollowedTimeline {
 
   private Timeline conflicting;
 
-  public FollowedTimeline(ReplicaProtocol protocol, EpochTable epochs) {
+  public FollowedTimeline(
+      ReplicaProtocol protocol, EpochTable epochs, @Nullable StoredRegister register) {
     this.protocol = protocol;
     this.epochs = epochs;
-  }
-
-  public void readFrom(StoredRegister stored) {
-    register = stored;
+    this.register = register;
   }
 
   /** Returns the timeline of the node's stored view. */

@@ -14,7 +14,7 @@ import java.util.List;
  * latest view, the cluster metadata, and the joining replica that this node has asked the watchdog
  * to admit. Used on the sequencing thread.
  */
-public final class StoredRegister implements AutoCloseable {
+public final class StoredRegister {
   /**
    * A placeholder for an unknown edition of the cluster metadata. It differs from every real
    * edition, so the metadata in the watchdog's next message counts as changed.
@@ -61,7 +61,12 @@ public final class StoredRegister implements AutoCloseable {
    * @param wire the wire versions that the watchdog supports.
    */
   public record PrepareRequest(
-      long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
+      long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {
+    /** Returns a request that asks only for the node's copy. */
+    public PrepareRequest withoutPromise() {
+      return new PrepareRequest(0, clusterId, clusterName, speakerId, wire);
+    }
+  }
 
   /**
    * Creates a node's copy of the register from the state that was found in the node's directory.
@@ -226,8 +231,7 @@ public final class StoredRegister implements AutoCloseable {
     return new Promise(request, followed.id(), silentNs, kept, newcomer);
   }
 
-  @Override
-  public void close() {
-    store.close();
+  public FollowedRegister followed() {
+    return followed;
   }
 }

@@ -61,15 +61,15 @@ public final class QueryHandler {
   }
 
   /**
-   * Handles a query from a ring slot.
+   * Handles a query from a ring slot, and returns whether the service was called.
    *
    * @param applied the sequence of the last applied record.
    */
-  public void onQuery(Operation request, long applied) {
+  public boolean onQuery(Operation request, long applied) {
     query.wrap(
         request.buffer(), request.offset(), QueryDecoder.BLOCK_LENGTH, QueryDecoder.SCHEMA_VERSION);
     if (!clients.shouldAnswer(query.isAgain() != 0) || applied < query.atLeast()) {
-      return;
+      return false;
     }
     int offset = request.offset() + QueryDecoder.BLOCK_LENGTH;
     int length = request.length() - QueryDecoder.BLOCK_LENGTH;
@@ -81,13 +81,14 @@ public final class QueryHandler {
       // repeat the query on the other node, so stopping here would stop both.
       onServiceFailure.accept(e);
       refuse(request, applied, e.toString());
-      return;
+      return true;
     }
     if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
       send(Status.QUERY_ANSWERED, request, applied, answer.content(), answerLength);
     } else {
       refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
     }
+    return true;
   }
 
   /**

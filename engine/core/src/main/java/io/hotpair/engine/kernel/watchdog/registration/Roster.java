@@ -10,8 +10,19 @@ import java.util.Set;
  * @param watchdogs the number of configured watchdogs.
  * @param number this watchdog's zero-based index in the configured list of watchdogs.
  * @param wire the wire protocol versions that this watchdog supports.
+ * @param isBootstrapping whether the first watchdog may create the cluster by itself (W9).
  */
-public record Roster(Set<Integer> observerIds, int watchdogs, int number, WireVersions wire) {
+public record Roster(
+    Set<Integer> observerIds,
+    int watchdogs,
+    int number,
+    WireVersions wire,
+    boolean isBootstrapping) {
+  /** Creates the roster of a cluster that an operator creates. */
+  public Roster(Set<Integer> observerIds, int watchdogs, int number, WireVersions wire) {
+    this(observerIds, watchdogs, number, wire, false);
+  }
+
   /** Returns the roster for a cluster with one watchdog and no observers. */
   public static Roster alone(WireVersions wire) {
     return new Roster(Set.of(), 1, 0, wire);

@@ -74,7 +74,7 @@ public final class RejectionTexts {
     String alternative =
         served.volumeId() == request.storage().volumeId()
             ? "If the directory has moved here, run 'hotpair accept' on the watchdog's host."
-            : "If that directory is lost for good, see 'hotpair status' on the watchdog's host.";
+            : "The volumes differ. If that directory is lost for good, see 'hotpair status' on the watchdog's host.";
     return BlockerTexts.format(
         "Node %d last served as %s, which may have committed operations that no other node has,"
             + " but this is %s. Start the node in its original directory, with its volume mounted."

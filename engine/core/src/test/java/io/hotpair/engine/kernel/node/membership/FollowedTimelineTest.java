@@ -20,14 +20,13 @@ class FollowedTimelineTest implements StoredRegister.Store {
 
   private final EpochTable epochs = new EpochTable();
   private final ReplicaProtocol protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT);
-  private final FollowedTimeline timeline = new FollowedTimeline(protocol, epochs);
   private final StoredRegister register =
       new StoredRegister(new FollowedRegister(1), this, StoredView.NONE, null);
+  private final FollowedTimeline timeline = new FollowedTimeline(protocol, epochs, register);
   private boolean isForced;
 
   @BeforeEach
   void serveAlone() {
-    timeline.readFrom(register);
     protocol.onRegistered(1);
     protocol.installView(alone(1));
     append(1);

@@ -16,7 +16,9 @@ import io.hotpair.engine.kernel.model.ClusterConfiguration;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.Durability;
+import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.StoredRegister;
@@ -291,10 +293,12 @@ public final class SimNode {
 
   private void start(NodeStorage files) {
     journal = files.journal();
-    BugInjector injector = sim.injector();
     TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
     clocks = new HostClocks(id, this::wallNs, this::monotonicNs);
     service = newOwnService();
+    disk.leaveClusterIfUnused();
+    SimDirectory directory = new SimDirectory(sim, this);
+    NodeSetup setup = setup(directory);
     pipeline =
         new Node(
             new NodeSettings(
@@ -307,16 +311,9 @@ public final class SimNode {
                 files.snapshots().transfers(),
                 output,
                 new NodeTrace(sim, this, files.snapshots()),
-                new NodeClocks(clocks, this::monotonicNs)));
-    if (isObserver()) {
-      pipeline.observe();
-    }
-    int nodes =
-        injector.injects(InjectedBug.RAISE_RULES_WHILE_A_NODE_IS_AWAY)
-            ? 0
-            : sim.parameters().nodes();
-    pipeline.protocol().peers().expect(IntStream.range(0, nodes).boxed().toList());
-    storage.start(pipeline);
+                new NodeClocks(clocks, this::monotonicNs)),
+            setup);
+    storage.start(pipeline, setup.outputs());
     if (sim.source() != null && !isObserver()) {
       pipeline.linkTo(SimSource.NAME, sim.source().newStream());
     }
@@ -326,7 +323,7 @@ public final class SimNode {
     past.onStart(lastAtStart);
     nic = sim.network().join(endpoint);
     sim.network().restart(endpoint, sim.nowNs());
-    connect(output);
+    connect(output, directory);
     embedded = new EmbeddedClient(sim, this, random.split());
     isUp = true;
     sim.checks().onStart(this);
@@ -334,13 +331,20 @@ public final class SimNode {
     nextNs = localNs() + random.about(sim.parameters().stepNs());
   }
 
-  private void connect(TransportPeerOutput output) {
-    disk.leaveClusterIfUnused();
-    SimDirectory directory = new SimDirectory(sim, this);
+  private NodeSetup setup(SimDirectory directory) {
+    boolean isIgnoringPeers = sim.injector().injects(InjectedBug.RAISE_RULES_WHILE_A_NODE_IS_AWAY);
+    SimStoredRegister found = disk.kept();
+    FollowedRegister followed = new FollowedRegister(directory.registerId());
+    return new NodeSetup(
+        isObserver(),
+        IntStream.range(0, isIgnoringPeers ? 0 : sim.parameters().nodes()).boxed().toList(),
+        new StoredRegister(followed, directory, found.view(), found.newcomer()),
+        storage.outputPorts());
+  }
+
+  private void connect(TransportPeerOutput output, SimDirectory directory) {
     ClusterId cluster = new ClusterId((other, source) -> {});
     keeper = new MembershipKeeper(directory, pipeline, cluster);
-    SimStoredRegister found = disk.kept();
-    pipeline.keep(new StoredRegister(keeper.register(), directory, found.view(), found.newcomer()));
     AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
     AdapterSettings own = sim.parameters().adapterSettings();
     adapters =

@@ -12,6 +12,7 @@ import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.internal.storage.StoragePlan;
 import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.RepairTrigger;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.state.SnapshotException;
@@ -82,14 +83,18 @@ final class StorageTasks {
     return files;
   }
 
-  /** Connects the files to the node, and restores its state. */
-  void start(Node pipeline) {
+  NodeSetup.OutputPorts outputPorts() {
     ClientProcess first = sim.clients()[0];
     LinkHolds holds =
         first.isLink() && !node.isObserver()
             ? new LinkHolds(List.of(first.name()))
             : LinkHolds.NONE;
-    outputs = new NodeOutputs(files, pipeline, holds, () -> {});
+    return NodeOutputs.ports(files, holds, () -> {});
+  }
+
+  /** Connects the files to the node, and restores its state. */
+  void start(Node pipeline, NodeSetup.OutputPorts ports) {
+    outputs = new NodeOutputs(files, pipeline, ports);
     files.restore(pipeline);
     files.snapshots().enableFor(pipeline);
     trigger =

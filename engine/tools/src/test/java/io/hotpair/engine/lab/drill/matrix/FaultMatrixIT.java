@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a few cells of the fault matrix once each, with real processes. */
 class FaultMatrixIT {
@@ -48,12 +48,9 @@ class FaultMatrixIT {
     noLab = NetworkLab.whyUnavailable();
   }
 
-  static List<String> cells() {
-    return MatrixCell.quick(ServiceKind.KV).stream().map(MatrixCell::name).toList();
-  }
-
+  /** These cells use signals, partitions and traffic control. The simulator covers the others. */
   @ParameterizedTest
-  @MethodSource("cells")
+  @ValueSource(strings = {"storm:hot/kv", "cut:client-primary/kv", "loss:all/kv"})
   void shouldLoseNothingUnderFault(String name) throws IOException, InterruptedException {
     MatrixCell cell =
         MatrixCell.quick(ServiceKind.KV).stream()

@@ -1,33 +1,22 @@
-package io.hotpair.engine.internal.wiring;
+package io.hotpair.engine.kernel.node.links;
 
-import io.aeron.Aeron;
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.client.ClientWire;
-import io.hotpair.engine.internal.host.Host;
-import io.hotpair.engine.internal.launch.ReplicaPlan;
 import io.hotpair.engine.kernel.client.ClusterFinder;
+import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.Subscription;
-import io.hotpair.engine.kernel.node.links.LinkStream;
-import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import io.hotpair.transport.frame.ClusterId;
-import io.hotpair.transport.frame.FrameRejections;
-import io.hotpair.transport.streams.ClientTransport;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Subscribes to another component's stream over the network, through the node's own media driver.
- */
-final class LinkSubscriber implements LinkStream, AutoCloseable {
+/** Subscribes to another component's stream, and decides from which cluster outputs count. */
+public final class LinkSubscriber implements LinkStream {
   /** Several times the interval at which a source reports to an idle subscriber. */
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(3);
 
-  private final ReplicaPlan.Link source;
+  private final String stream;
   private final long followerId;
   private final ClusterFinder finder = new ClusterFinder(ClusterFinder.LISTEN_NS);
-  private final ClientWire wire;
+  private final Port wire;
   private Subscription subscription;
   private long timeNs;
   private long foundId;
@@ -38,33 +27,25 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
   /** When the source last responded, or the other cluster first did. */
   private long heardNs;
 
-  /**
-   * Creates a subscriber. Call this constructor only on a thread that is allowed to use the Aeron
-   * client.
-   */
-  LinkSubscriber(ReplicaPlan.Link source, String taker, Aeron aeron) {
-    this.source = source;
-    followerId =
-        LinkHolds.newFollowerId(
-            LinkHolds.nameOf(source.stream(), taker), ThreadLocalRandom.current().nextLong());
-    wire =
-        new ClientWire(
-            source.settings().get(Setting.CLUSTER),
-            this::onReply,
-            (handler, cluster) ->
-                ClientTransport.launchFollower(
-                    aeron,
-                    Host.of(source.settings()).topology(),
-                    source.settings().get(Setting.INTERFACE),
-                    handler,
-                    new FrameRejections(),
-                    cluster));
+  /** The network between a link and its source. */
+  public interface Port extends ClusterPort {
+    /** Passes up to {@code limit} replies to their receiver, and returns how many. */
+    int poll(int limit);
+
+    /** Makes later messages reach every cluster again. */
+    void unbind();
+  }
+
+  public LinkSubscriber(long followerId, String stream, Port wire) {
+    this.followerId = followerId;
+    this.stream = stream;
+    this.wire = wire;
   }
 
   @Override
   public void follow(long number, long epoch, OutputMerge.Taker next) {
     if (subscription == null) {
-      Subscription.Request request = new Subscription.Request(followerId, 0, 0, source.stream());
+      Subscription.Request request = new Subscription.Request(followerId, 0, 0, stream);
       subscription = new Subscription(request, new OutputMerge(number, epoch, next), wire);
     } else {
       subscription.restart(number, epoch);
@@ -114,15 +95,16 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
           .merge()
           .onRefused(
               "cluster "
-                  + ClusterId.text(otherId)
+                  + HexFormat.of().toHexDigits(otherId)
                   + " has replaced the source's cluster "
-                  + ClusterId.text(foundId)
+                  + HexFormat.of().toHexDigits(foundId)
                   + ". Restart this component's nodes one at a time. The link then continues if the"
                   + " new cluster has the same history");
     }
   }
 
-  private void onReply(Reply reply) {
+  /** Handles a reply during {@link #poll}. */
+  public void onReply(Reply reply) {
     if (!reply.isForSubscriber(followerId)) {
       return;
     }
@@ -138,10 +120,5 @@ final class LinkSubscriber implements LinkStream, AutoCloseable {
       heardNs = timeNs;
       otherId = fromId;
     }
-  }
-
-  @Override
-  public void close() {
-    wire.close();
   }
 }

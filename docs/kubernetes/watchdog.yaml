@@ -1,0 +1,97 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: hotpair-watchdog
+spec:
+  serviceName: hotpair
+  replicas: 1
+  # A pod may need the others to become ready, so none must wait for its turn to start.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app: hotpair-watchdog
+  template:
+    metadata:
+      labels:
+        app: hotpair-watchdog
+        member-of: hotpair
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  member-of: hotpair
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: hotpair
+          image: hotpair:1
+          args:
+            - watchdog
+            - --config=/etc/hotpair/cluster.properties
+          ports:
+            - name: status
+              containerPort: 8421
+          livenessProbe:
+            httpGet:
+              path: /live
+              port: status
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 12
+          readinessProbe:
+            httpGet:
+              path: /ready
+              port: status
+            # Holds an update until every DNS cache has the new address. No traffic waits for it.
+            initialDelaySeconds: 40
+            periodSeconds: 2
+            failureThreshold: 2
+          # There is no CPU limit, because throttling pauses the whole process.
+          resources:
+            requests:
+              cpu: 500m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: settings, mountPath: /etc/hotpair}
+            - {name: key, mountPath: /etc/hotpair-key}
+            - {name: shm, mountPath: /dev/shm}
+            - {name: cache, mountPath: /cache}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: settings
+          configMap: {name: hotpair}
+        - name: key
+          secret: {secretName: hotpair-key, defaultMode: 288} # 0440
+        - name: shm
+          emptyDir: {medium: Memory, sizeLimit: 64Mi}
+        - name: cache
+          emptyDir: {}
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOncePod]
+        resources:
+          requests:
+            storage: 1Gi

@@ -1,0 +1,67 @@
+package io.hotpair.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The unpacked archive, in which a user follows the manual's page on Kubernetes. */
+record Archive(Path home) {
+  static Archive unpack(Path directory) throws IOException {
+    Path file =
+        TestFiles.list(TestFiles.HOME.resolve("engine/dist/target"))
+            .filter(each -> each.toString().endsWith(".tar.gz"))
+            .findFirst()
+            .orElseThrow();
+    Path home = Files.createDirectory(directory.resolve("archive"));
+    Program.of("tar", "-xzf", file, "--strip-components=1", "-C", home).expect(0);
+    return new Archive(home);
+  }
+
+  Path file(String name) {
+    return home.resolve("docs/kubernetes").resolve(name);
+  }
+
+  /** Returns the page's commands that begin with a prefix. */
+  List<String> commands(String prefix) {
+    return TestFiles.text(home.resolve("docs/kubernetes.md"))
+        .lines()
+        .map(String::strip)
+        .filter(line -> line.startsWith(prefix))
+        .toList();
+  }
+
+  /** Creates the key and the password file as the page does, and returns the password. */
+  String createSecrets() {
+    String last = "";
+    for (String command : commands("./hotpair ")) {
+      last = Program.of("sh", "-c", command).in(home).expect(0);
+    }
+    return last.strip();
+  }
+
+  /** Returns an object of the manifests, by a name such as {@code statefulset/hotpair-node}. */
+  JsonNode object(String name) throws IOException {
+    for (Path file : TestFiles.list(file("")).toList()) {
+      if (file.toString().endsWith(".yaml")) {
+        MappingIterator<JsonNode> objects =
+            new YAMLMapper().readerFor(JsonNode.class).readValues(Files.readString(file));
+        for (JsonNode each : objects.readAll()) {
+          if (name.equalsIgnoreCase(each.get("kind").asText() + "/" + nameOf(each))) {
+            return each;
+          }
+        }
+      }
+    }
+    throw new AssertionError("the manifests lack " + name);
+  }
+
+  static String nameOf(JsonNode object) {
+    return object.at("/metadata/name").asText();
+  }
+}

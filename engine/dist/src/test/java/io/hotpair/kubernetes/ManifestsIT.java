@@ -1,0 +1,260 @@
+package io.hotpair.kubernetes;
+
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotpair.engine.internal.text.Build;
+import io.hotpair.released.TallyService;
+import io.hotpair.testing.Await;
+import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands, settings and probes of the manifests in namespaces, without an operator. */
+class ManifestsIT {
+  private static final Await WAIT = Await.COMMANDS.within(Duration.ofMinutes(3));
+  private static final String NODES = "statefulset/hotpair-node";
+  private static final String WATCHDOG = "statefulset/hotpair-watchdog";
+  private static final String GATEWAY = "deployment/hotpair-gateway";
+  private static final String CONFIG = "--config=/etc/hotpair/cluster.properties";
+
+  /** Exits if an operation is lost or repeated, and prints a dot for every twenty answers. */
+  private static final String TRADER =
+      """
+      import itertools, struct, sys, time
+      sys.path.append("/opt/service")
+      from hotpair_client import Client, Login
+      client = Client([("hotpair-gateway", 9870)], Login("alice", sys.argv[1]), None, 600)
+      for count in itertools.count(1):
+          client.send(struct.pack("=q", 1))
+          answer = client.receive()
+          assert struct.unpack("=q", answer.data)[0] == answer.number == count, (count, answer)
+          print("." * (count % 20 == 0), end="", flush=True)
+          time.sleep(0.002)
+      """;
+
+  @TempDir private Path directory;
+  private final Map<String, List<Pod>> workloads = new LinkedHashMap<>();
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private Archive archive;
+  private Image image;
+  private String password;
+  private Pod trader;
+
+  @BeforeEach
+  void install() throws IOException {
+    assumeTrue(Program.succeeds("unshare", "-nm", "ip", "link"), "needs root and iproute2");
+    assumeTrue(Program.succeeds("curl", "--version"), "needs curl");
+    assumeTrue(Program.succeeds("/usr/bin/python3", "-V"), "needs /usr/bin/python3");
+    archive = Archive.unpack(directory);
+    password = archive.createSecrets();
+    addService();
+    image = Image.build(archive, directory.resolve("image"));
+    PodNetwork network = new PodNetwork(image.root().resolve("etc/hosts"));
+    opened.push(network);
+    Pod.Platform platform = new Pod.Platform(directory, archive, image, network);
+    for (String name : List.of(NODES, WATCHDOG, GATEWAY)) {
+      JsonNode workload = archive.object(name);
+      IntStream ordinals = IntStream.range(0, workload.at("/spec/replicas").asInt());
+      workloads.put(name, ordinals.mapToObj(n -> new Pod(platform, workload, n)).toList());
+    }
+    trader = new Pod(platform, archive.object(GATEWAY), 1);
+    all().forEach(opened::push);
+    opened.push(trader);
+  }
+
+  private void addService() throws IOException {
+    Path jars = Files.createDirectory(archive.home().resolve("service"));
+    String name = TallyService.class.getName();
+    Path classes = TestFiles.HOME.resolve("engine/dist/target/test-classes");
+    Program.of(
+            Image.JDK.resolve("bin/jar"),
+            List.of(
+                "cf", jars.resolve("tally.jar"), "-C", classes, name.replace('.', '/') + ".class"))
+        .expect(0);
+    Program.of("cp", archive.home().resolve("docs/gateway/hotpair_client.py"), jars).expect(0);
+    Path settings = archive.file("cluster.yaml");
+    Files.writeString(
+        settings,
+        Files.readString(settings).replace("#hotpair.", "hotpair.").replace("my.Engine", name));
+  }
+
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(opened);
+  }
+
+  @Test
+  void shouldLoseNothingAndNeedNobody() throws IOException {
+    start(all());
+    awaitReady(all());
+    trader.schedule();
+    trader.start(trader.container("python3", "-c", TRADER, password));
+    awaitAnswers();
+    assertTrue(hasWatchdogCreatedACluster());
+    checkTools();
+
+    update();
+    loseVolume(workloads.get(NODES).get(0));
+    loseVolume(workloads.get(WATCHDOG).get(0));
+    loseVolume(workloads.get(NODES).get(1));
+    rescheduleAll();
+    assertFalse(hasWatchdogCreatedACluster(), "on its second volume");
+  }
+
+  private boolean hasWatchdogCreatedACluster() {
+    Path events = workloads.get(WATCHDOG).get(0).claim().resolve("hotpair/watchdog-events.jsonl");
+    return TestFiles.text(events).contains("createdEmptyCluster");
+  }
+
+  private void checkTools() {
+    for (Pod pod : all()) {
+      String metric =
+          "hotpair_build_info{cluster=\"exchange-1\",commit=\"" + Build.CURRENT.commit();
+      assertContains(pod.get("status", "/metrics").expect(0), metric);
+    }
+    Pod node = workloads.get(NODES).get(1);
+    assertContains(node.get("status", "/metrics").expect(0), "hotpair_node_role{", "node-1");
+    assertContains(
+        workloads.get(WATCHDOG).get(0).get("status", "/metrics").expect(0), "hotpair_watchdog_");
+    WAIT.state(node.hotpair("status", "--check", CONFIG)::run, sidecar -> sidecar.exitCode() == 0);
+    assertContains(
+        trader.hotpair("doctor", "--local", "--config=/etc/hotpair/gateway.properties").expect(0),
+        "This host is " + trader.address());
+  }
+
+  /** Replaces the pods in the page's order, each as soon as the one before is ready. */
+  private void update() throws IOException {
+    List<String> commands = archive.commands("kubectl set image ");
+    assertEquals(workloads.size(), commands.size());
+    for (String command : commands) {
+      awaitReady(all());
+      List<Pod> pods = workloads.get(command.split(" ", -1)[3]);
+      for (int ordinal = pods.size() - 1; ordinal >= 0; ordinal--) {
+        List<Pod> one = List.of(pods.get(ordinal));
+        stop(one);
+        if (command.contains("statefulset/")) {
+          awaitAnswers();
+        }
+        start(one);
+        awaitReady(one);
+      }
+    }
+    awaitAnswers();
+  }
+
+  private void loseVolume(Pod pod) throws IOException {
+    awaitReady(all());
+    pod.close();
+    pod.awaitExit();
+    TestFiles.delete(pod.claim());
+    awaitAnswers();
+    awaitReady(all().stream().filter(other -> other != pod).toList());
+    start(List.of(pod));
+    awaitReady(all());
+    awaitAnswers();
+  }
+
+  private void rescheduleAll() throws IOException {
+    stop(all());
+    List<Pod> nodes = workloads.get(NODES);
+    start(nodes);
+    for (Pod node : nodes) {
+      WAIT.state(node::output, output -> output.contains(" runs"));
+      assertTrue(node.isLive() && !node.isReady(), "it waits for the watchdog");
+    }
+    start(all().stream().filter(pod -> !nodes.contains(pod)).toList());
+    awaitReady(all());
+    awaitAnswers();
+  }
+
+  @Test
+  void shouldObeyASigtermThatArrivesBeforeTheJvmRuns() throws IOException {
+    Path java = Files.createDirectories(image.root().resolve("slow/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\necho starting\nexec sleep 600\n");
+    Files.writeString(image.root().resolve("slow/release"), "JAVA_VERSION=\"17\"\n");
+    assertTrue(java.toFile().setExecutable(true, false));
+    Pod node = workloads.get(NODES).get(0);
+    node.schedule();
+    node.start(node.container("JAVA_HOME=/slow", image.entrypoint(), "node"));
+    WAIT.state(node::output, output -> output.contains("starting"));
+
+    node.terminate();
+
+    assertEquals(143, node.awaitExit());
+  }
+
+  @Test
+  void shouldFindAFileThatRootHasLeft() throws IOException {
+    for (Pod pod : all()) {
+      pod.schedule();
+      pod.publish();
+    }
+    Pod node = workloads.get(NODES).get(0);
+    node.container("mkdir", "/data/hotpair").expect(0);
+    node.hotpair("doctor", "--local", CONFIG).expect(0);
+
+    Program.of("install", "-m", "644", "/dev/null", node.claim().resolve("hotpair/lock")).expect(0);
+
+    assertContains(node.hotpair("doctor", "--local", CONFIG).expect(1), "write /data/hotpair/lock");
+  }
+
+  private List<Pod> all() {
+    return workloads.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Each pod is live while its own name is still missing, or still has the old address. */
+  private static void start(List<Pod> pods) throws IOException {
+    for (Pod pod : pods) {
+      pod.schedule();
+      pod.start();
+    }
+    for (Pod pod : pods) {
+      WAIT.state(
+          pod::output, text -> text.contains("waiting until") || text.contains("listens on"));
+      assertTrue(pod.isLive(), pod::toString);
+    }
+    for (Pod pod : pods) {
+      pod.publish();
+    }
+  }
+
+  private static void stop(List<Pod> pods) {
+    pods.forEach(Pod::terminate);
+    pods.forEach(pod -> assertEquals(0, pod.awaitExit(), pod::toString));
+  }
+
+  private void awaitReady(List<Pod> pods) {
+    WAIT.until(
+        () -> "readiness: " + all(),
+        () -> pods.forEach(pod -> assertTrue(pod.isLive(), pod::toString)),
+        () -> pods.stream().allMatch(Pod::isReady));
+  }
+
+  private void awaitAnswers() {
+    int before = trader.output().length();
+    WAIT.until(
+        () -> "answers: " + all(),
+        trader::assertRunning,
+        () -> trader.output().length() >= before + 3);
+    assertEquals("", trader.output().replace(".", ""));
+  }
+}
