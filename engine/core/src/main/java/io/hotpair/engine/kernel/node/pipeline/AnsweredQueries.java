@@ -17,9 +17,13 @@ final class AnsweredQueries {
   private static final int PROBES = 8;
   private static final long MAX_READING_NS = 100_000_000;
 
+  /** Other queries can take all the time, and a client whose answer was lost must not time out. */
+  private static final long MAX_AGE_NS = 5_000_000_000L;
+
   private final long[] sessionIds = new long[CAPACITY];
   private final long[] numbers = new long[CAPACITY];
   private final long[] ringEnds = new long[CAPACITY];
+  private final long[] answeredNs = new long[CAPACITY];
 
   /** Deadlines in monotonic time minus {@link #queryTimeNs}. */
   private final long[] readByNs = new long[CAPACITY];
@@ -35,6 +39,7 @@ final class AnsweredQueries {
         sessionIds[index] = sessionId;
         numbers[index] = number;
         ringEnds[index] = ringEnd;
+        answeredNs[index] = nowNs;
         readByNs[index] = nowNs - queryTimeNs + Math.min(nowNs - startNs, MAX_READING_NS);
         return;
       }
@@ -55,8 +60,9 @@ final class AnsweredQueries {
   }
 
   private boolean isLive(int index, long position, long nowNs) {
-    return numbers[index] != 0
-        && (position <= ringEnds[index] || nowNs - queryTimeNs - readByNs[index] < 0);
+    boolean isReading =
+        nowNs - queryTimeNs - readByNs[index] < 0 && nowNs - answeredNs[index] < MAX_AGE_NS;
+    return numbers[index] != 0 && (position <= ringEnds[index] || isReading);
   }
 
   private static int indexOf(long sessionId, long number, int probe) {

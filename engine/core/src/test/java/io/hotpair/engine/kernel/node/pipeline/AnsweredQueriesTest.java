@@ -21,6 +21,16 @@ class AnsweredQueriesTest {
   }
 
   @Test
+  void shouldRunALaterCopyAlthoughOtherQueriesTakeAllTheTime() {
+    answered.add(5, 1, 10, 12, -100 * MS, 0);
+    answered.add(6, 1, 11, 13, 0, 4_999 * MS);
+
+    assertTrue(answered.covers(5, 1, 13, 4_999 * MS));
+    assertFalse(answered.covers(5, 1, 13, 5_000 * MS), "the answer may be lost");
+    assertTrue(answered.covers(5, 1, 12, 5_000 * MS), "this copy was already in the ring");
+  }
+
+  @Test
   void shouldKeepTheQueriesOfManySessionsAndReuseTheirEntries() {
     for (long number = 1; number <= 20; number++) {
       long position = 1_000 * number;
