@@ -6,6 +6,7 @@ import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import io.hotpair.engine.lab.simulator.cluster.SimWatchdog;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
 
 /**
  * Simulates a long-running cluster, to check that nothing grows with the cluster's age (L3). The
@@ -67,13 +68,27 @@ public final class LongLife {
     sim.require(sim.checks()::isRedundant);
     sim.await(this::haveSessionsExpired, 2 * EXPIRY_NS);
     sim.runFor(EXPIRY_NS);
+    // An observer restarts at any time, and has the sessions of the past while it replays.
+    long committed = sim.history().committed();
+    sim.require(() -> haveAllApplied(committed));
     limits.checkWatchdogs();
     limits.checkNodes();
   }
 
   private boolean haveSessionsExpired() {
     SimNode primary = sim.node(sim.watchdog().view().primaryId());
-    return primary.isUp() && primary.pipeline().sessions() <= 2 * sim.clients().length;
+    return primary.isUp() && sessionsOf(primary) <= 2 * sim.clients().length;
+  }
+
+  /** The node's own count can be a second old, and so be from before its replay. */
+  static long sessionsOf(SimNode node) {
+    return StreamSupport.stream(node.pipeline().replicated().sessions().spliterator(), false)
+        .count();
+  }
+
+  private boolean haveAllApplied(long sequence) {
+    return sim.processes().stream()
+        .allMatch(node -> node.isUp() && node.pipeline().applied() >= sequence);
   }
 
   private void replaceSession() {
