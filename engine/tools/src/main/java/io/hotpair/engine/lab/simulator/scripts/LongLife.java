@@ -50,6 +50,8 @@ public final class LongLife {
   }
 
   public void run() {
+    sim.require(sim.checks()::isRedundant);
+    limits.checkNodes(); // records the initial lengths of the arrays
     long episodes = random.between(MIN_EPISODES, MAX_EPISODES);
     for (int episode = 0; episode < episodes; episode++) {
       sim.require(sim.checks()::isRedundant);

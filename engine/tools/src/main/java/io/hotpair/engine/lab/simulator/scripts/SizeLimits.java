@@ -97,8 +97,8 @@ final class SizeLimits {
   }
 
   /**
-   * Checks the sizes of the tables and files of every running node. Call this after the sessions
-   * and subscriptions of dead clients have expired.
+   * Checks the sizes of the tables and files of every running node. Call this only while no dead
+   * client has a session or a subscription.
    */
   void checkNodes() {
     for (SimNode node : sim.processes()) {
