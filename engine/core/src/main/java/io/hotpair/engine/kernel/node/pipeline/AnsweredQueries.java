@@ -8,7 +8,8 @@ import org.agrona.collections.Hashing;
  * A later copy runs, because the answer may be lost. Used on the apply thread.
  *
  * <p>With one duty thread, copies also wait in the network while the query runs. The node gets as
- * long as that run took to read them, not counting the time of other queries.
+ * long as that run took to read them, not counting the time of other queries. Such a copy runs
+ * after all if its turn comes more than five seconds after the answer.
  */
 final class AnsweredQueries {
   /** A power of two. A query that finds no room runs for each of its copies. */
@@ -17,7 +18,7 @@ final class AnsweredQueries {
   private static final int PROBES = 8;
   private static final long MAX_READING_NS = 100_000_000;
 
-  /** Other queries can take all the time, and a client whose answer was lost must not time out. */
+  /** Other queries can take all the time, so this limits the wait after a lost answer. */
   private static final long MAX_AGE_NS = 5_000_000_000L;
 
   private final long[] sessionIds = new long[CAPACITY];
