@@ -37,6 +37,7 @@
       <validValue name="OUTPUT" description="An output of the service. It occurs only in an output log. The payload begins with Output.">9</validValue>
       <validValue name="QUERY" description="A read-only query. clientSequence is the query's number. The payload begins with Query.">10</validValue>
       <validValue name="SESSION_NAME" description="Opens, resumes or releases a session's durable name. The payload is NameRequest, and clientSequence is the request's lastApplied.">11</validValue>
+      <validValue name="LINK_MOVE" description="From rules version 9: an operator moves a link's position. The payload is LinkMove, and clientSequence is the number after which the link continues.">12</validValue>
     </enum>
     <enum name="NameAction" encodingType="uint8">
       <validValue name="OPEN" description="Replaces the given generation of the name.">1</validValue>
@@ -118,5 +119,11 @@
     <field name="lastApplied" id="3" type="int64"/>
     <field name="result" id="4" type="NameResult"/>
     <data name="reason" id="10" type="asciiBytes"/>
+  </sbe:message>
+
+  <sbe:message name="LinkMove" id="10" description="The payload of LINK_MOVE.">
+    <field name="epoch" id="1" type="int64" description="The epoch of the output after which the link continues, or 0 if it is unknown."/>
+    <field name="clusterId" id="2" type="int64" description="The source's cluster."/>
+    <field name="formerNumber" id="3" type="int64" description="The number of the link's last output before this record."/>
   </sbe:message>
 </sbe:messageSchema>

@@ -12,8 +12,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="7"
-                   semanticVersion="7.0"
+                   version="8"
+                   semanticVersion="8.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
@@ -403,6 +403,14 @@
   <sbe:message name="Pause" id="8224" sinceVersion="7" description="Client to all nodes, from rules version 8: stops or resumes the messages to one recipient on a shared stream. A pause lapses after a second.">
     <field name="recipientId" id="1" type="int64" description="A session id or a subscriber id."/>
     <field name="isPaused" id="2" type="uint8" description="1 to stop the messages, or 0 to resume them."/>
+  </sbe:message>
+
+  <sbe:message name="Confirm" id="8481" sinceVersion="8" description="A link's target to all nodes of its source, once the source has rules version 9: the outputs up to number may be deleted.">
+    <field name="followerId" id="1" type="int64" description="The link's subscriber id."/>
+    <field name="number" id="2" type="int64" description="The link's position at a record that is committed, and fsynced on the sender."/>
+    <field name="numberEpoch" id="3" type="int64" description="The epoch of that output, or 0 if it is unknown."/>
+    <field name="targetEpoch" id="4" type="int64" description="The epoch of that record. This field and the next order the confirmations."/>
+    <field name="targetSequence" id="5" type="int64" description="The sequence number of that record."/>
   </sbe:message>
 
   <sbe:message name="Relayed" id="10280" sinceVersion="5" description="Hot standby to primary, on the catch-up stream: a client's message that the primary has not received.">

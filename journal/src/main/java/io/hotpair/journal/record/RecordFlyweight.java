@@ -69,7 +69,7 @@ public final class RecordFlyweight implements RecordFields {
       return RecordCheck.BAD_CHECKSUM;
     }
     short kind = record.kindRaw();
-    return kind < RecordKind.OPERATION.value() || kind > RecordKind.SESSION_NAME.value()
+    return kind < RecordKind.OPERATION.value() || kind > RecordKind.LINK_MOVE.value()
         ? RecordCheck.WRONG_SCHEMA
         : RecordCheck.OK;
   }

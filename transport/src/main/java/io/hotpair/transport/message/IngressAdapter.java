@@ -10,6 +10,7 @@ import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameRejections.Reason;
 import io.hotpair.transport.keys.KnownClient;
 import io.hotpair.transport.sbe.AnsweredDecoder;
+import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferBatchDecoder;
@@ -65,6 +66,7 @@ public final class IngressAdapter extends MessageAdapter {
   private final QueryDecoder query = new QueryDecoder();
   private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
   private final AnsweredDecoder answered = new AnsweredDecoder();
+  private final ConfirmDecoder confirm = new ConfirmDecoder();
   private final PauseDecoder pause = new PauseDecoder();
   private final FollowDecoder follow = new FollowDecoder();
   private final SessionNameDecoder sessionName = new SessionNameDecoder();
@@ -174,6 +176,7 @@ public final class IngressAdapter extends MessageAdapter {
           case SessionNameDecoder.TEMPLATE_ID -> onSessionName(buffer, offset, length);
           case SessionCloseDecoder.TEMPLATE_ID -> onSessionClose(buffer, offset, length);
           case FollowDecoder.TEMPLATE_ID -> onFollow(buffer, offset, length);
+          case ConfirmDecoder.TEMPLATE_ID -> onConfirm(buffer, offset, length);
           case PauseDecoder.TEMPLATE_ID -> onPause(buffer, offset, length);
           default -> {
             check.unknownTemplate(templateId);
@@ -231,6 +234,15 @@ public final class IngressAdapter extends MessageAdapter {
       recipients.onPause(pause.recipientId(), pause.isPaused() != 0);
     }
     return true;
+  }
+
+  /** A confirmation lets a node delete outputs, so it needs the cluster's key, which links have. */
+  private boolean onConfirm(DirectBuffer buffer, int offset, int length) {
+    if (!check.block(length, ConfirmDecoder.BLOCK_LENGTH) || !check.field(speaker == null)) {
+      return true;
+    }
+    confirm.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    return handler.onConfirm(confirm);
   }
 
   private boolean onAnswered(DirectBuffer buffer, int offset, int length) {

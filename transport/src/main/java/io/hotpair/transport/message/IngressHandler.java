@@ -1,5 +1,6 @@
 package io.hotpair.transport.message;
 
+import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import org.agrona.DirectBuffer;
 
@@ -134,6 +135,16 @@ public interface IngressHandler {
    * @return false to receive the message again.
    */
   default boolean onForbidden(FollowDecoder follow, String why) {
+    return true;
+  }
+
+  /**
+   * Handles a link's confirmation of outputs. The default implementation ignores it.
+   *
+   * @param confirm a decoder that is valid only during the call.
+   * @return false to receive the message again.
+   */
+  default boolean onConfirm(ConfirmDecoder confirm) {
     return true;
   }
 

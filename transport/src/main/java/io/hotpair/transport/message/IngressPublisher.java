@@ -5,6 +5,7 @@ import io.hotpair.transport.frame.FrameCheck;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.sbe.AnsweredEncoder;
+import io.hotpair.transport.sbe.ConfirmEncoder;
 import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
@@ -47,6 +48,7 @@ public final class IngressPublisher implements AutoCloseable {
   private final AnsweredEncoder answered = new AnsweredEncoder();
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
   private final SessionCheckEncoder sessionCheck = new SessionCheckEncoder();
+  private final ConfirmEncoder confirm = new ConfirmEncoder();
   private final PauseEncoder pause = new PauseEncoder();
   private final FollowEncoder follow = new FollowEncoder();
   private final SessionNameEncoder sessionName = new SessionNameEncoder();
@@ -236,6 +238,25 @@ public final class IngressPublisher implements AutoCloseable {
         .recipientId(recipientId)
         .isPaused((short) (isPaused ? 1 : 0));
     return send(pause.encodedLength());
+  }
+
+  /**
+   * Tells all nodes that a link's target has stored the outputs up to {@code number}. Nodes of wire
+   * version 7 reject this message.
+   *
+   * @param targetEpoch with {@code targetSequence}, the target's record at which the link had that
+   *     position.
+   */
+  public SendResult confirm(
+      long followerId, long number, long numberEpoch, long targetEpoch, long targetSequence) {
+    confirm
+        .wrapAndApplyHeader(scratch, 0, header)
+        .followerId(followerId)
+        .number(number)
+        .numberEpoch(numberEpoch)
+        .targetEpoch(targetEpoch)
+        .targetSequence(targetSequence);
+    return send(confirm.encodedLength());
   }
 
   /** Asks all nodes to close a session. */

@@ -23,7 +23,13 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 8;
+  public static final int RULES = 9;
+
+  /** The first rules version in which an operator can move a link's position (K3). */
+  public static final int LINKS_CAN_MOVE = 9;
+
+  /** The first rules version in which every node reads a link's confirmations (K2). */
+  public static final int LINKS_ARE_CONFIRMED = 9;
 
   /** The first rules version that tells the service of senders, and keeps checksums (G1, G2). */
   public static final int SENDERS_ARE_KNOWN = 8;
@@ -168,6 +174,7 @@ public final class ReplicatedState implements ServiceContext {
               record.timestampNs(),
               CloseRecord.decode(record.buffer(), record.offset(), record.length()));
       case SESSION_NAME -> onSessionName(record);
+      case LINK_MOVE -> onLinkMove(record);
       case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
       case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
       case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
@@ -342,6 +349,13 @@ public final class ReplicatedState implements ServiceContext {
         output.onNameReply(session, record.sequence(), reply);
       }
       senders.finishClosing(record.timestampNs());
+    }
+  }
+
+  private void onLinkMove(Operation record) {
+    Session session = sessions.get(record.sessionId());
+    if (session != null && session.isLink()) {
+      session.moveLink(LinkMove.decode(record.clientSequence(), record.buffer(), record.offset()));
     }
   }
 

@@ -198,6 +198,13 @@ public final class Session {
     }
   }
 
+  /** Moves a link's position. After a move back, the same numbers are applied again (K3). */
+  void moveLink(LinkMove move) {
+    lastClientSequence = move.number();
+    linkEpoch = move.epoch();
+    linkCluster = move.clusterId();
+  }
+
   /** Returns the Aeron stream id on which the client receives answers. */
   public int responseStreamId() {
     return responseStreamId;

@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.inspect;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.RulesRecord;
@@ -11,11 +12,13 @@ import io.hotpair.engine.report.Json;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.EpochStartDecoder;
+import io.hotpair.journal.sbe.LinkMoveDecoder;
 import io.hotpair.journal.sbe.OutputDecoder;
 import io.hotpair.journal.sbe.QueryDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesDecoder;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
+import io.hotpair.transport.frame.ClusterId;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Objects;
@@ -149,6 +152,7 @@ final class RecordText {
                 == length - fixed - Integer.BYTES;
       }
       case SESSION_NAME -> nameRequest(record) != null;
+      case LINK_MOVE -> length == LinkMoveDecoder.BLOCK_LENGTH;
       case OUTPUT -> length >= OutputDecoder.BLOCK_LENGTH;
       case QUERY -> length >= QueryDecoder.BLOCK_LENGTH;
       case SESSION_CLOSE -> length <= 1;
@@ -194,6 +198,12 @@ final class RecordText {
             .put("name", request.name())
             .put("generation", request.generation())
             .put("holderId", request.holderId());
+      }
+      case LINK_MOVE -> {
+        LinkMove move = LinkMove.decode(record.clientSequence(), buffer, at);
+        json.put("formerNumber", move.formerNumber())
+            .put("outputEpoch", move.epoch())
+            .put("sourceCluster", ClusterId.text(move.clusterId()));
       }
       case RULES -> {
         RuleVersions next = RulesRecord.next(buffer, at);
