@@ -79,7 +79,8 @@ public final class SimulateCommand extends Subcommand {
               + "faults are never repaired. One node, one watchdog and one client still work, and"
               + " must keep committing. long-life: hundreds of restarts, takeovers and sessions, "
               + "with size limits checked. recovery: an operator runs promote and accept, and "
-              + "only the announced loss is allowed.")
+              + "only the announced loss is allowed. system: two clusters with such faults, joined"
+              + " by a link or by a cycle of links.")
   private List<RunKind> kinds = List.of(RunKind.values());
 
   @Option(
@@ -236,15 +237,14 @@ public final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Prints a failed run. The run is minimized before it is printed, except if it is a long-life run
-   * or its failure is not reproducible.
+   * Prints a failed run. The run is minimized before it is printed, except if a script chooses its
+   * faults or its failure is not reproducible.
    */
   private void show(SimRunResult failed, SimulationOptions options) {
     out().println();
     SimRunResult result = Simulator.trace(failed.seed(), options, events);
     if (result.isFailed()
-        && options.kind() != RunKind.LONG_LIFE
-        && options.kind() != RunKind.RECOVERY) {
+        && (options.kind() == RunKind.TRANSIENT || options.kind() == RunKind.PERMANENT)) {
       MinimizedRun least = MinimizedRun.of(result, options, events);
       result = least.result();
       out().println(oneLine(result, options));

@@ -5,6 +5,7 @@ import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.bugs.Focus;
 import io.hotpair.engine.lab.simulator.cluster.BugInjector;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
+import io.hotpair.engine.lab.simulator.cluster.SimSystem;
 import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
@@ -16,10 +17,14 @@ import io.hotpair.engine.lab.simulator.scripts.PermanentFaults;
 import io.hotpair.engine.lab.simulator.scripts.QuietHours;
 import io.hotpair.engine.lab.simulator.scripts.Recoveries;
 import io.hotpair.engine.lab.simulator.scripts.Scenarios;
+import io.hotpair.engine.lab.simulator.scripts.Systems;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -134,22 +139,44 @@ public final class Simulator {
     Trace trace = new Trace(events);
     RunParameters.Stress stress =
         focus == null ? null : new RunParameters.Stress(focus.durability());
+    if (options.kind() == RunKind.SYSTEM) {
+      SimSystem system = new SimSystem(seed, options, stress, injector, trace);
+      return resultOf(seed, system.clusters(), trace, new Systems(system)::run);
+    }
     SimRun sim = new SimRun(seed, options, limits, stress, injector, trace);
+    return resultOf(
+        seed,
+        List.of(sim),
+        trace,
+        () -> play(sim, options.kind(), focus == null ? null : focus.scenario()));
+  }
+
+  private static SimRunResult resultOf(
+      long seed, List<SimRun> clusters, Trace trace, Runnable run) {
     Violation violation = null;
     try {
-      play(sim, options.kind(), focus == null ? null : focus.scenario());
+      run.run();
     } catch (Violation e) {
       violation = e;
     } catch (RuntimeException | AssertionError e) {
       violation = new Violation("nobody-fails", e + " at " + e.getStackTrace()[0], e);
     } finally {
-      sim.userService().discardAll();
+      clusters.forEach(cluster -> cluster.userService().discardAll());
     }
+    StringJoiner mix = new StringJoiner("\n");
+    Map<String, Long> counts = new TreeMap<>();
+    long answered = 0;
+    for (SimRun cluster : clusters) {
+      mix.add(cluster.parameters().toString());
+      cluster.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
+      answered += cluster.history().answered();
+    }
+    SimRun first = clusters.get(0);
     return new SimRunResult(
         seed,
-        new SimRunResult.Inputs(sim.parameters().toString(), sim.took(), sim.faults().happened()),
+        new SimRunResult.Inputs(mix.toString(), first.took(), first.faults().happened()),
         violation,
-        new SimRunResult.Totals(sim.nowNs(), sim.history().answered(), sim.counts()),
+        new SimRunResult.Totals(first.nowNs(), answered, counts),
         trace.digest(),
         trace.lines());
   }

@@ -6,9 +6,7 @@ import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
-import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.OutputStreams;
-import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.kernel.watchdog.registration.Observers;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
@@ -131,8 +129,13 @@ public final class Checks {
    * Gives up the history of all processes. Each counts again once it has a record of a new epoch.
    */
   public void abandonAll() {
-    sequencerOf.clear();
+    forgetEpochs();
     abandoned.addAll(sim.processes());
+  }
+
+  /** Makes abandoned processes count again only once they have a record of a new epoch. */
+  void forgetEpochs() {
+    sequencerOf.clear();
   }
 
   public void abandon(SimNode node) {
@@ -250,9 +253,17 @@ public final class Checks {
           "committed-is-held",
           node.name() + " holds " + node.disk().last() + ", and has committed " + committed);
     }
+    SimLink link = sim.incomingLink().orElse(null);
     long from = Math.max(checkedCommitted[id] + 1, node.disk().first());
     for (long sequence = from; sequence <= committed; sequence++) {
+      boolean isNew = sequence > sim.history().committed();
       sim.history().onCommitted(node.name(), sequence, node.disk().digest(sequence));
+      if (isNew && link != null) {
+        link.checks().onCommitted(node.disk(), sequence);
+      }
+    }
+    if (link != null && !node.isObserver()) {
+      link.checks().onDurable(Math.min(committed, node.disk().forced()));
     }
     if (committed > checkedCommitted[id]) {
       checkHolds(node, committed);
@@ -391,15 +402,14 @@ public final class Checks {
               && node.pipeline().replicated().timers().size() == 0
               && node.pipeline().isIdle();
       boolean isGoingOn = node.pipeline().applied() >= endOfWaiting;
-      if (!(isAtRest || isGoingOn)
-          || !isCaughtUp(node, end)
-          || !hasAllOfItsSource(node)
-          || !node.embedded().isIdle()) {
+      if (!(isAtRest || isGoingOn) || !isCaughtUp(node, end) || !node.embedded().isIdle()) {
+
         return false;
       }
     }
     for (SimNode process : sim.processes()) {
       if (process.isObserver()
+          && !process.isEnded()
           && !(process.isUp() && isCaughtUp(process, end) && isShown(process))) {
         return false;
       }
@@ -431,14 +441,6 @@ public final class Checks {
     return observers.silentNs(observer.id(), watchdog.monotonicNs())
             < RunParameters.TAKEOVER_TIMEOUT_NS
         && observers.report(observer.id()).incarnation() == observer.incarnation();
-  }
-
-  private boolean hasAllOfItsSource(SimNode node) {
-    if (sim.source() == null) {
-      return true;
-    }
-    Session link = node.pipeline().replicated().session(LinkSession.idOf(SimSource.NAME));
-    return link != null && link.lastClientSequence() == sim.source().last();
   }
 
   /** Describes the state of the nodes and clients for a failure message. */

@@ -8,7 +8,6 @@ import io.hotpair.engine.kernel.client.SendLimit;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.Subscriber;
 import io.hotpair.engine.kernel.client.Subscription;
-import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
@@ -40,7 +39,7 @@ import java.util.function.Consumer;
  * session after each loss. This class adds the client's faults: crashes, back pressure, and frames
  * that outlive their session.
  */
-public final class ClientProcess implements SimClientStreams.Network {
+public final class ClientProcess implements SimClientStreams.Network, AnswerReceiver {
   /** The count of sessions that the cluster has refused because it had too many. */
   public static final String AT_LIMIT = "sessions beyond the limit";
 
@@ -179,8 +178,7 @@ public final class ClientProcess implements SimClientStreams.Network {
     int nodes = sim.parameters().nodes();
     int observerId =
         sim.followers() > nodes && random.happens(0.5) ? nodes : SessionOptions.NO_OBSERVER;
-    separateSubscriber =
-        isLink() || random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
+    separateSubscriber = random.happens(SEPARATE_SUBSCRIBER) ? new SeparateSubscriber() : null;
     hasForeignCluster = sim.parameters().has(Fault.OTHER_PAIR) && random.happens(FOREIGN_CLUSTER);
     if (sim.parameters().has(Fault.API_MISUSE)) {
       faulty = new FaultyClient(connect(reply -> {}), ++lastId, random);
@@ -254,9 +252,7 @@ public final class ClientProcess implements SimClientStreams.Network {
   /** Runs the production {@link Subscriber} beside the session. It sometimes stops polling. */
   private final class SeparateSubscriber implements Runnable {
     private final ClientWire port = connect(this::onReply);
-    private final Subscription subscription =
-        consumer.subscribe(
-            isLink() ? LinkHolds.newFollowerId(name(), random.anyLong()) : ++lastId, port);
+    private final Subscription subscription = consumer.subscribe(++lastId, port);
     private final Subscriber subscriber =
         new Subscriber(
             subscription, RunParameters.CLUSTER_ID, port, TIMINGS.discoveryNs(), sim.nowNs());
@@ -391,16 +387,12 @@ public final class ClientProcess implements SimClientStreams.Network {
     return workload.lastAnsweredOfferNs();
   }
 
-  /** Returns whether the subscriber stands for a link, whose outputs the nodes must retain (O9). */
-  boolean isLink() {
-    return index == 1 && sim.source() != null && sim.parameters().deployment().hasOutputs();
-  }
-
   boolean isIdle() {
     return isUp && session.isOpen() && workload.isIdle() && consumer.isSettled();
   }
 
-  boolean isListening(String responseChannel) {
+  @Override
+  public boolean isListening(String responseChannel) {
     return isUp && responseChannel.equals(channel);
   }
 
@@ -412,6 +404,7 @@ public final class ClientProcess implements SimClientStreams.Network {
     return "client-" + index;
   }
 
+  @Override
   public int endpoint() {
     return endpoint;
   }

@@ -188,7 +188,7 @@ public final class FaultPlan {
       case LOW_DISK -> restrict(node, SharedRole::stopIntake);
       case CLIENT_LIMIT -> restrict(node, (role, why) -> role.limitClients(() -> why));
       case CLIENT_STALL -> random.oneOf(sim.clients()).stall(2 * lasting());
-      case SLOW_RESTORE -> node.pauseSnapshotThread(lasting());
+      case SLOW_RESTORE -> node.threads().pauseSnapshots(sim.nowNs(), lasting());
       case IO_ERROR -> {
         SimDisk disk = node.disk();
         disk.errorRate(1.0 / random.scaled(5, 500));
@@ -224,8 +224,8 @@ public final class FaultPlan {
         later(() -> isBackPressured[node.id()] = false);
       }
       case APPLY_LAG -> {
-        node.applyLate(true);
-        later(() -> node.applyLate(false));
+        node.threads().applyLate(true);
+        later(() -> node.threads().applyLate(false));
       }
     }
   }

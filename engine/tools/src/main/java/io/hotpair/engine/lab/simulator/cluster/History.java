@@ -135,9 +135,12 @@ public final class History {
       throw new Violation(
           "one-history", node + " applied another history up to sequence " + sequence);
     }
+    if (LinkSession.isLink(operation.sessionId())) {
+      return; // LinkChecks knows where an operator has moved the numbers
+    }
     SessionHistory session = session(operation.sessionId());
     long clientSequence = operation.clientSequence();
-    boolean isInProcess = operation.sessionId() < 0 && !LinkSession.isLink(operation.sessionId());
+    boolean isInProcess = operation.sessionId() < 0;
     int numberAt = operation.offset() + SimService.NUMBER_OFFSET;
     if (isInProcess && operation.buffer().getLong(numberAt) != clientSequence) {
       throw new Violation(
@@ -225,6 +228,16 @@ public final class History {
     return states.at(sequence) == stateHash;
   }
 
+  /** Returns whether a service has been given the operation at a sequence. */
+  boolean isApplied(long sequence) {
+    return states.at(sequence) != NONE;
+  }
+
+  /** Returns whether a node has pruned an output, or cannot read it. */
+  boolean isReleased(long streamId, long number) {
+    return number <= released.get(streamId);
+  }
+
   /** Records that the outputs up to a position may be lost, because they are expired or corrupt. */
   void onOutputsReleased(SimDisk log, long upTo) {
     releasedPosition = Math.max(releasedPosition, upTo);
@@ -245,7 +258,7 @@ public final class History {
    * Checks that retention or corruption explains the range of outputs that a subscriber cannot get.
    */
   void onOutputsMissing(String name, long streamId, long from, long to) {
-    if (to > released.get(streamId)) {
+    if (!isReleased(streamId, to)) {
       throw new Violation("outputs-are-kept", name + " cannot get outputs " + from + " to " + to);
     }
   }

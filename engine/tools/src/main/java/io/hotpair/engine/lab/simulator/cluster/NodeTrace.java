@@ -16,6 +16,7 @@ final class NodeTrace implements NodeEvents {
   private final SimNode node;
   private final NodeSnapshots snapshots;
   private long installedVersion;
+  private int brokenPaths;
 
   NodeTrace(SimRun sim, SimNode node, NodeSnapshots snapshots) {
     this.sim = sim;
@@ -110,16 +111,25 @@ final class NodeTrace implements NodeEvents {
   @Override
   public void onLinkStopped(String source, String reason) {
     sim.line(node.name(), "  stops its link: " + reason);
-    sim.source().onLinkStopped(reason);
+    sim.incomingLink().orElseThrow().checks().onStopped(node, reason);
   }
 
   @Override
   public void onClientPathBroken(String channel, int primaryId, int standbyId, int clients) {
-    node.onBrokenPaths(clients);
+    onBrokenPaths(clients);
   }
 
   @Override
   public void onClientPathsRestored() {
-    node.onBrokenPaths(0);
+    onBrokenPaths(0);
+  }
+
+  private void onBrokenPaths(int clients) {
+    event("reports # clients that reach it only through a standby", clients);
+    brokenPaths = clients;
+  }
+
+  boolean reportsBrokenPaths() {
+    return brokenPaths > 0;
   }
 }

@@ -1,74 +1,34 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
-import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.events.Notices;
-import io.hotpair.engine.internal.adapter.AdapterLog;
-import io.hotpair.engine.internal.adapter.AdapterSettings;
-import io.hotpair.engine.internal.adapter.HeartbeatSender;
-import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
-import io.hotpair.engine.internal.adapter.Registration;
-import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.storage.NodeStorage;
-import io.hotpair.engine.internal.storage.RepairNeededException;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
-import io.hotpair.engine.kernel.model.NodeRole;
-import io.hotpair.engine.kernel.node.DivergentHistoryException;
 import io.hotpair.engine.kernel.node.Node;
-import io.hotpair.engine.kernel.node.NodeSetup;
 import io.hotpair.engine.kernel.node.membership.Durability;
-import io.hotpair.engine.kernel.node.membership.FollowedRegister;
-import io.hotpair.engine.kernel.node.membership.ReplacedProcessException;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
-import io.hotpair.engine.kernel.node.membership.StoredRegister;
-import io.hotpair.engine.kernel.node.ports.NodeClocks;
-import io.hotpair.engine.kernel.node.ports.NodePorts;
-import io.hotpair.engine.kernel.node.ports.NodeSettings;
-import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.lab.simulator.base.CrashPoints;
 import io.hotpair.engine.lab.simulator.base.SimClock;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
-import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
-import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.SimInterface;
-import io.hotpair.engine.lab.simulator.network.StreamType;
 import io.hotpair.engine.lab.simulator.plan.Fault;
-import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
-import io.hotpair.engine.lab.simulator.service.CombinedService;
-import io.hotpair.engine.lab.simulator.service.SimService;
 import io.hotpair.engine.lab.simulator.storage.IncarnationHistory;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
-import io.hotpair.engine.lab.simulator.storage.SimStoredRegister;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.JournalException;
-import io.hotpair.transport.frame.ClusterId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * A node process that is restarted many times. Its disk persists, and each start creates a new
- * production pipeline. One step corresponds to one duty cycle of a production node. {@link
- * SimRun#startAnother} creates a second process with the same node id.
+ * {@link NodeProcess}. {@link SimRun#startAnother} creates a second process with the same node id.
  */
 public final class SimNode {
   /** The count of processes that have stopped because their digest differed from the primary's. */
   public static final String DIVERGENCES = "stops for divergence";
 
-  private static final int CONTROL_LIMIT = 32;
-  private static final int RECORD_LIMIT = 64;
-  private static final int INGRESS_LIMIT = 32;
   private static final long SEARCH_STEP_NS = 2_000_000;
-  private static final String NEEDS_NEWER_BUILD = "run the newer build";
-
-  /**
-   * The mean number of steps before an observer crashes. {@link FaultPlan} does not target
-   * observers.
-   */
-  private static final int OBSERVERS_LIFE = 5_000;
 
   private final SimRun sim;
   private final int id;
@@ -79,31 +39,19 @@ public final class SimNode {
   private final List<SimDisk> usedDisks = new ArrayList<>();
   private final CrashPoints points = new CrashPoints();
   private final SimPeerSearch search;
+  private final NodeServices services;
+  private final NodeExits exits;
+  private final ThreadFaults threads;
+
   private SimDisk disk;
-  private int build = SimService.FIRST_BUILD;
   private ClusterConfiguration configuration;
   private int maxClients = RunParameters.MAX_CLIENTS;
-  private SimService service;
-  private boolean hasFlippedBit;
-  private int brokenPaths;
   private boolean isUp;
   private long nextNs;
   private SimClock clock;
-  private HostClocks clocks;
-  private SimInterface nic;
-  private Journal journal;
-  private StorageTasks storage;
-  private EmbeddedClient embedded;
-  private Node pipeline;
-  private SimStreams streams;
-  private MembershipKeeper keeper;
-  private NodeAdapters adapters;
-  private long lastAtStart;
-  private long snapshotsPausedUntilNs;
-  private boolean isRefusingToStart;
-  private boolean isApplyingLate;
-  private boolean isServiceFailing;
-  private Hang hang = Hang.NOTHING;
+
+  /** The running process, or else the last one. */
+  private NodeProcess process;
 
   /**
    * Identifies which of a node's threads is blocked permanently while the duty cycle keeps running.
@@ -115,15 +63,6 @@ public final class SimNode {
     SERVICE
   }
 
-  /** Stops a standby whose digest differs from the primary's. */
-  private static final class Diverged extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    Diverged(long sequence) {
-      super("the digests differ at " + sequence);
-    }
-  }
-
   SimNode(SimRun sim, int id, int endpoint, SimDisk disk, SimRandom random) {
     this.sim = sim;
     this.id = id;
@@ -131,6 +70,9 @@ public final class SimNode {
     this.disk = disk;
     search = new SimPeerSearch(sim, this);
     this.random = random;
+    services = new NodeServices(sim, this);
+    exits = new NodeExits(sim, this, random);
+    threads = new ThreadFaults(random);
     usedDisks.add(disk);
     configuration = sim.parameters().deployment().configuration();
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
@@ -188,68 +130,20 @@ public final class SimNode {
     try {
       work();
     } catch (RuntimeException e) {
-      stopFor(e);
+      exits.onError(e, process.storage());
       return;
     }
     sim.checks().afterStep(this);
     sim.checks().afterDutyCycle(this);
-    requireDoubt(false);
+    exits.requireDoubt(false);
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
-    nextNs = localNs() + random.about(pipeline.isIdle() ? stepNs + stepNs / 8 : stepNs);
-  }
-
-  /** Production stops for any exception, and takes no last snapshot, if the state is in doubt. */
-  private void requireDoubt(boolean isExpected) {
-    if (pipeline.replicated().isInDoubt() != isExpected) {
-      throw new Violation("failures-are-noticed", name + " is in doubt: " + !isExpected);
-    }
-  }
-
-  /**
-   * Ends the process as production would, or fails the run if no injected fault explains the error.
-   */
-  private void stopFor(RuntimeException error) {
-    sim.throwIfFailed();
-    if (error instanceof Violation) {
-      throw error;
-    }
-    long soonNs = random.about(sim.parameters().stepNs());
-    long laterNs = random.about(sim.parameters().meanDownNs());
-    sim.checks().afterStep(this);
-    if (error instanceof SimulatedCrash crash) {
-      crash(crash.isPowerLoss(), laterNs);
-      return;
-    }
-    sim.event(name, "stops with " + error.getClass().getSimpleName());
-    if (error instanceof SimService.Poisoned) {
-      requireDoubt(true);
-      crash(false, laterNs);
-      storage.skip(pipeline.replicated().failedAt());
-    } else if (error instanceof ReplacedProcessException
-        || error instanceof DivergentHistoryException
-        || error instanceof RepairNeededException) {
-      crash(false, soonNs);
-      storage.onFailure(error);
-    } else if (error instanceof Diverged) {
-      crash(false, laterNs); // NodeTrace has checked the cause
-    } else if (storage.explains(error)) {
-      if (error instanceof JournalException && pipeline.replicated().failedAt() == 0) {
-        points.disarm();
-        adapters.registration().reportFailedWrite(streams.control());
-      }
-      crash(false, laterNs);
-      storage.onFailure(error);
-    } else if (isTooOld(error)) {
-      upgrade();
-    } else {
-      throw new Violation("no-node-fails", name + " failed: " + error, error);
-    }
+    nextNs = localNs() + random.about(pipeline().isIdle() ? stepNs + stepNs / 8 : stepNs);
   }
 
   /** Returns whether the node's last launch ended with STORAGE_CORRUPT, and the next one would. */
   boolean isRefusingToStart() {
-    return isRefusingToStart && disk.isCorrupt();
+    return exits.isRefusingToStart() && disk.isCorrupt();
   }
 
   private void launch() {
@@ -260,226 +154,55 @@ public final class SimNode {
         && random.happens(0.1)) {
       points.arm(1 + random.below(10), false);
     }
-    storage = new StorageTasks(sim, this, search);
+    StorageTasks storage = new StorageTasks(sim, this, search);
     try {
-      start(storage.open());
-      isRefusingToStart = false;
+      NodeStorage files = storage.open();
+      process = new NodeProcess(sim, this, storage, random);
+      process.start(files, maxClients);
+      onStarted();
     } catch (SimPeerSearch.Pending e) {
       sim.event(name, "searches for a peer to repair from");
       return;
     } catch (RuntimeException e) {
-      onFailedLaunch(e);
+      exits.onFailedLaunch(e, storage);
     }
     search.forget();
   }
 
-  private void onFailedLaunch(RuntimeException error) {
-    sim.throwIfFailed();
-    if (error instanceof Violation) {
-      throw error;
-    }
-    sim.event(name, "cannot start");
-    String message = String.valueOf(error.getMessage());
-    sim.line(name, "  " + message);
-    if (build == SimService.FIRST_BUILD && message.contains(NEEDS_NEWER_BUILD)) {
-      upgrade();
-    } else if (!points.hasCrashed() && !storage.explains(error)) {
-      throw new Violation("snapshots-are-history", name + " cannot start: " + error, error);
-    } else if (message.startsWith(NoticeCode.STORAGE_CORRUPT.name())) {
-      isRefusingToStart = true;
-      Corruption.restoreIfOnlyCopy(sim, this);
-    }
-  }
-
-  private void start(NodeStorage files) {
-    journal = files.journal();
-    TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
-    clocks = new HostClocks(id, this::wallNs, this::monotonicNs);
-    service = newOwnService();
-    disk.leaveClusterIfUnused();
-    SimDirectory directory = new SimDirectory(sim, this);
-    NodeSetup setup = setup(directory);
-    pipeline =
-        new Node(
-            new NodeSettings(
-                id,
-                sim.parameters().protocolSettings(),
-                sim.parameters().pipelineSettings(configuration, maxClients)),
-            withUserService(service),
-            new NodePorts(
-                journal,
-                files.snapshots().transfers(),
-                output,
-                new NodeTrace(sim, this, files.snapshots()),
-                new NodeClocks(clocks, this::monotonicNs)),
-            setup);
-    storage.start(pipeline, setup.outputs());
-    if (sim.source() != null && !isObserver()) {
-      pipeline.linkTo(SimSource.NAME, sim.source().newStream());
-    }
-    points.requireAlive();
-    points.disarm();
-    lastAtStart = disk.last();
-    past.onStart(lastAtStart);
-    nic = sim.network().join(endpoint);
-    sim.network().restart(endpoint, sim.nowNs());
-    connect(output, directory);
-    embedded = new EmbeddedClient(sim, this, random.split());
+  private void onStarted() {
     isUp = true;
+    exits.onLaunched();
     sim.checks().onStart(this);
     sim.event(name, "starts, journal from # to #", disk.first(), disk.last());
     nextNs = localNs() + random.about(sim.parameters().stepNs());
-  }
-
-  private NodeSetup setup(SimDirectory directory) {
-    boolean isIgnoringPeers = sim.injector().injects(InjectedBug.RAISE_RULES_WHILE_A_NODE_IS_AWAY);
-    SimStoredRegister found = disk.kept();
-    FollowedRegister followed = new FollowedRegister(directory.registerId());
-    return new NodeSetup(
-        isObserver(),
-        IntStream.range(0, isIgnoringPeers ? 0 : sim.parameters().nodes()).boxed().toList(),
-        new StoredRegister(followed, directory, found.view(), found.newcomer()),
-        storage.outputPorts());
-  }
-
-  private void connect(TransportPeerOutput output, SimDirectory directory) {
-    ClusterId cluster = new ClusterId((other, source) -> {});
-    keeper = new MembershipKeeper(directory, pipeline, cluster);
-    AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
-    AdapterSettings own = sim.parameters().adapterSettings();
-    adapters =
-        new NodeAdapters(
-            pipeline,
-            new Registration(own, directory.open(random.anyLong()), pipeline, journal, keeper, log),
-            new HeartbeatSender(own, pipeline, journal, keeper, clocks),
-            output,
-            clocks,
-            this::onDivergence);
-    streams = new SimStreams(sim, this, cluster, adapters.handlers());
-    output.open(streams, pipeline.protocol());
-  }
-
-  private void onDivergence(int primaryId, long sequence) {
-    if (protocol().role() == NodeRole.PRIMARY || primaryId != protocol().view().primaryId()) {
-      throw new Violation("digests-agree", name + " gives way to node " + primaryId);
-    }
-    sim.count(DIVERGENCES);
-    throw new Diverged(sequence);
   }
 
   /** Corrupts the memory of the running service. */
   public void flipBit() {
     sim.event(name, "has a bit flipped");
     sim.checks().onFlippedBit(id);
-    service.flipBit();
-    hasFlippedBit = true;
+    services.flipBit();
   }
 
   public boolean hasFlippedBit() {
-    return hasFlippedBit;
-  }
-
-  void onBrokenPaths(int clients) {
-    sim.event(name, "reports # clients that reach it only through a standby", clients);
-    brokenPaths = clients;
+    return services.hasFlippedBit();
   }
 
   /** Returns whether the process reports clients that reach it only through a standby. */
   public boolean reportsBrokenPaths() {
-    return brokenPaths > 0;
+    return isUp && process.trace().reportsBrokenPaths();
   }
 
   ReplicatedService newService() {
-    return withUserService(newOwnService());
-  }
-
-  private SimService newOwnService() {
-    return new SimService(
-        build,
-        (operation, hash) -> {
-          if (isServiceFailing) {
-            points.arm(1, false);
-            points.pass();
-          }
-          if (SimService.isLongAnswer(operation.buffer(), operation.offset())
-              && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
-            throw new IllegalStateException("the answer is too long");
-          }
-          check(() -> sim.history().onApplied(name, operation, hash, SimClock.trueNs(localNs())));
-        },
-        sim.parameters().storage().padding(),
-        sim.parameters().has(Fault.REJECTED_OPERATION),
-        sim.parameters().deployment().hasOutputs());
-  }
-
-  private ReplicatedService withUserService(SimService own) {
-    return sim.userService().isPresent()
-        ? new CombinedService(
-            own,
-            sim.userService(),
-            (sequence, hash) -> check(() -> sim.history().onUserService(name, sequence, hash)))
-        : own;
-  }
-
-  /** Runs a check inside the service, where a background snapshot would swallow a violation. */
-  private void check(Runnable check) {
-    try {
-      if (!sim.checks().isAbandoned(this)) {
-        check.run();
-      }
-    } catch (Violation e) {
-      sim.fail(e);
-      throw e;
-    }
+    return services.newBackgroundService();
   }
 
   private void work() {
     try {
-      dutyCycle();
+      process.dutyCycle();
     } finally {
       noteIncarnation();
       points.requireAlive();
-    }
-  }
-
-  private void dutyCycle() {
-    sim.injector().beforeStep(this);
-    if (isObserver() && !sim.faults().isHealed() && random.below(OBSERVERS_LIFE) == 0) {
-      throw new SimulatedCrash(random.happens(0.2));
-    }
-    poll(StreamType.CONTROL, CONTROL_LIMIT);
-    if (pipeline.isAwaitingPeers() || random.happens(0.8)) { // as in production, acks can wait
-      poll(StreamType.ACKS, CONTROL_LIMIT);
-    }
-    poll(StreamType.CATCH_UP, RECORD_LIMIT);
-    poll(StreamType.RECORDS, RECORD_LIMIT);
-    pipeline.onDuty(monotonicNs());
-    apply();
-    embedded.step();
-    streams.receiveClients(adapters.isReceivingClients(monotonicNs()));
-    pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
-    pipeline.onDuty(monotonicNs());
-    adapters.registration().onDuty(streams.control(), monotonicNs());
-    if (adapters.registration().isRegistered()) {
-      adapters.heartbeats().onDuty(streams.control(), monotonicNs());
-    }
-    if (random.happens(0.2) && hang != Hang.BACKGROUND_WRITES) {
-      keeper.flush();
-    }
-    apply();
-    if (random.happens((double) sim.parameters().stepNs() / sim.parameters().writeBackNs())) {
-      disk.writeBack();
-    }
-    double share = sim.parameters().storage().threadShare();
-    if (random.happens(share)) {
-      storage.runOutputThread();
-    }
-    if (random.happens(share) && sim.nowNs() >= snapshotsPausedUntilNs) {
-      storage.runSnapshotThread();
-    }
-    storage.stopIfRepairIsDue();
-    if (pipeline.joinProgress().isJoining() && random.happens(0.1)) {
-      sim.event(name, "is joining: " + pipeline.joinProgress().sample().phase());
     }
   }
 
@@ -494,30 +217,6 @@ public final class SimNode {
       past.onRegistered(given, disk);
       sim.event(name, "is registered as incarnation #", given);
     }
-  }
-
-  private void apply() {
-    boolean isDue = !isApplyingLate || random.happens(0.05);
-    if (isDue && hang != Hang.SERVICE && sim.injector().isApplying(this)) {
-      long position = outputPosition();
-      boolean isNew = pipeline.applied() >= lastAtStart;
-      pipeline.apply();
-      long published = outputPosition();
-      if (isNew && published > position) {
-        StorageChecks.onPublished(this, published);
-      }
-      points.pass();
-    }
-  }
-
-  private long outputPosition() {
-    OutputStreams outputs = pipeline.replicated().outputStreams();
-    return outputs == null ? 0 : outputs.position();
-  }
-
-  private int poll(StreamType type, int limit) {
-    int most = random.happens(0.1) ? 1 + random.below(limit) : limit;
-    return streams.poll(type, most);
   }
 
   /** Crashes the process. If the host loses power too, data that was not fsynced may be lost. */
@@ -544,20 +243,14 @@ public final class SimNode {
     long before = disk.last();
     past.onEnd(before);
     isUp = false;
-    nic.die(random, sim.nowNs());
     sim.liveness().onCrash(this);
-    pipeline.close();
-    if (!points.hasCrashed()) {
-      embedded.onStop();
-    }
+    process.die();
     if (losesPower) {
       past.onPowerLoss(before, disk.losePower());
     }
     points.disarm();
-    isApplyingLate = false;
-    isServiceFailing = false;
-    hasFlippedBit = false;
-    brokenPaths = 0;
+    threads.applyLate(false);
+    services.onDeath();
     String what =
         losesPower ? "loses power: kept # of # records, # forced" : "crashes: kept # of # records";
     sim.event(name, what, disk.last(), before, disk.forced());
@@ -598,56 +291,27 @@ public final class SimNode {
     points.arm(atPoint, losesPower);
   }
 
-  /**
-   * Returns whether the exception means that this node's build is legitimately too old for the
-   * cluster's service version. This can happen in two cases. A new cluster may start with a newer
-   * service version than this node supports. Also, an upgrade does not wait for an observer or for
-   * a second process with a node's id.
-   */
-  private boolean isTooOld(RuntimeException e) {
-    boolean isAwaited = !isObserver() && endpoint == id;
-    boolean isOfNewPair = pipeline.replicated().rules().service() < SimService.FIRST_BUILD;
-    return build < SimService.FIRST_BUILD + 1
-        && (isOfNewPair || !isAwaited)
-        && !sim.watchdog().view().names(id, incarnation())
-        && String.valueOf(e.getMessage()).contains(NEEDS_NEWER_BUILD);
-  }
-
   /** Restarts the process with the newer build, unless it already has that build. */
   void upgrade() {
-    if (build == SimService.FIRST_BUILD) {
-      build++;
-      if (isUp) {
-        crash(false, random.about(sim.parameters().meanDownNs()));
-      }
+    if (services.upgrade() && isUp) {
+      crash(false, random.about(sim.parameters().meanDownNs()));
     }
   }
 
   /** Requests a snapshot. */
   public void takeSnapshot() {
     if (isUp) {
-      storage.requestSnapshot();
-    }
-  }
-
-  /** Pauses do not add up, so that the thread still runs between them. */
-  void pauseSnapshotThread(long forNs) {
-    if (sim.nowNs() >= snapshotsPausedUntilNs + forNs) {
-      snapshotsPausedUntilNs = sim.nowNs() + forNs;
+      process.storage().requestSnapshot();
     }
   }
 
   /** Makes the service throw at the next operation. */
   void failService() {
-    isServiceFailing = isUp;
-  }
-
-  void applyLate(boolean isLate) {
-    isApplyingLate = isLate;
+    services.fail(isUp);
   }
 
   public void hang(Hang thread) {
-    hang = thread;
+    threads.hang(thread);
   }
 
   /** Pauses the process, or keeps it down, until {@link #repair} is called. */
@@ -668,14 +332,13 @@ public final class SimNode {
 
   /** Repairs the faults of this process, and restarts it soon if it is down. */
   public void repair() {
-    isApplyingLate = false;
-    isServiceFailing = false;
-    hang = Hang.NOTHING;
+    threads.repair();
+    services.fail(false);
     points.disarm();
     disk.full(false);
     disk.slow(0);
     disk.errorRate(0);
-    snapshotsPausedUntilNs = 0;
+
     if (!isEnded()) {
       nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
     }
@@ -695,7 +358,7 @@ public final class SimNode {
 
   /** Returns this node's estimates of the wall clocks of all hosts. */
   public HostClocks clocks() {
-    return clocks;
+    return process.clocks();
   }
 
   public Durability durability() {
@@ -738,7 +401,15 @@ public final class SimNode {
   }
 
   EmbeddedClient embedded() {
-    return embedded;
+    return process.embedded();
+  }
+
+  NodeServices services() {
+    return services;
+  }
+
+  ThreadFaults threads() {
+    return threads;
   }
 
   IncarnationHistory past() {
@@ -754,26 +425,26 @@ public final class SimNode {
   }
 
   public SimInterface nic() {
-    return nic;
+    return process.nic();
   }
 
   public Journal journal() {
-    return journal;
+    return process.journal();
   }
 
   public Node pipeline() {
-    return pipeline;
+    return process.pipeline();
   }
 
   public NodeAdapters adapters() {
-    return adapters;
+    return process.adapters();
   }
 
   public SimStreams streams() {
-    return streams;
+    return process.streams();
   }
 
   public ReplicaProtocol protocol() {
-    return pipeline.protocol();
+    return pipeline().protocol();
   }
 }

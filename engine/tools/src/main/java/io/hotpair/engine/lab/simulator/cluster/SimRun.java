@@ -20,16 +20,17 @@ import io.hotpair.transport.frame.FrameRejections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** One simulation run: the cluster, clients, network and simulated time that a seed produces. */
+/**
+ * The cluster, clients and network that a seed produces. A run has one such cluster, or the two of
+ * a {@link SimSystem}.
+ */
 public final class SimRun {
   /** A node id that matches no node. */
   public static final int NOBODY = -1;
-
-  /** In one of this many runs, an upstream component also feeds the nodes. */
-  private static final int ONE_WITH_A_SOURCE = 4;
 
   /** In one of this many runs, the clients also send queries. */
   private static final int ONE_WITH_QUERIES = 4;
@@ -68,17 +69,20 @@ public final class SimRun {
   private final SimBuilds builds;
   private final List<SimNode> processes = new ArrayList<>();
   private final List<SimWatchdog> watchdogs = new ArrayList<>();
-  private final SimSource source;
+  private final SimTime time;
+  private final String prefix;
   private final ClientProcess[] clients;
   private final FaultPlan faults;
   private final SimLiveness liveness;
   private final SimRandom others;
   private final boolean hasObserver;
+  private final int firstLinkEndpoint;
   private final Map<String, Long> counts = new TreeMap<>();
   private Violation caught;
   private int hosts;
   private long faultPhaseNs = Long.MAX_VALUE;
-  private long nowNs;
+  private SimLink incomingLink;
+  private SimLink outgoingLink;
   private int offered;
   private long lastReceivedAnswer;
   private long lastReceivedCount;
@@ -91,34 +95,53 @@ public final class SimRun {
       RunParameters.Stress stress,
       BugInjector injector,
       Trace trace) {
+    this(seed, new Setup(options, limits, stress, injector, trace), new SimTime(), "");
+  }
 
+  /** What all clusters of a run have in common. */
+  record Setup(
+      SimulationOptions options,
+      RunLimits limits,
+      RunParameters.Stress stress,
+      BugInjector injector,
+      Trace trace) {}
+
+  /** Creates a cluster. The name is empty unless the cluster is a component of a system. */
+  SimRun(long seed, Setup setup, SimTime time, String name) {
+    SimulationOptions options = setup.options();
+    RunParameters.Stress stress = setup.stress();
+    this.time = time;
+    time.add(this);
+    prefix = name.isEmpty() ? "" : name + " ";
     this.seed = seed;
 
-    this.limits = limits;
+    limits = setup.limits();
     userService = options.userService().forOneRun();
     int nodeCount = options.nodes();
     SimRandom random = new SimRandom(Mix.of(nodeCount, seed));
-    this.injector = injector;
-    this.trace = trace;
+    injector = setup.injector();
+    trace = setup.trace();
     parameters =
         new RunParameters(
             options,
             seed % ONE_WITH_MIXED_WIRE == 0 || stress != null,
+            !name.isEmpty(),
             stress,
             injector::injects,
             random.split());
-    network = new SimNetwork(maxEndpoints() + options.watchdogs() - 1, parameters, random.split());
+    firstLinkEndpoint = maxEndpoints() + options.watchdogs() - 1;
+    int linkEndpoints = name.isEmpty() ? 0 : nodeCount + MAX_EXTRA_PROCESSES;
+    network = new SimNetwork(firstLinkEndpoint + linkEndpoints, parameters, random.split());
     checks = new Checks(this);
-    builds = new SimBuilds(this, maxEndpoints() + options.watchdogs() - 1);
+    builds = new SimBuilds(this, firstLinkEndpoint);
     for (int id = 0; id < nodeCount; id++) {
       SimRandom ofNode = random.split();
       SimDisk disk = new SimDisk(newHost(), ofNode.split());
       processes.add(new SimNode(this, id, id, disk, ofNode));
     }
     watchdogs.add(new SimWatchdog(this, 0, nodeCount, random.split()));
-    // Links, queries and names expect one history, which a recovery run does not have.
+    // Queries and names expect one history, which a recovery run does not have.
     boolean isLossless = options.kind() != RunKind.RECOVERY;
-    source = isLossless && seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
     clients = new ClientProcess[parameters.clients()];
     boolean isAsking = isLossless && seed % ONE_WITH_QUERIES == 1;
     for (int i = 0; i < clients.length; i++) {
@@ -196,7 +219,7 @@ public final class SimRun {
       if (process.isObserver() == isToObserver
           && !process.isEnded()
           && builds.canReach(from, process.endpoint())) {
-        network.send(from, process.endpoint(), frame, nowNs);
+        network.send(from, process.endpoint(), frame, nowNs());
       }
     }
   }
@@ -219,12 +242,16 @@ public final class SimRun {
   }
 
   public void endFaultPhase() {
-    faultPhaseNs = nowNs;
+    faultPhaseNs = nowNs();
   }
 
   /** Removes all faults, waits for the recovery, and makes the final checks. */
   public void heal() {
     faults.heal();
+    requireHealed();
+  }
+
+  void requireHealed() {
     requireRecovery();
     checkTime();
   }
@@ -240,15 +267,15 @@ public final class SimRun {
   public void require(BooleanSupplier condition) {
     if (!await(condition, LIVENESS_NS)) {
       checks.atEnd();
-      throw new Violation("all-is-well-again", checks.describeState() + builds);
+      throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
     }
   }
 
   /** Runs until a condition is true. Returns false if the timeout passes first. */
   public boolean await(BooleanSupplier condition, long timeoutNs) {
-    long deadlineNs = nowNs + timeoutNs;
+    long deadlineNs = nowNs() + timeoutNs;
     while (!condition.getAsBoolean()) {
-      if (nowNs > deadlineNs) {
+      if (nowNs() > deadlineNs) {
         return false;
       }
       runFor(POLL_NS);
@@ -257,15 +284,10 @@ public final class SimRun {
   }
 
   public void runFor(long durationNs) {
-    long endNs = nowNs + durationNs;
-    for (long next = nextNs(); next < endNs; next = nextNs()) {
-      nowNs = Math.max(nowNs, next);
-      step();
-    }
-    nowNs = endNs;
+    time.runFor(durationNs);
   }
 
-  private long nextNs() {
+  long nextNs() {
     long next = faults.nextNs();
     for (int i = 0; i < watchdogs.size(); i++) {
       next = Math.min(next, watchdogs.get(i).nextNs());
@@ -318,7 +340,8 @@ public final class SimRun {
     }
   }
 
-  private void step() {
+  void step() {
+    long nowNs = nowNs();
     if (faults.nextNs() <= nowNs) {
       faults.step();
     }
@@ -357,12 +380,14 @@ public final class SimRun {
 
   /** Returns the time and the number of operations that the run has actually used. */
   public RunLimits took() {
-    return new RunLimits(Math.min(nowNs, faultPhaseNs), offered, limits.leftOut());
+    return new RunLimits(Math.min(nowNs(), faultPhaseNs), offered, limits.leftOut());
   }
 
   /** Takes back the history after a sequence. The clients start again. */
   public void loseHistoryAfter(long sequence) {
     history.truncate(sequence);
+    incomingLink().ifPresent(link -> link.checks().onTargetLoss(sequence));
+    outgoingLink().ifPresent(link -> link.checks().onSourceLoss());
 
     lastReceivedAnswer = 0;
     for (ClientProcess client : clients) {
@@ -389,13 +414,14 @@ public final class SimRun {
     return lastReceivedCount;
   }
 
-  /** Returns the client that owns a response channel. */
-  ClientProcess client(String channel) {
-    return clients[Integer.parseInt(channel.substring(0, channel.indexOf(':'))) - 1];
+  /** Returns the client or the link that owns a response channel. */
+  AnswerReceiver receiver(String channel) {
+    int index = Integer.parseInt(channel.substring(0, channel.indexOf(':')));
+    return index >= firstLinkEndpoint ? outgoingLink.receiver(index) : clients[index - 1];
   }
 
   public long nowNs() {
-    return nowNs;
+    return time.nowNs();
   }
 
   public RunParameters parameters() {
@@ -404,12 +430,12 @@ public final class SimRun {
 
   /** Traces an event at the current time. Each # in the text stands for the next number. */
   public void event(String who, String what, long... numbers) {
-    trace.event(nowNs, who, what, numbers);
+    trace.event(nowNs(), prefix.isEmpty() ? who : prefix + who, what, numbers);
   }
 
   /** Adds a line of text to the trace. The line does not affect the trace's digest. */
   public void line(String who, String text) {
-    trace.line(nowNs, who, text);
+    trace.line(nowNs(), prefix + who, text);
   }
 
   public UserService userService() {
@@ -491,9 +517,30 @@ public final class SimRun {
     return watchdogs.get(watchdogs.size() == 1 ? 0 : random.below(watchdogs.size()));
   }
 
-  /** Returns the upstream component, or null if this run has none. */
-  public SimSource source() {
-    return source;
+  void feedFrom(SimLink link) {
+    incomingLink = link;
+  }
+
+  void feedInto(SimLink link) {
+    outgoingLink = link;
+  }
+
+  /** Returns the link whose target this cluster is. */
+  Optional<SimLink> incomingLink() {
+    return Optional.ofNullable(incomingLink);
+  }
+
+  /** Returns the link whose source this cluster is. */
+  Optional<SimLink> outgoingLink() {
+    return Optional.ofNullable(outgoingLink);
+  }
+
+  /**
+   * Returns the endpoint in this cluster's network at which a process of the other cluster
+   * subscribes.
+   */
+  int linkEndpoint(int processIndex) {
+    return firstLinkEndpoint + processIndex;
   }
 
   public ClientProcess[] clients() {
@@ -505,7 +552,8 @@ public final class SimRun {
   }
 
   boolean isClient(int endpoint) {
-    return endpoint > parameters.nodes() && endpoint < endpoints();
+    return (endpoint > parameters.nodes() && endpoint < endpoints())
+        || endpoint >= firstLinkEndpoint;
   }
 
   int endpoints() {

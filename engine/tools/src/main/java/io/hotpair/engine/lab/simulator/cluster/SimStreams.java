@@ -147,7 +147,7 @@ public final class SimStreams implements NodeStreams {
   /** The stream to one client, which takes a moment to connect. */
   private final class Answers implements AnswerSender {
     private final String channel;
-    private final ClientProcess client;
+    private final AnswerReceiver client;
     private final long connectedNs = sim.nowNs() + CONNECT_NS;
     private final AnswerWriter writer =
         new AnswerWriter(
@@ -155,7 +155,7 @@ public final class SimStreams implements NodeStreams {
 
     Answers(String channel) {
       this.channel = channel;
-      client = sim.client(channel);
+      client = sim.receiver(channel);
     }
 
     @Override

@@ -52,22 +52,10 @@ final class StorageChecks {
     }
   }
 
-  /** Checks that a node prunes no output that a link has yet to receive (O9). */
+  /** Checks that a node prunes no output that a link's target has yet to store (K2). */
   static void beforePruning(SimRun sim, SimNode node, long upTo) {
-    ClientProcess link = sim.clients()[0];
-    if (!link.isLink() || node.isObserver()) {
-      return;
-    }
-    SimDisk log = node.disk().outputs();
-    for (long position = log.first(); position <= upTo; position++) {
-      OutputRecord output = log.output(position);
-      if (output.stream() == link.subscriber().streamId()
-          && output.number() > link.subscriber().number()) {
-        sim.fail(
-            new Violation(
-                "outputs-are-kept",
-                node.name() + " prunes output " + output.number() + ", which a link needs"));
-      }
+    if (!node.isObserver()) {
+      sim.outgoingLink().ifPresent(link -> link.checks().beforePruning(node, upTo));
     }
   }
 

@@ -28,7 +28,6 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.NodeFiles;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.List;
 import org.agrona.LangUtil;
 
 /**
@@ -84,11 +83,11 @@ final class StorageTasks {
   }
 
   NodeSetup.OutputPorts outputPorts() {
-    ClientProcess first = sim.clients()[0];
     LinkHolds holds =
-        first.isLink() && !node.isObserver()
-            ? new LinkHolds(List.of(first.name()))
-            : LinkHolds.NONE;
+        sim.outgoingLink()
+            .filter(link -> !node.isObserver())
+            .map(SimLink::newHolds)
+            .orElse(LinkHolds.NONE);
     return NodeOutputs.ports(files, holds, () -> {});
   }
 

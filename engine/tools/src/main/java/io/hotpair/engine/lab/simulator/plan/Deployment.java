@@ -17,9 +17,9 @@ public record Deployment(boolean hasOutputs, boolean hasBursts, boolean isVolume
   private static final int LARGE_WINDOW = 128;
 
   /** A platform with single volumes rules out clones, so a run cannot have both. */
-  static Deployment draw(boolean hasClones, SimRandom random) {
+  static Deployment draw(boolean hasClones, boolean isLinked, SimRandom random) {
     return new Deployment(
-        random.happens(0.88), random.happens(0.15), random.happens(0.3) && !hasClones);
+        random.happens(0.88) || isLinked, random.happens(0.15), random.happens(0.3) && !hasClones);
   }
 
   /** Returns the cluster configuration with which the nodes start. */

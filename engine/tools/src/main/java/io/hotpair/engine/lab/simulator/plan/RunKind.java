@@ -23,7 +23,12 @@ public enum RunKind {
    * Hosts are lost, and an operator runs {@code promote} or {@code accept}. The abandoned processes
    * then return. The run may lose only what the operator's plan has announced (R1).
    */
-  RECOVERY;
+  RECOVERY,
+  /**
+   * Two clusters run side by side, joined by a link or by a cycle of links. Both have the faults of
+   * one of the other kinds (K1 to K3).
+   */
+  SYSTEM;
 
   /** The name that {@code hotpair simulate} accepts and prints. */
   @Override

@@ -91,6 +91,7 @@ public final class RunParameters {
   public RunParameters(
       SimulationOptions options,
       boolean isWireMixed,
+      boolean isLinked,
       Stress stress,
       Predicate<InjectedBug> isInjected,
       SimRandom random) {
@@ -149,7 +150,7 @@ public final class RunParameters {
     long stuckNs = random.scaled(60 * MS, 300 * MS);
     progressTimeoutNs = isProgressWatched ? stuckNs : 0;
     ackHoldNs = random.happens(0.5) ? random.scaled(MS / 10, 5 * MS) : 0;
-    Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), random.split());
+    Deployment owners = Deployment.draw(has(Fault.SECOND_PROCESS), isLinked, random.split());
     deployment = isScripted || isFocused ? Deployment.USUAL : owners;
     storage =
         StorageParameters.draw(

@@ -5,7 +5,6 @@ import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
-import io.hotpair.engine.lab.simulator.cluster.SimSource;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.engine.protocol.Member;
@@ -41,8 +40,6 @@ public final class LateIncidents {
       default -> {
         if (sim.parameters().deployment().isVolumeSingle()) {
           moveVolume();
-        } else if (sim.source() != null && random.happens(0.4)) {
-          breakLink();
         } else if (random.happens(0.3)) {
           sim.processes().stream()
               .filter(SimNode::isObserver)
@@ -100,19 +97,12 @@ public final class LateIncidents {
         && sim.watchdog().hasNotedMore(node, copy);
   }
 
-  /** The link must stop and give the reason, instead of applying a wrong output. */
-  private void breakLink() {
-    sim.source().breakLink(random.oneOf(SimSource.Break.values()));
-    sim.require(sim.source()::hasStoppedLink);
-    sim.runFor(PAUSE_NS);
-    sim.requireRecovery();
-  }
-
   /** A second process with the observer's id must be refused while the first one runs. */
   private void duplicate(SimNode observer) {
     if (sim.hasRoomForAnother()) {
       SimNode second = sim.startAnother(observer.id(), sim.newDisk(sim.newHost()));
       sim.require(() -> second.isUp() && second.adapters().registration().isRefused());
+      second.end();
     }
   }
 

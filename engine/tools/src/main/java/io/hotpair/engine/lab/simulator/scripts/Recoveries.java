@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.Remedy;
 import io.hotpair.engine.kernel.watchdog.status.SpentDecisionException;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.cluster.Blackout;
 import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
@@ -53,30 +54,40 @@ public final class Recoveries {
   public void run() {
     fsyncRegularly();
     for (int incidents = 1 + random.below(3); incidents > 0; incidents--) {
+      incident();
+    }
+    settle();
+  }
+
+  /** Loses hosts, recovers as an operator would, and lets the abandoned processes return. */
+  void incident() {
+    pause();
+    settle();
+    switch (random.below(9)) {
+      case 0, 1 -> moveVolume();
+      case 2 -> acceptOldCopies();
+      case 3 -> promoteBothSides();
+      case 4 -> new Remounts(sim).withLongerJournal();
+      case 5 -> new Remounts(sim).withReport();
+      case 6 -> new Blackout(sim).run();
+      default -> promoteStaleNode();
+    }
+    while (!returns.isEmpty()) {
+      returns.remove(random.below(returns.size())).run();
       pause();
-      sim.require(this::isSettled);
-      switch (random.below(8)) {
-        case 0, 1 -> moveVolume();
-        case 2 -> acceptOldCopies();
-        case 3 -> promoteBothSides();
-        case 4 -> new Remounts(sim).withLongerJournal();
-        case 5 -> new Remounts(sim).withReport();
-        default -> promoteStaleNode();
-      }
-      while (!returns.isEmpty()) {
-        returns.remove(random.below(returns.size())).run();
-        pause();
-        if (random.happens(0.3)) {
-          restartPrimary();
-        }
+      if (random.happens(0.3)) {
+        restartPrimary();
       }
     }
-    // The operator of the final phase would repair what the returning processes have broken.
+  }
+
+  /** The operator of the final phase would repair what the returning processes have broken. */
+  void settle() {
     sim.require(this::isSettled);
   }
 
   /** A real node fsyncs in the background too, and an abandoned node's return waits for that. */
-  private void fsyncRegularly() {
+  void fsyncRegularly() {
     nodes.stream().filter(SimNode::isUp).forEach(node -> node.disk().force());
     sim.faults().later(FSYNC_INTERVAL_NS, this::fsyncRegularly);
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.simulator.service;
 
+import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.ReplyCache;
 import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.lab.simulator.base.SimulatedCrash;
@@ -75,12 +76,15 @@ public final class SimService implements ReplicatedService {
 
   private static final int HASH_AT = 2 * KEYS * Long.BYTES;
   private static final int CLOSING_ONE_IN = 307;
+  private static final int FAULTY_FORWARD_ONE_IN = 401;
+  private static final int MAX_HOPS = 2;
   private static final long TIMER_NS = 3_000_000;
 
   private final int build;
   private final Observer observer;
   private final int padding;
   private final boolean isRejecting;
+  private final Publishing publishing;
   private final boolean hasOutputs;
   private final long[] registers = new long[KEYS];
   private final long[] deadlines = new long[KEYS];
@@ -88,6 +92,7 @@ public final class SimService implements ReplicatedService {
   private Outputs outputs;
   private long hash;
   private long count;
+  private long lastForwarded;
   private long timestampNs;
   private int rulesInForce = 1;
   private long flippedBits;
@@ -113,8 +118,9 @@ public final class SimService implements ReplicatedService {
    * snapshots. If {@code isRejecting}, it answers exceptions with a rejection.
    */
   public SimService(
-      int build, Observer observer, int padding, boolean isRejecting, boolean hasOutputs) {
-    this.hasOutputs = hasOutputs;
+      int build, Observer observer, int padding, boolean isRejecting, Publishing publishing) {
+    this.publishing = publishing;
+    hasOutputs = publishing.hasOutputs();
     this.isRejecting = isRejecting;
     this.build = build;
     this.observer = observer;
@@ -139,7 +145,7 @@ public final class SimService implements ReplicatedService {
   @Override
   public void onStart(ServiceContext serviceContext) {
     context = serviceContext;
-    outputs = hasOutputs ? context.outputs(STREAM) : null;
+    outputs = hasOutputs ? context.outputs(STREAM, Forwarded.STREAM) : null;
   }
 
   @Override
@@ -181,8 +187,13 @@ public final class SimService implements ReplicatedService {
     if (hasOutputs) {
       outputs.buffer().putLong(0, hash);
       outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
-      outputs.toOwner(
-          operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN), Long.BYTES);
+      boolean isLinked = LinkSession.isLink(operation.sessionId());
+      long owner =
+          isLinked ? 0 : operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN);
+      outputs.toOwner(owner, Long.BYTES);
+      forward(
+          operation,
+          isLinked ? Forwarded.decode(operation.buffer(), operation.offset()).hops() : 0);
     }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     answer.putLong(8, hash, ByteOrder.LITTLE_ENDIAN);
@@ -192,6 +203,18 @@ public final class SimService implements ReplicatedService {
       return value % 2 == 0 ? MAX_ANSWER_LENGTH + 1 : -1;
     }
     return value % 59 == 1 ? 2 * ReplyCache.SHORT : 3 * Long.BYTES;
+  }
+
+  private void forward(Operation operation, long hops) {
+    if (!publishing.isForwarding() || hops == MAX_HOPS) {
+      return;
+    }
+    long draw = Long.remainderUnsigned(hash, FAULTY_FORWARD_ONE_IN);
+    long key = publishing.mayPoison() && draw == 0 ? POISON : draw % KEYS;
+    new Forwarded(hash, hops + 1, key, lastForwarded, operation.sequence())
+        .encode(outputs.buffer());
+    outputs.toStream(2, publishing.mayOversize() && draw == 1 ? LARGE_LENGTH : Forwarded.LENGTH);
+    lastForwarded = hash;
   }
 
   /**
@@ -218,7 +241,7 @@ public final class SimService implements ReplicatedService {
     switch (Math.floorMod(value, 5)) {
       case 0 -> outputs.toOwner(-1, 0);
       case 1 -> outputs.toStream(0, 0);
-      case 2 -> outputs.toStream(2, 0);
+      case 2 -> outputs.toStream(3, 0);
       case 3 -> outputs.toStream(1, -1);
       default -> outputs.toStream(1, Outputs.MAX_LENGTH + 1);
     }
@@ -357,7 +380,7 @@ public final class SimService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput output) {
-    UnsafeBuffer frame = new UnsafeBuffer(new byte[(2 * KEYS + 3) * Long.BYTES + padding]);
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[(2 * KEYS + 4) * Long.BYTES + padding]);
     for (int i = 0; i < KEYS; i++) {
       frame.putLong(i * Long.BYTES, registers[i]);
       frame.putLong((KEYS + i) * Long.BYTES, deadlines[i]);
@@ -365,6 +388,7 @@ public final class SimService implements ReplicatedService {
     frame.putLong(HASH_AT, hash ^ bitsLostInSnapshots);
     frame.putLong(HASH_AT + 8, count);
     frame.putLong(HASH_AT + 16, timestampNs);
+    frame.putLong(HASH_AT + 24, lastForwarded);
     output.frame(frame, 0, frame.capacity());
   }
 
@@ -381,5 +405,6 @@ public final class SimService implements ReplicatedService {
     hash = frame.getLong(offset + HASH_AT);
     count = frame.getLong(offset + HASH_AT + 8);
     timestampNs = frame.getLong(offset + HASH_AT + 16);
+    lastForwarded = frame.getLong(offset + HASH_AT + 24);
   }
 }

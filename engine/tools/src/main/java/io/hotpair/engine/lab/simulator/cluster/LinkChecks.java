@@ -1,0 +1,218 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.engine.kernel.state.LinkSession;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.service.Forwarded;
+import io.hotpair.engine.lab.simulator.storage.SimDisk;
+import io.hotpair.journal.record.OutputRecord;
+import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The invariants of a link (K1 to K3). They are checked against the two clusters' journals and
+ * histories, and not against what the link reports.
+ */
+final class LinkChecks {
+  private static final long SESSION_ID = LinkSession.idOf(SimLink.NAME);
+  private static final String ONE_HISTORY = "links-follow-one-history";
+
+  private final SimLink link;
+  private final SimRun source;
+  private final SimRun target;
+
+  /** The link's records in the target's committed history. */
+  private final List<Step> steps = new ArrayList<>();
+
+  /** The hashes of the outputs that a member of the target has ever committed and fsynced. */
+  private final LongHashSet stored = new LongHashSet();
+
+  private int storedSteps;
+
+  /** The highest output that the link was allowed to pass over. */
+  private long skippedUpTo;
+
+  private boolean hasSourceLost;
+  private boolean isStopped;
+
+  /** A record that delivers an output, or an operator's move if {@code output} is null. */
+  private record Step(long sequence, long number, Forwarded output) {
+    static final Step START = new Step(0, 0, null);
+  }
+
+  LinkChecks(SimLink link) {
+    this.link = link;
+    source = link.source();
+    target = link.target();
+  }
+
+  /** Returns a record as a step, or null if it does not change the link's position. */
+  private static Step stepAt(SimDisk disk, long sequence) {
+    UnsafeBuffer bytes = new UnsafeBuffer(disk.bytes(sequence));
+    RecordFlyweight record = new RecordFlyweight().wrap(bytes, 0, bytes.capacity());
+    boolean isOutput = record.kind() == RecordKind.OPERATION;
+    if (record.sessionId() != SESSION_ID || !(isOutput || record.kind() == RecordKind.LINK_MOVE)) {
+      return null;
+    }
+    return new Step(
+        sequence,
+        record.clientSequence(),
+        isOutput ? Forwarded.decode(bytes, record.payloadOffset()) : null);
+  }
+
+  private Step last() {
+    return steps.isEmpty() ? Step.START : steps.get(steps.size() - 1);
+  }
+
+  /** Checks that a newly committed output directly follows the one before it, in one history. */
+  void onCommitted(SimDisk disk, long sequence) {
+    Step next = stepAt(disk, sequence);
+    if (next == null) {
+      return;
+    }
+    Step last = last();
+    if (next.output() != null) {
+      boolean isLateStart = last.number() == 0 && isReleased(next.number() - 1);
+      boolean isChained = last.output() == null || last.output().hash() == next.output().previous();
+      if (!isChained || (next.number() != last.number() + 1 && !isLateStart)) {
+        throw new Violation(
+            ONE_HISTORY,
+            "record "
+                + sequence
+                + " has output "
+                + next.number()
+                + ", which does not follow the target's output "
+                + last.number());
+      }
+      target.count("outputs through links");
+    }
+    steps.add(next);
+  }
+
+  /** Notes that a member of the target has committed and fsynced its records up to a sequence. */
+  void onDurable(long sequence) {
+    for (;
+        storedSteps < steps.size() && steps.get(storedSteps).sequence() <= sequence;
+        storedSteps++) {
+      Step step = steps.get(storedSteps);
+      if (step.output() == null) {
+        skippedUpTo = Math.max(skippedUpTo, step.number());
+      } else {
+        stored.add(step.output().hash());
+        if (storedSteps == 0 || steps.get(storedSteps - 1).number() == 0) {
+          skippedUpTo = Math.max(skippedUpTo, step.number() - 1);
+        }
+      }
+    }
+  }
+
+  /** Checks that the target has stored every output of the link that a node is about to prune. */
+  void beforePruning(SimNode node, long upTo) {
+    SimDisk log = node.disk().outputs();
+    for (long position = log.first(); position <= upTo; position++) {
+      OutputRecord output = log.output(position);
+      if (output.stream() != Forwarded.STREAM_ID) {
+        continue;
+      }
+      Forwarded content = Forwarded.decode(output.buffer(), output.offset());
+      if (isInHistory(content)
+          && !stored.contains(content.hash())
+          && output.number() > skippedUpTo) {
+        source.fail(
+            new Violation(
+                "links-hold-their-outputs",
+                node.name()
+                    + " prunes output "
+                    + output.number()
+                    + ", which the link's target has not stored"));
+      }
+      source.count("pruned outputs of links");
+    }
+  }
+
+  private boolean isInHistory(Forwarded output) {
+    return source.history().hasState(output.madeBy(), output.hash());
+  }
+
+  private boolean isReleased(long number) {
+    return source.history().isReleased(Forwarded.STREAM_ID, number);
+  }
+
+  void onTargetLoss(long lastSequence) {
+    steps.removeIf(step -> step.sequence() > lastSequence);
+    storedSteps = Math.min(storedSteps, steps.size());
+  }
+
+  void onSourceLoss() {
+    hasSourceLost = true;
+  }
+
+  /** Checks that a node stops its link only for a cause. */
+  void onStopped(SimNode node, String reason) {
+    // A member that was removed without knowing it lacks records, and cannot tell.
+    boolean isMember = target.watchdog().view().names(node.id(), node.incarnation());
+    boolean isMistaken = !isMember || target.checks().isAbandoned(node);
+    if (!node.protocol().isMember() || !(isMistaken || hasCause(positionOf(node), reason))) {
+      throw new Violation("links-stop-for-a-cause", node.name() + " stops its link: " + reason);
+    }
+    isStopped = true;
+    target.count("stops of links");
+  }
+
+  private Step positionOf(SimNode node) {
+    SimDisk disk = node.disk();
+    for (long at = disk.last(); at >= disk.first() && at > last().sequence(); at--) {
+      Step step = stepAt(disk, at);
+      if (step != null) {
+        return step;
+      }
+    }
+    return last();
+  }
+
+  private boolean hasCause(Step position, String reason) {
+
+    if (reason.contains("is a new cluster")) {
+      return Lineage.of(link.sourceId()) != Lineage.of(RunParameters.CLUSTER_ID);
+    }
+    if (reason.contains("maximum operation length")) {
+      return link.publishing().mayOversize();
+    }
+    if (reason.contains(FaultPlan.SHORTAGE) || reason.contains("its limit of 1 subscribers")) {
+      return true;
+    }
+    if (reason.contains("are gone") && isReleased(position.number() + 1)) {
+      return true;
+    }
+    return position.output() == null ? hasSourceLost : !isInHistory(position.output());
+  }
+
+  /** Returns whether the target has every output of the source's history, or has passed it over. */
+  boolean hasDeliveredAll() {
+    SimNode primary = source.node(source.watchdog().view().primaryId());
+    long published =
+        primary.pipeline().replicated().outputStreams().lastNumber(Forwarded.STREAM_ID);
+    Step last = last();
+    return isStopped
+        || (last.number() == published && (last.output() == null || isInHistory(last.output())));
+  }
+
+  /** Checks that the target's service has been given each output, also after a move back. */
+  void atEnd() {
+    for (Step step : steps) {
+      if (step.output() != null && !target.history().isApplied(step.sequence())) {
+        throw new Violation(ONE_HISTORY, "output " + step.number() + " was never applied");
+      }
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "the target has output " + last().number();
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.lab.simulator.base.SimClock;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.InjectedBug;
+import io.hotpair.engine.lab.simulator.service.CombinedService;
+import io.hotpair.engine.lab.simulator.service.Publishing;
+import io.hotpair.engine.lab.simulator.service.SimService;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+
+/** Creates the instances of a node's service from its installed build, and injects their faults. */
+final class NodeServices {
+  private final SimRun sim;
+  private final SimNode node;
+  private int build = SimService.FIRST_BUILD;
+  private SimService live;
+  private boolean isFailing;
+  private boolean hasFlippedBit;
+
+  NodeServices(SimRun sim, SimNode node) {
+    this.sim = sim;
+    this.node = node;
+  }
+
+  /** Creates the instance that a process serves with. */
+  ReplicatedService newLiveService() {
+    live = newOwnService();
+    return withUserService(live);
+  }
+
+  /** Creates an instance for snapshots, or for an operator's command. */
+  ReplicatedService newBackgroundService() {
+    return withUserService(newOwnService());
+  }
+
+  private SimService newOwnService() {
+    return new SimService(
+        build,
+        this::onApplied,
+        sim.parameters().storage().padding(),
+        sim.parameters().has(Fault.REJECTED_OPERATION),
+        publishing());
+  }
+
+  private Publishing publishing() {
+    return sim.outgoingLink()
+        .map(SimLink::publishing)
+        .orElse(new Publishing(sim.parameters().deployment().hasOutputs(), false, false, false));
+  }
+
+  private void onApplied(Operation operation, long hash) {
+    if (isFailing) {
+      node.points().arm(1, false);
+      node.points().pass();
+    }
+    if (SimService.isLongAnswer(operation.buffer(), operation.offset())
+        && sim.injector().injects(InjectedBug.STOP_AT_A_LONG_ANSWER)) {
+      throw new IllegalStateException("the answer is too long");
+    }
+    long trueNs = SimClock.trueNs(node.localNs());
+    check(() -> sim.history().onApplied(node.name(), operation, hash, trueNs));
+  }
+
+  private ReplicatedService withUserService(SimService own) {
+    return sim.userService().isPresent()
+        ? new CombinedService(
+            own,
+            sim.userService(),
+            (sequence, hash) ->
+                check(() -> sim.history().onUserService(node.name(), sequence, hash)))
+        : own;
+  }
+
+  /** Runs a check inside the service, where a background snapshot would swallow a violation. */
+  private void check(Runnable check) {
+    try {
+      if (!sim.checks().isAbandoned(node)) {
+        check.run();
+      }
+    } catch (Violation e) {
+      sim.fail(e);
+      throw e;
+    }
+  }
+
+  boolean isFirstBuild() {
+    return build == SimService.FIRST_BUILD;
+  }
+
+  /** Installs the newer build. Returns false if the node already has it. */
+  boolean upgrade() {
+    boolean isNew = isFirstBuild();
+    build = SimService.FIRST_BUILD + 1;
+    return isNew;
+  }
+
+  /** Sets whether the service throws at the next operation. */
+  void fail(boolean value) {
+    isFailing = value;
+  }
+
+  void flipBit() {
+    live.flipBit();
+    hasFlippedBit = true;
+  }
+
+  boolean hasFlippedBit() {
+    return hasFlippedBit;
+  }
+
+  void onDeath() {
+    isFailing = false;
+    hasFlippedBit = false;
+  }
+}

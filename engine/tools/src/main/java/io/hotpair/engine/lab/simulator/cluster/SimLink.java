@@ -1,0 +1,99 @@
+package io.hotpair.engine.lab.simulator.cluster;
+
+import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.plan.Fault;
+import io.hotpair.engine.lab.simulator.plan.RunParameters;
+import io.hotpair.engine.lab.simulator.service.Forwarded;
+import io.hotpair.engine.lab.simulator.service.Publishing;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A link from one simulated cluster to another. Both ends run the production code. */
+public final class SimLink {
+  /** The name under which the target knows the link. */
+  static final String NAME = "other." + Forwarded.STREAM;
+
+  /** The name under which the source knows the link. */
+  static final String HOLD_NAME = LinkHolds.nameOf(Forwarded.STREAM, RunParameters.CLUSTER_NAME);
+
+  private final SimRun source;
+  private final SimRun target;
+  private final SimRandom random;
+  private final LinkChecks checks;
+
+  /** The latest host at each of the target's endpoints in the source's network. */
+  private final Map<Integer, LinkHost> hosts = new HashMap<>();
+
+  private long sourceId = RunParameters.CLUSTER_ID;
+
+  SimLink(SimRun source, SimRun target, SimRandom random) {
+    this.source = source;
+    this.target = target;
+    this.random = random;
+    checks = new LinkChecks(this);
+    source.feedInto(this);
+    target.feedFrom(this);
+  }
+
+  Publishing publishing() {
+    return new Publishing(
+        true,
+        true,
+        target.parameters().has(Fault.SKIPPED_OPERATION),
+        source.parameters().has(Fault.LONG_ANSWER));
+  }
+
+  LinkHolds newHolds() {
+    return new LinkHolds(List.of(HOLD_NAME));
+  }
+
+  /** Gives a starting process of the target its subscriber. */
+  void connect(SimNode node) {
+    LinkHost host = new LinkHost(this, node, endpointOf(node), random.anyLong());
+    hosts.put(host.endpoint(), host);
+    node.pipeline().linkTo(NAME, host.subscriber());
+  }
+
+  void disconnect(SimNode node) {
+    hosts.get(endpointOf(node)).die(random);
+  }
+
+  /** Returns the endpoint of a target's process in the source's network. */
+  public int endpointOf(SimNode node) {
+    return source.linkEndpoint(target.processes().indexOf(node));
+  }
+
+  AnswerReceiver receiver(int endpoint) {
+    return hosts.get(endpoint);
+  }
+
+  /**
+   * Gives the source another cluster id on the link's network. The target then sees a restored
+   * cluster, or one that was created from scratch.
+   */
+  public void replaceSource(boolean isRestored) {
+    int lineage = Lineage.of(sourceId) + (isRestored ? 0 : 1);
+    sourceId = Lineage.clusterId(lineage, (int) sourceId + 1);
+    source.event("operator", "replaces the cluster with one of lineage #", lineage);
+  }
+
+  /** Returns the cluster id that the target sees. */
+  long sourceId() {
+    return sourceId;
+  }
+
+  public SimRun source() {
+    return source;
+  }
+
+  public SimRun target() {
+    return target;
+  }
+
+  LinkChecks checks() {
+    return checks;
+  }
+}
