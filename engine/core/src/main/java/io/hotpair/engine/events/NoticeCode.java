@@ -242,11 +242,12 @@ public enum NoticeCode {
       "Check the service's state before you offer them again."
           + " `InProcessAnswers.onUnknown` names each operation."),
   LINK_STOPPED(
-      "A link from another component has stopped, for example because the outputs that"
-          + " it needs were deleted.",
+      "A link from another component has stopped, for example because the source has lost outputs"
+          + " that this component has applied, or has deleted outputs that it needs.",
       "This component keeps serving its clients, but receives no more input from that"
           + " component.",
-      "Fix the cause that the notice names, then restart this component's nodes one at a time."),
+      "The link continues by itself once the cause is fixed. If it cannot be fixed, run 'hotpair resume'"
+          + " on the host of this component's primary. That shows what is lost, and asks before it acts."),
   CALLBACK_FAILED(
       "A callback of the application threw an exception.",
       "The process keeps running. The notice names the callback, and describes the "

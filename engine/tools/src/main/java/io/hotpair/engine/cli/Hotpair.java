@@ -21,6 +21,7 @@ import io.hotpair.engine.operator.commands.NodeCommand;
 import io.hotpair.engine.operator.commands.PlanCommand;
 import io.hotpair.engine.operator.commands.PromoteCommand;
 import io.hotpair.engine.operator.commands.RestoreCommand;
+import io.hotpair.engine.operator.commands.ResumeCommand;
 import io.hotpair.engine.operator.commands.RulesCommand;
 import io.hotpair.engine.operator.commands.SettingsCommand;
 import io.hotpair.engine.operator.commands.ShadowCommand;
@@ -71,6 +72,7 @@ import picocli.CommandLine.Command;
       AcceptCommand.class,
       DrainCommand.class,
       RulesCommand.class,
+      ResumeCommand.class,
       WireCommand.class,
       SkipCommand.class,
       PlanCommand.class,

@@ -2,7 +2,9 @@ package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
+import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -134,6 +136,19 @@ final class ClientAdapter implements IngressHandler {
                   follow.responseStreamId(),
                   channel));
     }
+    return true;
+  }
+
+  @Override
+  public boolean onConfirm(ConfirmDecoder confirm) {
+    node.outputs()
+        .onConfirmation(
+            confirm.followerId(),
+            new LinkConfirmation(
+                confirm.number(),
+                confirm.numberEpoch(),
+                confirm.targetEpoch(),
+                confirm.targetSequence()));
     return true;
   }
 

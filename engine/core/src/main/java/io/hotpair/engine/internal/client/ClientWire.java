@@ -8,6 +8,7 @@ import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
+import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.OperationChecksums;
@@ -142,6 +143,18 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   @Override
   public boolean follow(Subscription.Request request, OutputMerge position) {
     return follow(request, position.number(), position.epoch(), position.ask());
+  }
+
+  @Override
+  public void confirm(long followerId, LinkConfirmation confirmation) {
+    streams
+        .ingress()
+        .confirm(
+            followerId,
+            confirmation.number(),
+            confirmation.epoch(),
+            confirmation.targetEpoch(),
+            confirmation.targetSequence());
   }
 
   /** Asks the serving nodes to respond. Returns whether the request was sent. */

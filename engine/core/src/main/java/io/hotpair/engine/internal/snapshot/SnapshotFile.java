@@ -266,6 +266,11 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   @Override
+  public void forEachLink(LinkVisitor visitor) {
+    positions.forEachLink(visitor);
+  }
+
+  @Override
   public void forEachClosedSession(LongConsumer visitor) {
     for (int i = 0; i < positions.closed.size(); i++) {
       visitor.accept(positions.closed.getLong(i));

@@ -1,8 +1,11 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.SnapshotVersions;
+import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.engine.kernel.state.sbe.ClosedSessionsDecoder;
+import io.hotpair.engine.kernel.state.sbe.LinkBindingDecoder;
 import io.hotpair.engine.kernel.state.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.kernel.state.sbe.OutputStreamsDecoder;
 import io.hotpair.engine.kernel.state.sbe.SessionStateDecoder;
@@ -24,6 +27,8 @@ public final class SnapshotPositions {
   long outputs;
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
   private final Map<Long, Long> streams;
+  private final Map<Long, Long> linkEpochs = new HashMap<>();
+  private final Map<Long, Long> linkClusters = new HashMap<>();
   private RuleVersions rules = RuleVersions.FIRST;
   private boolean isComplete;
 
@@ -64,6 +69,13 @@ public final class SnapshotPositions {
       session.wrap(reader.buffer(), body, header.blockLength(), header.version());
       ids.addLong(session.sessionId());
       lasts.addLong(session.lastClientSequence());
+      if (LinkSession.isLink(session.sessionId())) {
+        linkEpochs.put(session.sessionId(), linkEpochOf(session, reader.length()));
+      }
+    } else if (header.templateId() == LinkBindingDecoder.TEMPLATE_ID) {
+      LinkBindingDecoder binding = new LinkBindingDecoder();
+      binding.wrap(reader.buffer(), body, header.blockLength(), header.version());
+      linkClusters.put(binding.sessionId(), binding.clusterId());
     } else if (header.templateId() == ClosedSessionsDecoder.TEMPLATE_ID) {
       ClosedSessionsDecoder rows = new ClosedSessionsDecoder();
       rows.wrap(reader.buffer(), body, header.blockLength(), header.version());
@@ -83,6 +95,20 @@ public final class SnapshotPositions {
       rules = SnapshotVersions.of(end);
       isComplete = true;
     }
+  }
+
+  private static long linkEpochOf(SessionStateDecoder session, int frameLength) {
+    int length = session.responseChannelLength();
+    if (length < 0 || length > frameLength) { // SBE would allocate that much before any check
+      throw new IllegalArgumentException("the channel of a link is longer than its frame");
+    }
+    return LinkSession.storedEpoch(session.responseChannel());
+  }
+
+  void forEachLink(StateSnapshot.LinkVisitor visitor) {
+    linkEpochs.forEach(
+        (id, epoch) ->
+            visitor.onLink(id, lastClientSequence(id), epoch, linkClusters.getOrDefault(id, 0L)));
   }
 
   public RuleVersions rules() {

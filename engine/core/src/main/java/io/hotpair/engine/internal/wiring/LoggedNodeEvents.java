@@ -223,7 +223,18 @@ public final class LoggedNodeEvents implements NodeEvents {
         .raise(
             NoticeCode.LINK_STOPPED,
             "link." + source,
-            "This component receives no more input from " + source + ": " + reason);
+            "This component receives no more input from "
+                + source
+                + ": "
+                + reason
+                + ". "
+                + NoticeCode.LINK_STOPPED.action());
+  }
+
+  @Override
+  public void onLinkStopEnded(String source) {
+    log.event("linkStopEnded", "source", source);
+    log.notices().clear("link." + source);
   }
 
   @Override

@@ -277,7 +277,7 @@ public final class ReplicaWiring {
     if (!settings.isObserver) {
       for (ReplicaPlan.Link link : plan.application().links()) {
         LinkWire wire = openOnDriver(() -> new LinkWire(link, settings, driver.aeron()));
-        node.linkTo(link.component() + "." + link.stream(), wire.subscriber());
+        node.links().add(link.component() + "." + link.stream(), wire.subscriber());
       }
     }
     return transport;
@@ -294,6 +294,10 @@ public final class ReplicaWiring {
           return 0;
         },
         ReplicaThreads.UPKEEP_IDLE_NS);
+    if (!node.links().isEmpty()) {
+      LinkTasks links = new LinkTasks(node.links(), settings.directory, log);
+      threads.repeat("hotpair-links", links::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
+    }
     HeapProbe heap = new HeapProbe(log.notices());
     threads.repeatIsolated(
         "hotpair-upkeep",

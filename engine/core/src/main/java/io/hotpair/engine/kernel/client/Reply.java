@@ -62,6 +62,10 @@ public final class Reply {
     return number;
   }
 
+  public long sequence() {
+    return sequence;
+  }
+
   /** Returns whether this reply concerns the subscription with the given id. */
   public boolean isForSubscriber(long id) {
     return switch (kind) {

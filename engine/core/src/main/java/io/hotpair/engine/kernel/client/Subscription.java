@@ -51,7 +51,7 @@ public final class Subscription {
       case OUTPUT_PACK -> inbox.onPack(reply.nodeId, reply.buffer, reply.offset, reply.length);
       case OUTPUTS_UP_TO -> merge.onUpTo(reply.nodeId, reply.number, nowNs);
       case OUTPUTS_GONE -> merge.onGone(reply.nodeId, reply.number, nowNs);
-      default -> merge.onRefused(reply.text());
+      default -> merge.onRefused(reply.number, reply.text());
     }
     isReportDue |= merge.ask() != ask;
   }

@@ -5,7 +5,6 @@ import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.catchup.CatchUp;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
-import io.hotpair.engine.kernel.node.links.LinkStream;
 import io.hotpair.engine.kernel.node.membership.FollowedTimeline;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
@@ -126,7 +125,7 @@ public final class Node implements AutoCloseable {
             sharedRole,
             settings,
             ports);
-    links = new LinkFeeds(ingress, ports.events()::onLinkStopped, ring.maxPayloadLength());
+    links = new LinkFeeds(ring, protocol, ports, this::applied);
     relayInbox =
         new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
     NanoClock clock = ports.clocks().monotonic();
@@ -195,13 +194,9 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /**
-   * Adds a link that feeds another component's outputs to this node as operations.
-   *
-   * @param source the component and stream, for example {@code risk.orders}.
-   */
-  public void linkTo(String source, LinkStream stream) {
-    links.add(source, stream);
+  /** Returns the links that feed other components' outputs to this node as operations. */
+  public LinkFeeds links() {
+    return links;
   }
 
   /**
@@ -301,7 +296,7 @@ public final class Node implements AutoCloseable {
   public int apply() {
     int work = applyStage.poll();
     if (applyStage.isStateAvailable()) {
-      links.reportPositions(replicated());
+
       relayInbox.report(replicated());
       work += egress.poll() + timers.poll(applied(), applyStage.timestampNs());
     }
@@ -424,10 +419,10 @@ public final class Node implements AutoCloseable {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
     ingress.pauseIntake(isStopped ? egress.pauseNotifier() : null);
     boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
-    boolean isLinked = sharedRole.isConnected() && pipeline.rules().areLinksCarried();
-    return isTaking && relayInbox.mayPollClients()
-        ? links.poll(isLinked, ports.clocks().monotonic().nanoTime()) + clients.applyAsInt(limit)
-        : 0;
+    boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
+    // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
+    int work = links.poll(isFollowing, rulesInForce().hotpair());
+    return work + (isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0);
   }
 
   /** Returns the handler for client messages. Use it only within {@link #pollIngress}. */

@@ -174,7 +174,13 @@ final class Feed {
 
   /** Stops the feed, and sets the reason that is sent to the subscriber. */
   void refuse(String reason) {
+    refuse(0, reason);
+  }
+
+  /** Stops the feed of a subscriber whose history differs from output {@code differsFrom} on. */
+  void refuse(long differsFrom, String reason) {
     stopped = AnswerChannel.Status.OUTPUTS_REFUSED;
+    stoppedNumber = differsFrom;
     stoppedText = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -116,6 +116,7 @@ final class LaggingFeed {
 
   private void refuseFrom(long from) {
     feed.refuse(
+        from,
         "history differs from output "
             + from
             + " on, "
@@ -130,6 +131,7 @@ final class LaggingFeed {
    */
   private void refuseAtOrBefore(long latest) {
     feed.refuse(
+        latest,
         "history differs from output "
             + latest
             + " on, or from an earlier one, "

@@ -1,43 +1,36 @@
 package io.hotpair.engine.kernel.outputs;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
+import io.hotpair.engine.kernel.state.OutputStreams;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the part of the output log that must not be pruned because links still need it (O9). Each
- * link periodically reports its position, and all later outputs are retained. The entire log is
- * retained until every link has reported. Used on the apply thread unless a method states
- * otherwise.
+ * Keeps retention from deleting the outputs that links still need (O9, K2). Used on the apply
+ * thread unless a method states otherwise.
  */
 public final class LinkHolds {
-  private static final long MARK = 1L << 62;
-  private static final int RANDOM_BITS = 30;
-
   /**
-   * The maximum number of position samples stored for a link that keeps reporting but makes no
-   * progress. The outputs that the link needs are retained even after the limit is reached.
+   * The start time with which a link's subscriber announces that it confirms outputs. Links of
+   * earlier releases send 0. Otherwise, the time matters only for an owner's stream.
    */
-  private static final int MAX_SAMPLES = 1024;
-
-  private final Map<Long, Link> links = new HashMap<>();
-  private volatile long heldFrom;
+  public static final long CONFIRMING = 1;
 
   /** An instance without links, which retains nothing. */
   public static final LinkHolds NONE = new LinkHolds(List.of());
 
-  /**
-   * A stream's last output number, paired with the output log's end position at the same moment.
-   * Once a link has received that output, the link no longer needs the log up to that position.
-   */
-  private record Sample(long number, long position) {}
+  private static final String ARROW = " -> ";
+  private static final long MARK = 1L << 62;
+  private static final int RANDOM_BITS = 30;
+  private static final long RANDOM_MASK = (1L << RANDOM_BITS) - 1;
+  private static final long MEASURE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private static final class Link {
-    private final Deque<Sample> samples = new ArrayDeque<>();
-    private long takenTo;
-  }
+  private final List<LinkHold> links;
+  private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
+  private long measuredNs;
+
+  private record Arrived(LinkHold link, LinkConfirmation confirmation) {}
 
   /**
    * Creates a tracker for the links that read this component's streams.
@@ -45,8 +38,11 @@ public final class LinkHolds {
    * @param names the names of the links, as returned by {@link #nameOf}.
    */
   public LinkHolds(List<String> names) {
-    names.forEach(name -> links.put(keyOf(name), new Link()));
-    heldFrom = links.isEmpty() ? Long.MAX_VALUE : 1;
+    links =
+        names.stream()
+            .distinct()
+            .map(name -> new LinkHold(name, name.substring(0, name.indexOf(ARROW))))
+            .toList();
   }
 
   /**
@@ -54,7 +50,7 @@ public final class LinkHolds {
    * both identify the link by this name.
    */
   public static String nameOf(String stream, String cluster) {
-    return stream + " -> " + cluster;
+    return stream + ARROW + cluster;
   }
 
   /**
@@ -66,34 +62,65 @@ public final class LinkHolds {
     return MARK | keyOf(name) << RANDOM_BITS | random;
   }
 
+  /** Returns another subscriber id of the same link. */
+  public static long nextFollowerId(long followerId) {
+    return (followerId & ~RANDOM_MASK) | ((followerId + 1) & RANDOM_MASK);
+  }
+
   private static long keyOf(String name) {
     return Integer.toUnsignedLong(name.hashCode());
   }
 
-  /** Handles a subscriber's position report. Subscribers that are not links are ignored. */
-  void onFollow(long followerId, long number, long last, long position) {
-    Link link = (followerId & MARK) == 0 ? null : links.get((followerId ^ MARK) >> RANDOM_BITS);
-    if (link == null) {
+  /** Returns the link that uses a subscriber id, or null for any other subscriber. */
+  private LinkHold find(long followerId) {
+    for (int i = 0; i < links.size(); i++) {
+      if (newFollowerId(links.get(i).name(), 0) == (followerId & ~RANDOM_MASK)) {
+        return links.get(i);
+      }
+    }
+    return null;
+  }
+
+  void onFollow(FollowRequest request, OutputStreams streams) {
+    LinkHold link = find(request.followerId());
+    if (link != null) {
+      link.onFollow(request, streams);
+    }
+  }
+
+  /** Queues a confirmation. Thread-safe. */
+  void onConfirmation(long followerId, LinkConfirmation confirmation) {
+    LinkHold link = find(followerId);
+    if (link != null) {
+      arrived.add(new Arrived(link, confirmation));
+    }
+  }
+
+  /** Handles the queued confirmations. The log must have all outputs of the streams. */
+  void poll(OutputStreams streams, OutputLog log, long nowNs) {
+    if (links.isEmpty()) {
       return;
     }
-    while (!link.samples.isEmpty() && link.samples.peekFirst().number() <= number) {
-      link.takenTo = Math.max(link.takenTo, link.samples.pollFirst().position());
+    for (Arrived next = arrived.poll(); next != null; next = arrived.poll()) {
+      next.link().onConfirmation(next.confirmation(), streams, nowNs);
     }
-    boolean hasAdvanced = link.samples.isEmpty() || link.samples.peekLast().position() < position;
-    if (hasAdvanced && link.samples.size() < MAX_SAMPLES) {
-      link.samples.addLast(new Sample(last, position));
+    if (Math.abs(nowNs - measuredNs) >= MEASURE_INTERVAL_NS) {
+      measuredNs = nowNs;
+      for (int i = 0; i < links.size(); i++) {
+        links.get(i).measure(streams, log.first());
+      }
     }
-    long least = Long.MAX_VALUE;
-    for (Link each : links.values()) {
-      least = Math.min(least, each.takenTo + 1);
-    }
-    heldFrom = least;
   }
 
   /**
    * Returns the first log position that a link still needs, or {@link Long#MAX_VALUE}. Thread-safe.
    */
   public long heldFrom() {
-    return heldFrom;
+    return links.stream().mapToLong(LinkHold::heldFrom).min().orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns the hold of each link. Thread-safe. */
+  public List<LinkHold> links() {
+    return links;
   }
 }

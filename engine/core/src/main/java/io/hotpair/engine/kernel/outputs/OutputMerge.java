@@ -35,6 +35,20 @@ public final class OutputMerge {
 
     /** Called when the stream has stopped, and no more outputs will be delivered. */
     void onStopped(String reason);
+
+    /**
+     * Called when a node has refused the subscription.
+     *
+     * @param differsFrom the first output that is known to differ from the node's history, or 0.
+     */
+    default void onRefused(long differsFrom, String reason) {
+      onStopped(reason);
+    }
+
+    /** Called when two nodes have sent different outputs under one number and epoch. */
+    default void onDiverged(String reason) {
+      onStopped(reason);
+    }
   }
 
   /** What to do about outputs that no node has any more. */
@@ -160,11 +174,17 @@ public final class OutputMerge {
     boolean isKnown = back < CHECKED && output.number() >= firstTaken;
     if (isKnown
         && fingerprints[(int) output.number() & (CHECKED - 1)] != output.fingerprint(checksum)) {
-      stop(
+      String reason =
           "the nodes differ in output "
               + output.number()
               + ": their states have diverged, or the history has changed. Check the nodes' event"
-              + " logs, and compare their output logs");
+              + " logs, and compare their output logs";
+      if (output.epoch() == epoch) {
+        isStopped = true;
+        taker.onDiverged(reason);
+      } else {
+        stop(reason);
+      }
     }
   }
 
@@ -254,7 +274,15 @@ public final class OutputMerge {
 
   /** Handles a node's refusal of the subscription. */
   public void onRefused(String reason) {
-    stop(reason);
+    onRefused(0, reason);
+  }
+
+  /** Handles a refusal that names the first output known to differ, or 0. */
+  public void onRefused(long differsFrom, String reason) {
+    if (!isStopped) {
+      isStopped = true;
+      taker.onRefused(differsFrom, reason);
+    }
   }
 
   private void stop(String reason) {
@@ -305,6 +333,11 @@ public final class OutputMerge {
    */
   public int ask() {
     return ask;
+  }
+
+  /** Returns the highest number that a node is known to have. */
+  public long known() {
+    return Math.max(known, existing);
   }
 
   /** Returns the last number that a node may have had when this subscriber started. */

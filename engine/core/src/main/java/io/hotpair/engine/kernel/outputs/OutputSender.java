@@ -127,6 +127,13 @@ public final class OutputSender {
     requests.add(request);
   }
 
+  /** Queues a link's confirmation. Thread-safe. */
+  public void onConfirmation(long followerId, LinkConfirmation confirmation) {
+    if (log != null) {
+      holds.onConfirmation(followerId, confirmation);
+    }
+  }
+
   /** Notes the epoch of a view that the active watchdog has published. Thread-safe. */
   public void onCurrentEpoch(long epoch) {
     publishedEpoch.lazySet(epoch);
@@ -164,6 +171,7 @@ public final class OutputSender {
     lack = clientRefusalReason;
     if (log != null) {
       log.flush(); // an output is logged before it is sent (O4)
+      holds.poll(streams, log, nowNs);
     }
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {
@@ -241,8 +249,7 @@ public final class OutputSender {
 
   private void onRequest(FollowRequest request, long nowNs) {
     if (streams != null) {
-      long last = streams.lastNumber(streamOf(request));
-      holds.onFollow(request.followerId(), request.number(), last, streams.position());
+      holds.onFollow(request, streams);
     }
     Subscriber known = byId.get(request.followerId());
     if (known == null) {

@@ -38,6 +38,17 @@ public final class LinkSession {
     return new NameRequest(NameAction.OPEN, "source", 0, clusterId, 0);
   }
 
+  /** Returns whether a link's binding is permanent, because the link has delivered outputs. */
+  public static boolean isBindingFinal(long clusterId, long lastNumber) {
+    return clusterId != 0 && lastNumber > 0;
+  }
+
+  /** Returns the epoch that a snapshot stores at the end of a link's channel. */
+  public static long storedEpoch(String channel) {
+    return Long.parseLong(
+        channel.substring(channel.lastIndexOf(StateSnapshotWriter.LINK_EPOCH) + 1));
+  }
+
   public static boolean isLink(long sessionId) {
     return sessionId < END_OF_IDS;
   }
@@ -51,7 +62,7 @@ public final class LinkSession {
   }
 
   /** Returns the epoch of the output that a link has delivered as the given operation. */
-  static long epochOf(Operation operation) {
+  public static long epochOf(Operation operation) {
     return operation
         .buffer()
         .getLong(operation.offset() + operation.length(), ByteOrder.LITTLE_ENDIAN);

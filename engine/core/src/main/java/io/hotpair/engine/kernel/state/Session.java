@@ -187,13 +187,8 @@ public final class Session {
     return linkCluster;
   }
 
-  /** Returns whether a link's binding is permanent, because the link has delivered outputs. */
-  public boolean isBindingFinal() {
-    return linkCluster != 0 && lastClientSequence > 0;
-  }
-
   void bindLink(long clusterId) {
-    if (!isBindingFinal()) {
+    if (!LinkSession.isBindingFinal(linkCluster, lastClientSequence)) {
       linkCluster = clusterId;
     }
   }

@@ -15,6 +15,9 @@ public interface StateSnapshot {
    */
   void forEachClosedSession(LongConsumer visitor);
 
+  /** Visits the position of each link into the component. */
+  default void forEachLink(LinkVisitor visitor) {}
+
   /** Returns the rules version in effect after the snapshot's last record. */
   RuleVersions rules();
 
@@ -39,5 +42,11 @@ public interface StateSnapshot {
   interface SessionVisitor {
     /** Visits a session and the client sequence number of its last applied operation. */
     void onSession(long sessionId, long lastClientSequence);
+  }
+
+  @FunctionalInterface
+  interface LinkVisitor {
+    /** Visits a link's last output, and its source's cluster. An unknown value is 0. */
+    void onLink(long sessionId, long number, long epoch, long clusterId);
   }
 }

@@ -118,7 +118,7 @@ final class StateSnapshotReader {
     if (LinkSession.isLink(id)) {
       int end = channel.lastIndexOf(StateSnapshotWriter.LINK_EPOCH);
       session = new Session(id, streamId, channel.substring(0, end), window);
-      session.linkEpoch(Long.parseLong(channel.substring(end + 1)));
+      session.linkEpoch(LinkSession.storedEpoch(channel));
     } else {
       session = new Session(id, streamId, channel, window);
     }

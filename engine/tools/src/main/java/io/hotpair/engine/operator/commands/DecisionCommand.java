@@ -5,14 +5,8 @@ import io.hotpair.engine.internal.operator.DecisionRequests;
 import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.kernel.model.ViewNumbers;
 import io.hotpair.engine.process.CommandException;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.ITypeConverter;
@@ -68,38 +62,9 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
   /** Asks the operator for confirmation, and returns the confirmed view version. */
   private long prompt(DecisionRequests.Plan plan, NodeNames names) {
     String version = ViewNumbers.format(plan.version());
-    if (!isInputATerminal()) {
-      throw new CommandException(
-          "nothing was changed, because there is no terminal to ask for confirmation. To proceed,"
-              + " repeat the command with "
-              + (nodes().isEmpty() ? nodeOption(plan, names) : "")
-              + "--yes "
-              + version);
-    }
-    printf("Type 'yes' to proceed in view %s: ", version);
-    String answer = readLine();
-    if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
-      throw new CommandException("not confirmed. Nothing was changed");
-    }
+    String options = (nodes().isEmpty() ? nodeOption(plan, names) : "") + "--yes " + version;
+    Confirmation.require(out(), "Type 'yes' to proceed in view " + version + ": ", options);
     return plan.version();
-  }
-
-  private static boolean isInputATerminal() {
-    try {
-      String input = Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString();
-      return input.matches("/dev/(pts|tty|console).*");
-    } catch (IOException | UnsupportedOperationException e) {
-      return Objects.nonNull(System.console()); // There is no /proc on this system.
-    }
-  }
-
-  private static String readLine() {
-    try {
-      return new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-          .readLine();
-    } catch (IOException e) {
-      throw new CommandException("cannot read the confirmation: " + e + ". Nothing was changed", e);
-    }
   }
 
   private static String nodeOption(DecisionRequests.Plan plan, NodeNames names) {

@@ -1,178 +1,262 @@
 package io.hotpair.engine.kernel.node.links;
 
 import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ring.LinkPosition;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.OutputRecord;
 import java.nio.ByteOrder;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Turns the outputs on another component's stream into operations of this component (O9). Every
- * member subscribes to the stream. The primary sequences the outputs, and the standbys queue them
- * like client operations. If outputs are lost on the way, the feed resubscribes from the position
- * in the replicated state. Used on the sequencing thread.
+ * Turns the outputs on another component's stream into operations of this component (O9, K1).
+ *
+ * <p>Every member subscribes from the position at the end of its journal, and reads one output
+ * beyond it. The primary sequences that output. A standby waits for its record, while the later
+ * outputs wait in the stream. So a standby drops nothing, and can continue at once if it is
+ * promoted. Used on the sequencing thread.
  */
 final class LinkFeed implements OutputMerge.Taker {
   private static final int LIMIT = 512;
-  private static final long BIND_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-  private final String source;
-  private final long sessionId;
-  private final LinkStream stream;
-  private final LinkIngress ingress;
-  private final BiConsumer<String, String> stopped;
-  private final int longest;
+  /** A source needs two seconds to refuse a subscriber whose epoch it has never had. */
+  private static final long ACCEPTANCE_NS = TimeUnit.SECONDS.toNanos(3);
+
+  private enum State {
+    UNSUBSCRIBED,
+    SUBSCRIBED,
+    /** The subscription has ended, and the next one is not due yet. */
+    FAILED
+  }
+
+  private final LinkSubscriber subscriber;
+  private final LinkRecords records;
   private final LinkPosition position;
+  private final LinkStatus status;
+  private final ReplicaProtocol protocol;
   private final UnsafeBuffer held =
       new UnsafeBuffer(new byte[Outputs.MAX_LENGTH + LinkSession.EPOCH_LENGTH]);
+
+  private State state = State.UNSUBSCRIBED;
+  private long sinceNs;
+  private long nowNs;
+  private long jumps;
+
+  /** The link's position, including the outputs that this poll has published. */
+  private long endNumber;
+
+  private long endEpoch;
+
+  /** The last output that was read and is no longer held. */
+  private long takenNumber;
+
+  private long takenEpoch;
+
+  /** The last of the first outputs that the source had deleted before this link began, or 0. */
+  private long skippedTo;
+
+  /** The output that waits for its record, or 0 if there is none. */
   private long heldNumber;
+
+  private long heldEpoch;
   private int heldLength;
-  private boolean isFollowing;
-  private boolean isStopped;
-  private long taken;
-  private long nextBindNs;
 
-  /**
-   * The number of the last output that was skipped because the source had deleted it before this
-   * link started, or 0 if none was skipped.
-   */
-  private long goneTo;
+  /** An earlier position, which the subscription must have reached by the deadline. */
+  private long dueNumber;
 
-  /**
-   * Creates a feed.
-   *
-   * @param longest the maximum length of an operation, in bytes.
-   */
+  private long dueNs;
+
   LinkFeed(
-      String source,
-      LinkStream stream,
-      LinkIngress ingress,
-      BiConsumer<String, String> stopped,
-      int longest) {
-    this.source = source;
-    this.stream = stream;
-    this.ingress = ingress;
-    this.stopped = stopped;
-    this.longest = longest;
-    sessionId = LinkSession.idOf(source);
-    position = new LinkPosition(sessionId);
+      LinkSubscriber subscriber, LinkRecords records, LinkStatus status, ReplicaProtocol protocol) {
+    this.subscriber = subscriber;
+    this.records = records;
+    this.status = status;
+    this.protocol = protocol;
+    position = records.position();
   }
 
-  LinkPosition position() {
-    return position;
+  /** Gives the subscription up. The next poll starts another one. */
+  void unsubscribe() {
+    state = State.UNSUBSCRIBED;
   }
 
-  /** Stops reading the stream. The next poll resubscribes from the replicated position. */
-  void pause() {
-    isFollowing = false;
-    heldNumber = 0;
-    position.forget();
-  }
-
-  /** Processes the outputs that have arrived, and returns the amount of work done. */
-  int poll(long nowNs) {
-    if (isStopped || !ingress.openLink(sessionId, source)) {
-      return 0;
-    }
-    if (isFollowing && heldNumber == 0 && ingress.hasDiscarded(sessionId, taken)) {
-      pause();
-    }
-    if (!isFollowing) {
-      if (!position.isKnown()) {
-        return 0;
-      }
-      isFollowing = true;
-      nextBindNs = nowNs;
-      taken = position.number();
-      stream.follow(taken, position.epoch(), this);
+  /**
+   * Processes the outputs that have arrived, and returns the amount of work done.
+   *
+   * @param isBinding whether the rules version binds a link to its source's cluster.
+   */
+  int poll(boolean isBinding, long timeNs) {
+    nowNs = timeNs;
+    followPosition();
+    if (isSubscriptionDue()) {
+      subscribe();
     }
     int work = 0;
-    while (work < LIMIT && checkSource(nowNs) && offerHeld() && stream.poll(nowNs)) {
+    boolean isReading = true;
+    while (state == State.SUBSCRIBED && work < LIMIT) {
+      isReading = (!isBinding || checkCluster()) && passHeld();
+      if (!isReading || !subscriber.poll(nowNs)) {
+        break;
+      }
       work++;
+    }
+    if (state == State.SUBSCRIBED) {
+      subscriber.onTime(isReading, nowNs);
+      if (nowNs - sinceNs >= ACCEPTANCE_NS && subscriber.sourceLast() == endNumber) {
+        status.clear(); // no output will show that an idle link works again
+      }
     }
     return work;
   }
 
+  private void followPosition() {
+    if (position.jumps() != jumps) {
+      jumps = position.jumps();
+      unsubscribe();
+      status.clear();
+    } else if (position.number() != endNumber || !protocol.isMember()) {
+      status.clear();
+    }
+    endNumber = position.number();
+    endEpoch = position.epoch();
+  }
+
+  private boolean isSubscriptionDue() {
+    return switch (state) {
+      case UNSUBSCRIBED -> !status.isStoppedForGood();
+      case SUBSCRIBED -> isLeftBehind() || (takenNumber >= endNumber && !isAtEnd());
+      case FAILED -> nowNs - sinceNs >= RETRY_NS && !status.isStoppedForGood();
+    };
+  }
+
+  /** A subscription that stays behind the journal would never check the history at its end. */
+  private boolean isLeftBehind() {
+    if (nowNs - dueNs < 0) {
+      return false;
+    }
+    boolean isBehind = takenNumber < dueNumber;
+    dueNumber = endNumber;
+    dueNs = nowNs + RETRY_NS;
+    return isBehind;
+  }
+
+  /** Returns whether the subscription's next output continues the journal's history. */
+  private boolean isAtEnd() {
+    return endNumber == 0
+        ? takenNumber == skippedTo
+        : takenNumber == endNumber && takenEpoch == endEpoch;
+  }
+
+  private void subscribe() {
+    state = State.SUBSCRIBED;
+    sinceNs = nowNs;
+    takenNumber = endNumber;
+    takenEpoch = endEpoch;
+    skippedTo = 0;
+    heldNumber = 0;
+    dueNumber = endNumber;
+    dueNs = nowNs + RETRY_NS;
+    subscriber.follow(endNumber, endEpoch, this);
+  }
+
   /**
-   * Returns whether the stream may be read. Its outputs wait until the replicated state names their
-   * cluster. A restored source has the lineage of the original, and is checked by its epochs (O6).
+   * Returns whether the stream may be read. Its outputs wait until the journal names their cluster.
+   * A restored source has the lineage of the original, and is checked by its epochs (O6).
    */
-  private boolean checkSource(long nowNs) {
-    long found = stream.clusterId();
-    LinkPosition.Binding bound = position.binding();
-    if (found == 0
-        || bound == null
-        || (bound.clusterId() != 0 && Lineage.of(bound.clusterId()) == Lineage.of(found))) {
+  private boolean checkCluster() {
+    long foundId = subscriber.clusterId();
+    long boundId = position.clusterId();
+    if (foundId == 0 || (boundId != 0 && Lineage.of(boundId) == Lineage.of(foundId))) {
       return true;
     }
-    if (bound.isFinal()) {
-      onStopped(
-          String.format(
-              Locale.ROOT,
-              "history differs from output 1 on: this component has applied outputs of cluster %016x,"
-                  + " and cluster %016x is a new cluster that does not continue it. Restore the source"
-                  + " from a backup. To apply the new cluster's outputs from the first one"
-                  + " instead, give the source component a new name",
-              bound.clusterId(),
-              found));
-    } else if (nowNs - nextBindNs >= 0) {
-      nextBindNs = nowNs + BIND_INTERVAL_NS;
-      ingress.bindLink(sessionId, found);
+    if (LinkSession.isBindingFinal(boundId, endNumber)) {
+      fail(LinkStop.newCluster(boundId, foundId));
+    } else {
+      records.bind(foundId);
     }
     return false;
   }
 
-  private boolean offerHeld() {
-    if (heldNumber != 0) {
-      long before = goneTo == heldNumber - 1 ? 0 : heldNumber - 1;
-      if (!ingress.onLinked(sessionId, before, heldNumber, held, heldLength)) {
+  /**
+   * Sequences the held output, or drops it if the journal has it. Returns false if it must wait.
+   */
+  private boolean passHeld() {
+    if (heldNumber == 0) {
+      return true;
+    }
+    if (heldNumber > endNumber) {
+      if (!isAtEnd() || !records.output(heldNumber, held, heldLength)) {
         return false;
       }
-      taken = heldNumber;
-      heldNumber = 0;
+      endNumber = heldNumber;
+      endEpoch = heldEpoch;
+      status.clear();
     }
+    takenNumber = heldNumber;
+    takenEpoch = heldEpoch;
+    heldNumber = 0;
     return true;
   }
 
   @Override
   public void onOutput(OutputRecord output) {
     heldLength = output.length() + LinkSession.EPOCH_LENGTH;
-    if (heldLength > longest) {
-      onStopped(
-          "output "
-              + output.number()
-              + " has "
-              + output.length()
-              + " bytes, which exceeds this component's maximum operation length. Raise"
-              + " hotpair.operation.max.length to "
-              + heldLength
-              + " on all nodes of this component");
+    if (heldLength > records.maxOperationLength()) {
+      fail(LinkStop.tooLong(output.number(), output.length()));
       return;
     }
     heldNumber = output.number();
+    heldEpoch = output.epoch();
     held.putBytes(0, output.buffer(), output.offset(), output.length());
     held.putLong(output.length(), output.epoch(), ByteOrder.LITTLE_ENDIAN);
   }
 
   /**
    * Handles outputs that the source has deleted. A new link skips them, and starts at the first
-   * output that the source still has. A link that has already delivered outputs must not skip any,
-   * so it stops.
+   * output that the source still has. A link that has already delivered outputs must not skip any.
    */
   @Override
   public boolean onGone(long from, long to) {
-    goneTo = from == 1 ? to : 0;
-    return from == 1;
+    if (endNumber == 0 && isAtEnd()) {
+      skippedTo = to;
+      takenNumber = to;
+      return true;
+    }
+    fail(LinkStop.gone(from, to));
+    return false;
   }
 
   @Override
+  public void onRefused(long differsFrom, String reason) {
+    fail(LinkStop.refused(differsFrom, reason));
+  }
+
+  @Override
+  public void onDiverged(String reason) {
+    fail(LinkStop.diverged(endNumber, reason));
+  }
+
+  /** The history has changed, or the outputs are gone. The next subscription finds out which. */
+  @Override
   public void onStopped(String reason) {
-    isStopped = true;
-    stopped.accept(source, reason);
+    fail(null);
+  }
+
+  /**
+   * Ends the subscription. That stops the link only if it happened at the end of a member's
+   * journal. Otherwise the primary may be further, and this node only tries again.
+   */
+  private void fail(LinkStop cause) {
+    if (state == State.SUBSCRIBED) {
+      state = State.FAILED;
+      sinceNs = nowNs;
+      if (cause != null && protocol.isMember() && isAtEnd()) {
+        status.onStopped(cause);
+      }
+    }
   }
 }

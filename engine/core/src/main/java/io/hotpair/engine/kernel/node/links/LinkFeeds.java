@@ -1,58 +1,144 @@
 package io.hotpair.engine.kernel.node.links;
 
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.state.ReplicatedState;
-import java.util.Arrays;
-import java.util.function.BiConsumer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 
 /** The links through which this component receives operations from other components. */
 public final class LinkFeeds {
-  private final LinkIngress ingress;
-  private final BiConsumer<String, String> stopped;
-  private final int maxOperationLength;
-  private LinkFeed[] feeds = {};
+  /** Lets a plan choose the position that loses the least. */
+  public static final long SUGGESTED = -1;
 
-  /**
-   * Creates an empty set of links.
-   *
-   * @param stopped a callback that receives the source and the reason when a link stops.
-   */
+  private final OperationRing ring;
+  private final ReplicaProtocol protocol;
+  private final NodePorts ports;
+  private final LongSupplier applied;
+  private final List<Link> links = new ArrayList<>();
+  private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+
+  private interface Action {
+    void start(LinkMover mover, CompletableFuture<LinkPlan> result, long nowNs);
+  }
+
+  private record Request(String source, Action action, CompletableFuture<LinkPlan> result) {}
+
+  /** {@code applied} supplies the node's last applied record to any thread. */
   public LinkFeeds(
-      LinkIngress ingress, BiConsumer<String, String> stopped, int maxOperationLength) {
-    this.ingress = ingress;
-    this.stopped = stopped;
-    this.maxOperationLength = maxOperationLength;
-  }
-
-  /** Adds a link. Call this before the node's threads start. */
-  public void add(String source, LinkStream stream) {
-    LinkFeed[] more = Arrays.copyOf(feeds, feeds.length + 1);
-    more[feeds.length] = new LinkFeed(source, stream, ingress, stopped, maxOperationLength);
-    feeds = more;
+      OperationRing ring, ReplicaProtocol protocol, NodePorts ports, LongSupplier applied) {
+    this.ring = ring;
+    this.protocol = protocol;
+    this.ports = ports;
+    this.applied = applied;
   }
 
   /**
-   * Polls all links, or pauses them if {@code isTaking} is false. Call this on the sequencing
-   * thread.
+   * Adds a link. Call this before the node's threads start.
+   *
+   * @param source the component and stream, for example {@code risk.orders}.
    */
-  public int poll(boolean isTaking, long nowNs) {
+  public void add(String source, LinkSubscriber subscriber) {
+    links.add(
+        new Link(subscriber, new LinkRecords(source, ring, protocol), protocol, ports, applied));
+  }
+
+  public boolean isEmpty() {
+    return links.isEmpty();
+  }
+
+  /**
+   * Polls all links. Call this on the sequencing thread.
+   *
+   * @param isFollowing whether the node is in or near the view, and has replayed its journal.
+   * @param rules the version of Hotpair's rules at the end of the journal.
+   */
+  public int poll(boolean isFollowing, int rules) {
+    if (links.isEmpty()) {
+      return 0;
+    }
+    long nowNs = ports.clocks().monotonic().nanoTime();
+    boolean isActive = isFollowing && rules >= ReplicatedState.LINKS_ARE_CARRIED;
+    for (Request request = requests.poll(); request != null; request = requests.poll()) {
+      start(request, rules, nowNs);
+    }
     int work = 0;
-    for (LinkFeed feed : feeds) {
-      if (isTaking) {
-        work += feed.poll(nowNs);
+    for (int i = 0; i < links.size(); i++) {
+      if (isActive) {
+        work += links.get(i).poll(rules, nowNs);
       } else {
-        feed.pause();
+        links.get(i).pause();
       }
     }
     return work;
   }
 
-  /**
-   * Passes each link its position in the replicated state, if the link has requested the position.
-   * Call this on the apply thread.
-   */
-  public void reportPositions(ReplicatedState state) {
-    for (LinkFeed feed : feeds) {
-      feed.position().report(state);
+  private void start(Request request, int rules, long nowNs) {
+    if (request.result().isDone()) {
+      return; // the operator has given up
     }
+    try {
+      LinkMover mover = find(request.source()).mover();
+      if (!protocol.isSequencing()) {
+        throw new IllegalStateException(
+            "this node is not the primary. Run the command on the primary's host");
+      }
+      if (rules < ReplicatedState.LINKS_CAN_MOVE) {
+        throw new IllegalStateException(
+            "that needs rules version "
+                + ReplicatedState.LINKS_CAN_MOVE
+                + ". Upgrade all nodes of this component first");
+      }
+      request.action().start(mover, request.result(), nowNs);
+    } catch (IllegalStateException e) {
+      request.result().completeExceptionally(e);
+    }
+  }
+
+  private Link find(String source) {
+    return links.stream()
+        .filter(link -> link.source().equals(source))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "this component has no link from '"
+                        + source
+                        + "'. Its links are "
+                        + links.stream().map(Link::source).toList()));
+  }
+
+  /**
+   * Plans the move of a stopped link, and changes nothing. A refusal fails the result with an
+   * {@link IllegalStateException}. Thread-safe.
+   *
+   * @param after the output after which to resume, or {@link #SUGGESTED}.
+   */
+  public CompletableFuture<LinkPlan> plan(String source, long after) {
+    return submit(source, (mover, result, nowNs) -> mover.plan(after, result, nowNs));
+  }
+
+  /**
+   * Carries out the last plan. The result completes when the move is committed. It is cancelled if
+   * the outcome is unknown, and otherwise fails like that of {@link #plan}. Thread-safe.
+   */
+  public CompletableFuture<LinkPlan> confirm(String source, long planId) {
+    return submit(source, (mover, result, nowNs) -> mover.confirm(planId, result));
+  }
+
+  private CompletableFuture<LinkPlan> submit(String source, Action action) {
+    Request request = new Request(source, action, new CompletableFuture<>());
+    requests.add(request);
+    return request.result();
+  }
+
+  /** Fsyncs the records that the links wait to confirm. Call this on one background thread. */
+  public void syncJournal() {
+    links.forEach(Link::syncJournal);
   }
 }

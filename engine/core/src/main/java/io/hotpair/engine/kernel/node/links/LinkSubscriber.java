@@ -4,28 +4,35 @@ import io.hotpair.engine.kernel.client.ClusterFinder;
 import io.hotpair.engine.kernel.client.ClusterPort;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.outputs.LinkConfirmation;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
-import java.util.HexFormat;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.concurrent.TimeUnit;
 
-/** Subscribes to another component's stream, and decides from which cluster outputs count. */
-public final class LinkSubscriber implements LinkStream {
+/**
+ * Subscribes to another component's stream, and finds out which cluster sends it. Used on the
+ * sequencing thread.
+ */
+public final class LinkSubscriber {
   /** Several times the interval at which a source reports to an idle subscriber. */
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(3);
 
   private final String stream;
-  private final long followerId;
-  private final ClusterFinder finder = new ClusterFinder(ClusterFinder.LISTEN_NS);
   private final Port wire;
+  private long followerId;
   private Subscription subscription;
+  private ClusterFinder finder;
   private long timeNs;
+  private long heardNs;
+
+  /** The cluster whose replies count, or 0 during the search for it. */
   private long foundId;
 
-  /** A cluster that has responded while the source was silent, or 0. */
-  private long otherId;
+  /** The cluster that last sent outputs. While it responds, a copy of it is ignored (B2). */
+  private long preferredId;
 
-  /** When the source last responded, or the other cluster first did. */
-  private long heardNs;
+  private boolean readsConfirmations;
 
   /** The network between a link and its source. */
   public interface Port extends ClusterPort {
@@ -34,6 +41,8 @@ public final class LinkSubscriber implements LinkStream {
 
     /** Makes later messages reach every cluster again. */
     void unbind();
+
+    void confirm(long followerId, LinkConfirmation confirmation);
   }
 
   public LinkSubscriber(long followerId, String stream, Port wire) {
@@ -42,65 +51,60 @@ public final class LinkSubscriber implements LinkStream {
     this.wire = wire;
   }
 
-  @Override
-  public void follow(long number, long epoch, OutputMerge.Taker next) {
-    if (subscription == null) {
-      Subscription.Request request = new Subscription.Request(followerId, 0, 0, stream);
-      subscription = new Subscription(request, new OutputMerge(number, epoch, next), wire);
-    } else {
-      subscription.restart(number, epoch);
-    }
+  /**
+   * Starts a subscription after the given output. It has a new id, so that each node of the source
+   * checks the history again, and no reply to an earlier subscription counts.
+   */
+  void follow(long number, long epoch, OutputMerge.Taker taker) {
+    followerId = LinkHolds.nextFollowerId(followerId);
+    Subscription.Request request =
+        new Subscription.Request(followerId, LinkHolds.CONFIRMING, 0, stream);
+    subscription = new Subscription(request, new OutputMerge(number, epoch, taker), wire);
+    search();
   }
 
-  @Override
-  public boolean poll(long nowNs) {
+  private void search() {
+    foundId = 0;
+    readsConfirmations = false;
+    finder = new ClusterFinder(ClusterFinder.LISTEN_NS);
+    wire.unbind();
+  }
+
+  /** Delivers at most one output. Returns false if nothing has arrived. */
+  boolean poll(long nowNs) {
     timeNs = nowNs;
     boolean isAny = subscription.hasUndelivered() || wire.poll(1) > 0;
     subscription.deliver(1, nowNs);
     if (foundId == 0 && finder.isDone(nowNs)) {
-      onFound();
+      if (finder.isAmbiguous()) {
+        subscription.merge().onRefused(finder.ambiguity());
+      } else {
+        onFound(finder.clusterId());
+      }
     } else if (foundId != 0 && !isAny && nowNs - heardNs > SILENT_NS) {
-      onSilence();
+      search(); // a cluster that has replaced the source ignores requests with the source's id
     }
-    subscription.onTime(nowNs);
     return isAny;
   }
 
-  @Override
-  public long clusterId() {
-    return foundId;
-  }
-
-  private void onFound() {
-    if (finder.isAmbiguous()) {
-      subscription.merge().onRefused(finder.ambiguity());
-    } else {
-      foundId = finder.clusterId();
-      heardNs = timeNs;
-      wire.bind(foundId);
-    }
-  }
-
   /**
-   * Looks for a cluster that has replaced the source. Such a cluster ignores requests that carry
-   * the source's id. The link never switches by itself, because that cluster may be a trial restore
-   * (B2).
+   * Keeps the subscription alive, and requests missing outputs.
+   *
+   * @param isReading false if the caller has left messages unread.
    */
-  private void onSilence() {
-    heardNs = timeNs;
-    if (otherId == 0) {
-      wire.unbind();
-    } else {
-      subscription
-          .merge()
-          .onRefused(
-              "cluster "
-                  + HexFormat.of().toHexDigits(otherId)
-                  + " has replaced the source's cluster "
-                  + HexFormat.of().toHexDigits(foundId)
-                  + ". Restart this component's nodes one at a time. The link then continues if the"
-                  + " new cluster has the same history");
+  void onTime(boolean isReading, long nowNs) {
+    if (!isReading) {
+      heardNs = nowNs;
+      subscription.merge().onNotReading(nowNs);
     }
+    subscription.onTime(nowNs);
+  }
+
+  private void onFound(long clusterId) {
+    foundId = clusterId;
+    preferredId = preferredId == 0 ? clusterId : preferredId;
+    heardNs = timeNs;
+    wire.bind(clusterId);
   }
 
   /** Handles a reply during {@link #poll}. */
@@ -109,16 +113,46 @@ public final class LinkSubscriber implements LinkStream {
       return;
     }
     long fromId = wire.answeringCluster();
-    if (foundId == 0 && reply.kind() != Reply.Kind.OUTPUTS_REFUSED) {
-      finder.onOpened(fromId, wire.answeringSource(), timeNs);
-    } else if (foundId == 0 || fromId == foundId) {
-      heardNs = timeNs;
-      otherId = 0;
-      wire.bind(foundId);
-      subscription.onReply(reply, timeNs);
-    } else if (otherId == 0) {
-      heardNs = timeNs;
-      otherId = fromId;
+    if (foundId == 0 && fromId == preferredId) {
+      onFound(fromId);
     }
+    if (foundId != 0 && fromId == foundId) {
+      onSourceReply(reply);
+    } else if (foundId == 0) {
+      finder.onOpened(fromId, wire.answeringSource(), timeNs);
+    }
+  }
+
+  private void onSourceReply(Reply reply) {
+    heardNs = timeNs;
+    if (reply.kind() == Reply.Kind.OUTPUTS_UP_TO) {
+      readsConfirmations |= reply.sequence() >= ReplicatedState.LINKS_ARE_CONFIRMED;
+    } else if (reply.kind() == Reply.Kind.OUTPUT || reply.kind() == Reply.Kind.OUTPUT_PACK) {
+      preferredId = foundId;
+    }
+    subscription.onReply(reply, timeNs);
+  }
+
+  /** Returns the id of the cluster that sends the outputs, or 0 while it is unknown. */
+  long clusterId() {
+    return foundId;
+  }
+
+  /**
+   * Returns the source's last output as far as this subscription knows, or -1 before any report.
+   */
+  long sourceLast() {
+    return foundId == 0 || subscription.merge().ask() == 0 ? -1 : subscription.merge().known();
+  }
+
+  /**
+   * Sends a confirmation, unless a node of the source may be too old for it. Returns whether it
+   * did.
+   */
+  boolean confirm(LinkConfirmation confirmation) {
+    if (readsConfirmations) {
+      wire.confirm(followerId, confirmation);
+    }
+    return readsConfirmations;
   }
 }

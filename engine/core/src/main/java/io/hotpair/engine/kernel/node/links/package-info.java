@@ -1,10 +1,11 @@
 /**
- * Streams of other components that feed a node's ring (O9).
+ * Streams of other components that feed a node's ring (O9, K1 to K3).
  *
  * <pre>
- *   LinkStream ──▶ LinkFeed ──▶ LinkIngress ──▶ ring ──▶ ReplicatedState
- *                     ▲                                        │
- *                     └───────────── LinkPosition ◀────────────┘
+ *   source ──▶ LinkSubscriber ──▶ LinkFeed ──▶ LinkRecords ──▶ ring ──▶ journal
+ *     ▲                              ▲             ▲                       │
+ *     │                              │          LinkMover                  │
+ *     └────── LinkConfirmer ◀────────┴───────── LinkPosition ◀─────────────┘
  * </pre>
  */
 package io.hotpair.engine.kernel.node.links;

@@ -61,6 +61,7 @@ public final class Pipeline {
     sequenced =
         new SequencedState(
             ring.clientSequences(),
+            ring.linkPositions(),
             new RulesVersionTracker(
                 protocol.self().nodeId(),
                 applicable,

@@ -136,11 +136,6 @@ public final class RulesVersionTracker {
         && BatchWriter.accepts(slot);
   }
 
-  /** Returns whether the current version supports links. */
-  public boolean areLinksCarried() {
-    return journaled.hotpair() >= ReplicatedState.LINKS_ARE_CARRIED;
-  }
-
   /** Returns whether the current version supports linearizable queries. */
   boolean areQueriesSequenced() {
     return journaled.hotpair() >= ReplicatedState.QUERIES_ARE_SEQUENCED;

@@ -1,18 +1,25 @@
 package io.hotpair.engine.kernel.node.pipeline;
 
 import io.hotpair.engine.kernel.node.ring.ClientSequences;
+import io.hotpair.engine.kernel.node.ring.LinkPositions;
 import io.hotpair.engine.kernel.node.ring.RingSlot;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * The client sequences, the rules version and the time at the end of the journal. The sequencing
- * thread keeps this copy, because the replicated state lags behind and belongs to the apply thread.
+ * The client sequences, the links' positions, the rules version and the time at the end of the
+ * journal. The sequencing thread keeps this copy, because the replicated state lags behind and
+ * belongs to the apply thread.
  */
-record SequencedState(ClientSequences sessions, RulesVersionTracker rules, ReplicatedClock clock) {
+record SequencedState(
+    ClientSequences sessions,
+    LinkPositions links,
+    RulesVersionTracker rules,
+    ReplicatedClock clock) {
   void onJournaled(RingSlot slot) {
     clock.onRecord(slot.timestampNs());
     sessions.onTaken(slot.kind(), slot.sessionId(), slot.clientSequence());
+    links.onJournaled(slot);
     if (slot.kind() == RecordKind.RULES) {
       rules.onJournaled(slot);
     }
@@ -20,6 +27,7 @@ record SequencedState(ClientSequences sessions, RulesVersionTracker rules, Repli
 
   void onTruncated(RingSlot slot) {
     sessions.onUndone(slot);
+    links.onTruncated(slot);
     if (slot.kind() == RecordKind.RULES) {
       rules.onUndone(slot);
     }
@@ -29,6 +37,7 @@ record SequencedState(ClientSequences sessions, RulesVersionTracker rules, Repli
     sessions.clear();
     snapshot.forEachSession(sessions::restore);
     snapshot.forEachClosedSession(sessions::restoreClosed);
+    links.restore(snapshot);
     rules.set(snapshot.rules());
     clock.onRecord(snapshot.header().timestampNs());
   }

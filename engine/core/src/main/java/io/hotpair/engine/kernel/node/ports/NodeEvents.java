@@ -92,6 +92,9 @@ public interface NodeEvents {
   /** Called when a link has stopped delivering operations. The reason includes the remedy. */
   default void onLinkStopped(String source, String reason) {}
 
+  /** Called when a stopped link works again, or this node has left the view. */
+  default void onLinkStopEnded(String source) {}
+
   /**
    * Called on the apply thread when messages from some clients reach the primary only through a
    * standby's relay.

@@ -39,6 +39,7 @@ public final class OperationRing {
   private final Sequence committed = new Sequence();
   private final Sequence applied = new Sequence();
   private final ClientSequences clientSequences = new ClientSequences();
+  private final LinkPositions linkPositions;
   private final int maxPayloadLength;
   private final int maxRecordLength;
   private final int clientSlots;
@@ -48,6 +49,7 @@ public final class OperationRing {
 
   /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
+    linkPositions = new LinkPositions(size);
     this.maxPayloadLength = maxPayloadLength;
     keptFree = size / 4;
     clientSlots = size - keptFree;
@@ -197,5 +199,9 @@ public final class OperationRing {
   /** Returns each session's last client sequence, including the operations in this ring. */
   public ClientSequences clientSequences() {
     return clientSequences;
+  }
+
+  public LinkPositions linkPositions() {
+    return linkPositions;
   }
 }

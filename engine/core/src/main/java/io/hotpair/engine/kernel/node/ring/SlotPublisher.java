@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.ring;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.CloseRecord;
+import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -43,6 +44,12 @@ public final class SlotPublisher {
     DirectBuffer bytes = request.encode();
     return copy(
         RecordKind.SESSION_NAME, sessionId, request.lastApplied(), bytes, 0, bytes.capacity());
+  }
+
+  /** Publishes an operator's move of a link for sequencing. */
+  public boolean linkMove(long sessionId, LinkMove move) {
+    DirectBuffer bytes = move.encode();
+    return copy(RecordKind.LINK_MOVE, sessionId, move.number(), bytes, 0, bytes.capacity());
   }
 
   /** Publishes a client's record whose payload is already encoded. */

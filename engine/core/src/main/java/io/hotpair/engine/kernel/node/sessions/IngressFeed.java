@@ -1,6 +1,5 @@
 package io.hotpair.engine.kernel.node.sessions;
 
-import io.hotpair.engine.kernel.node.links.LinkIngress;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -32,7 +31,7 @@ import org.agrona.collections.Long2LongHashMap;
  * <p>A handler that returns false has done nothing because of back pressure. The caller must retry
  * with the same message. Buffers are valid only during a call. Used on the sequencing thread.
  */
-public final class IngressFeed implements LinkIngress {
+public final class IngressFeed {
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
@@ -152,59 +151,15 @@ public final class IngressFeed implements LinkIngress {
     return true;
   }
 
-  @Override
-  public boolean openLink(long sessionId, String source) {
-    if (clientSequences.last(sessionId) != ClientSequences.UNKNOWN) {
-      return true;
-    }
-    if (protocol.isSequencing() && publisher.sessionOpen(sessionId, 0, source)) {
-      clientSequences.onTaken(RecordKind.SESSION_OPEN, sessionId, 0);
-    }
-    return false;
-  }
-
-  @Override
-  public void bindLink(long sessionId, long clusterId) {
-    if (protocol.isSequencing()) {
-      publisher.sessionName(sessionId, LinkSession.binding(clusterId));
-    }
-  }
-
-  @Override
-  public boolean onLinked(
-      long sessionId, long before, long number, DirectBuffer buffer, int length) {
-    long last = clientSequences.last(sessionId);
-    if (number <= last) {
-      return true;
-    }
-    if (!protocol.isSequencing()) {
-      pending.add(sessionId, number, buffer, 0, length);
-      return true;
-    }
-    // If there is a gap before this operation, the missing ones were discarded. The link will
-    // subscribe to them again.
-    return before != last || publish(sessionId, number, buffer, 0, length);
-  }
-
-  @Override
-  public boolean hasDiscarded(long sessionId, long number) {
-    return protocol.isSequencing()
-        && number > clientSequences.last(sessionId)
-        && (pending.isEmpty() || pauseNotifier != null);
-  }
-
   /**
    * Sequences an operation if it is the next in its session. An out-of-order operation is ignored,
    * and the client retransmits it. Returns false if the ring is full.
    */
   private boolean sequence(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    return clientSequence != clientSequences.last(sessionId) + 1
-        || publish(sessionId, clientSequence, buffer, offset, length);
-  }
-
-  private boolean publish(
-      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    if (clientSequence != clientSequences.last(sessionId) + 1) {
+      return true;
+    }
     assert protocol.isSequencing() : "only the primary sequences operations";
     if (!publisher.operation(sessionId, clientSequence, buffer, offset, length)) {
       return false;

@@ -1,14 +1,20 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.lab.simulator.network.Frame;
 import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.service.Forwarded;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.transport.sbe.ConfirmDecoder;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.LongHashSet;
@@ -21,6 +27,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class LinkChecks {
   private static final long SESSION_ID = LinkSession.idOf(SimLink.NAME);
   private static final String ONE_HISTORY = "links-follow-one-history";
+
+  private static final String HOLD = "links-hold-their-outputs";
 
   private final SimLink link;
   private final SimRun source;
@@ -38,7 +46,10 @@ final class LinkChecks {
   private long skippedUpTo;
 
   private boolean hasSourceLost;
-  private boolean isStopped;
+  private boolean hasLostSincePlan;
+
+  /** The moves that the operator has confirmed, and that are not committed yet. */
+  private final List<LinkMove> confirmed = new ArrayList<>();
 
   /** A record that delivers an output, or an operator's move if {@code output} is null. */
   private record Step(long sequence, long number, Forwarded output) {
@@ -90,8 +101,59 @@ final class LinkChecks {
                 + last.number());
       }
       target.count("outputs through links");
+    } else {
+      onMove(disk, next);
     }
     steps.add(next);
+  }
+
+  private void onMove(SimDisk disk, Step step) {
+    UnsafeBuffer bytes = new UnsafeBuffer(disk.bytes(step.sequence()));
+    LinkMove move = LinkMove.decode(step.number(), bytes, RecordLayout.PAYLOAD_OFFSET);
+    if (!confirmed.remove(move) || move.formerNumber() != last().number()) {
+      throw new Violation(
+          "decisions-count-once", move + " is committed at output " + last().number());
+    }
+    target.count("moves of links");
+  }
+
+  /** Checks a plan's claim that the source still has an output that the target has applied (R1). */
+  void onPlan(LinkPlan plan) {
+    confirmed.add(plan.move());
+    for (int i = steps.size() - 1; i >= 0 && steps.get(i).output() != null; i--) {
+      Step step = steps.get(i);
+      boolean isLost = !isInHistory(step.output());
+      boolean isOfThisSource = Lineage.of(link.sourceId()) == Lineage.of(RunParameters.CLUSTER_ID);
+      if (step.number() > plan.shared()
+          ? !isLost && isOfThisSource
+          : isLost && plan.isProven() && !hasLostSincePlan) {
+        throw new Violation(
+            "only-the-stated-loss", "output " + step.number() + " contradicts: " + plan.describe());
+      }
+    }
+  }
+
+  void onPlanRequested() {
+    hasLostSincePlan = false;
+  }
+
+  /** Checks that a member confirms only a position that it has committed and fsynced (K2). */
+  void onConfirmation(SimNode node, Frame frame) {
+    ConfirmDecoder sent =
+        new ConfirmDecoder().wrapAndApplyHeader(frame.buffer(), 0, new MessageHeaderDecoder());
+    long sequence = sent.targetSequence();
+    int index = steps.size() - 1;
+    while (index >= 0 && steps.get(index).sequence() > sequence) {
+      index--;
+    }
+    boolean isStored = sequence <= Math.min(node.protocol().committed(), node.disk().forced());
+    boolean isChecked =
+        !target.checks().isAbandoned(node) && sequence <= target.history().committed();
+    if (!isStored || (isChecked && sent.number() != (index < 0 ? 0 : steps.get(index).number()))) {
+      target.fail(
+          new Violation(
+              HOLD, node.name() + " confirms output " + sent.number() + " at record " + sequence));
+    }
   }
 
   /** Notes that a member of the target has committed and fsynced its records up to a sequence. */
@@ -125,7 +187,7 @@ final class LinkChecks {
           && output.number() > skippedUpTo) {
         source.fail(
             new Violation(
-                "links-hold-their-outputs",
+                HOLD,
                 node.name()
                     + " prunes output "
                     + output.number()
@@ -150,6 +212,7 @@ final class LinkChecks {
 
   void onSourceLoss() {
     hasSourceLost = true;
+    hasLostSincePlan = true;
   }
 
   /** Checks that a node stops its link only for a cause. */
@@ -160,7 +223,7 @@ final class LinkChecks {
     if (!node.protocol().isMember() || !(isMistaken || hasCause(positionOf(node), reason))) {
       throw new Violation("links-stop-for-a-cause", node.name() + " stops its link: " + reason);
     }
-    isStopped = true;
+
     target.count("stops of links");
   }
 
@@ -180,6 +243,9 @@ final class LinkChecks {
     if (reason.contains("is a new cluster")) {
       return Lineage.of(link.sourceId()) != Lineage.of(RunParameters.CLUSTER_ID);
     }
+    if (reason.contains("clusters respond")) {
+      return link.sourceId() != RunParameters.CLUSTER_ID;
+    }
     if (reason.contains("maximum operation length")) {
       return link.publishing().mayOversize();
     }
@@ -198,8 +264,10 @@ final class LinkChecks {
     long published =
         primary.pipeline().replicated().outputStreams().lastNumber(Forwarded.STREAM_ID);
     Step last = last();
-    return isStopped
-        || (last.number() == published && (last.output() == null || isInHistory(last.output())));
+    boolean isLateStart = last.number() == 0 && isReleased(published);
+    return (last.number() == published || isLateStart)
+        && (last.output() == null || isInHistory(last.output()))
+        && target.processes().stream().noneMatch(SimNode::isLinkStopped);
   }
 
   /** Checks that the target's service has been given each output, also after a move back. */

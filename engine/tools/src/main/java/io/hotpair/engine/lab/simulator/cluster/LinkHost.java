@@ -13,6 +13,7 @@ import io.hotpair.engine.lab.simulator.plan.RunParameters;
 import io.hotpair.engine.lab.simulator.service.Forwarded;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.SendResult;
+import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.streams.ClientTransport;
 import io.hotpair.transport.streams.SharedStreams;
 import java.util.ArrayDeque;
@@ -69,6 +70,9 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
   @Override
   public SendResult toNodes(Frame frame) {
     node.points().pass();
+    if (frame.is(ConfirmDecoder.TEMPLATE_ID)) {
+      link.checks().onConfirmation(node, frame);
+    }
     if (frame.clusterId() == ClusterId.UNKNOWN) {
       source.sendIngress(nic, frame, false);
     } else if (frame.clusterId() == link.sourceId()) {

@@ -169,6 +169,9 @@ final class NodeProcess {
     }
     if (random.happens(0.2) && node.threads().isWritingInBackground()) {
       keeper.flush();
+      if (random.happens(0.1)) {
+        pipeline.links().syncJournal();
+      }
     }
     apply();
     runBackgroundThreads();

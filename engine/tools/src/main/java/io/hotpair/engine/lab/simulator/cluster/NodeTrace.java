@@ -17,6 +17,7 @@ final class NodeTrace implements NodeEvents {
   private final NodeSnapshots snapshots;
   private long installedVersion;
   private int brokenPaths;
+  private boolean isLinkStopped;
 
   NodeTrace(SimRun sim, SimNode node, NodeSnapshots snapshots) {
     this.sim = sim;
@@ -112,6 +113,17 @@ final class NodeTrace implements NodeEvents {
   public void onLinkStopped(String source, String reason) {
     sim.line(node.name(), "  stops its link: " + reason);
     sim.incomingLink().orElseThrow().checks().onStopped(node, reason);
+    isLinkStopped = true;
+  }
+
+  @Override
+  public void onLinkStopEnded(String source) {
+    event("has no stopped link any more");
+    isLinkStopped = false;
+  }
+
+  boolean isLinkStopped() {
+    return isLinkStopped;
   }
 
   @Override

@@ -23,6 +23,7 @@ public final class SimLink {
   private final SimRun target;
   private final SimRandom random;
   private final LinkChecks checks;
+  private final LinkOperator operator;
 
   /** The latest host at each of the target's endpoints in the source's network. */
   private final Map<Integer, LinkHost> hosts = new HashMap<>();
@@ -34,6 +35,7 @@ public final class SimLink {
     this.target = target;
     this.random = random;
     checks = new LinkChecks(this);
+    operator = new LinkOperator(this, random.split());
     source.feedInto(this);
     target.feedFrom(this);
   }
@@ -54,7 +56,7 @@ public final class SimLink {
   void connect(SimNode node) {
     LinkHost host = new LinkHost(this, node, endpointOf(node), random.anyLong());
     hosts.put(host.endpoint(), host);
-    node.pipeline().linkTo(NAME, host.subscriber());
+    node.pipeline().links().add(NAME, host.subscriber());
   }
 
   void disconnect(SimNode node) {
@@ -91,6 +93,10 @@ public final class SimLink {
 
   public SimRun target() {
     return target;
+  }
+
+  LinkOperator operator() {
+    return operator;
   }
 
   LinkChecks checks() {

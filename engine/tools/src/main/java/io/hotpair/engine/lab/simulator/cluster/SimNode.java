@@ -193,6 +193,11 @@ public final class SimNode {
     return isUp && process.trace().reportsBrokenPaths();
   }
 
+  /** Returns whether the process has the notice LINK_STOPPED. */
+  boolean isLinkStopped() {
+    return isUp && process.trace().isLinkStopped();
+  }
+
   ReplicatedService newService() {
     return services.newBackgroundService();
   }

@@ -289,6 +289,9 @@ public final class SimRun {
 
   long nextNs() {
     long next = faults.nextNs();
+    if (incomingLink != null) {
+      next = Math.min(next, incomingLink.operator().nextNs());
+    }
     for (int i = 0; i < watchdogs.size(); i++) {
       next = Math.min(next, watchdogs.get(i).nextNs());
     }
@@ -344,6 +347,9 @@ public final class SimRun {
     long nowNs = nowNs();
     if (faults.nextNs() <= nowNs) {
       faults.step();
+    }
+    if (incomingLink != null && incomingLink.operator().nextNs() <= nowNs) {
+      incomingLink.operator().step();
     }
     for (SimWatchdog watchdog : watchdogs) {
       if (watchdog.nextNs() <= nowNs) {

@@ -185,15 +185,16 @@ public final class SimService implements ReplicatedService {
     }
     observer.onApplied(operation, hash);
     if (hasOutputs) {
-      outputs.buffer().putLong(0, hash);
-      outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
       boolean isLinked = LinkSession.isLink(operation.sessionId());
-      long owner =
-          isLinked ? 0 : operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN);
-      outputs.toOwner(owner, Long.BYTES);
+      // The link's output comes first, so that it is the one at the edge of the link's hold.
       forward(
           operation,
           isLinked ? Forwarded.decode(operation.buffer(), operation.offset()).hops() : 0);
+      outputs.buffer().putLong(0, hash);
+      outputs.toStream(1, value % 61 == 1 ? LARGE_LENGTH : Long.BYTES);
+      long owner =
+          isLinked ? 0 : operation.buffer().getLong(operation.offset(), ByteOrder.LITTLE_ENDIAN);
+      outputs.toOwner(owner, Long.BYTES);
     }
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     answer.putLong(8, hash, ByteOrder.LITTLE_ENDIAN);

@@ -1,0 +1,96 @@
+package io.hotpair.engine.internal.operator;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.kernel.node.links.LinkFeeds;
+import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.state.LinkMove;
+import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Passes the requests of {@code hotpair resume} to a primary on the same host. */
+public final class LinkRequests extends OperatorRequests {
+  private static final String PLAN = "plan";
+  private static final String CONFIRM = "confirm";
+  private static final String RESUMED = "resumed";
+  private static final String UNKNOWN = "not known whether the link was resumed: ";
+
+  /** Longer than a plan waits for the link's source. */
+  private static final long TIMEOUT_S = 8;
+
+  /** A plan's text, and the id that confirms it. */
+  public record Plan(long id, String text) {}
+
+  public LinkRequests(Path directory) {
+    super(directory, "LINK", "LINK-ANSWER");
+  }
+
+  /**
+   * Asks for a plan, which changes nothing.
+   *
+   * @param after the output after which to resume, or {@link LinkFeeds#SUGGESTED}.
+   * @throws NotDoneException if there is no plan; the message gives the reason.
+   */
+  public Plan plan(String source, long after, int seconds) {
+    String[] parts = ask(RESUMED, PLAN + " " + after + " " + source, seconds).split(" ", 2);
+    return new Plan(Long.parseLong(parts[0]), parts[1]);
+  }
+
+  /**
+   * Carries out a plan, and describes the outcome.
+   *
+   * @throws NotDoneException if the link was not moved, or may not have been.
+   */
+  public String confirm(String source, long planId, int seconds) {
+    return ask(RESUMED, CONFIRM + " " + planId + " " + source, seconds);
+  }
+
+  /** Serves the pending request, if there is one. This can block for seconds. */
+  public void serve(LinkFeeds links, EventLog log) {
+    serve(text -> answer(text, links, log), log);
+  }
+
+  private static String answer(String text, LinkFeeds links, EventLog log) {
+    if (!text.matches("(plan|confirm) -?[0-9]{1,18} .+")) {
+      return "not resumed: the request cannot be read: " + text;
+    }
+    String[] parts = text.split(" ", 3);
+    long number = Long.parseLong(parts[1]);
+    boolean isPlan = parts[0].equals(PLAN);
+    CompletableFuture<LinkPlan> result =
+        isPlan ? links.plan(parts[2], number) : links.confirm(parts[2], number);
+    try {
+      LinkPlan plan = result.get(TIMEOUT_S, TimeUnit.SECONDS);
+      return isPlan ? plan.id() + " " + plan.describe() : onMoved(plan, log);
+    } catch (ExecutionException e) {
+      return "not resumed: " + e.getCause().getMessage();
+    } catch (CancellationException | TimeoutException | InterruptedException e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      result.cancel(false);
+      return isPlan
+          ? "not resumed: the node is busy or is stopping. Repeat the command"
+          : UNKNOWN
+              + "the move was not committed in time. Run the command without --yes. It refuses a link that is running";
+    }
+  }
+
+  private static String onMoved(LinkPlan plan, EventLog log) {
+    LinkMove move = plan.move();
+    log.event(
+        "linkMoved",
+        "source",
+        plan.source(),
+        "from",
+        move.formerNumber(),
+        "to",
+        move.number(),
+        "plan",
+        plan.describe());
+    return "the link " + plan.source() + " continues after output " + move.number();
+  }
+}

@@ -1,0 +1,76 @@
+package io.hotpair.engine.kernel.node.links;
+
+import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
+import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import java.util.function.LongSupplier;
+
+/** One link into this component. Used on the sequencing thread unless a method states otherwise. */
+final class Link {
+  private final ReplicaProtocol protocol;
+  private final LinkRecords records;
+  private final LinkStatus status;
+  private final LinkFeed feed;
+  private final LinkConfirmer confirmer;
+  private final LinkMover mover;
+  private final JournalSync sync;
+  private boolean isPaused = true;
+
+  Link(
+      LinkSubscriber subscriber,
+      LinkRecords records,
+      ReplicaProtocol protocol,
+      NodePorts ports,
+      LongSupplier applied) {
+    this.protocol = protocol;
+    this.records = records;
+    status = new LinkStatus(records.source(), ports.events());
+    feed = new LinkFeed(subscriber, records, status, protocol);
+    sync = new JournalSync(ports.journal(), applied);
+    confirmer = new LinkConfirmer(subscriber, records.position(), ports.journal(), sync);
+    mover = new LinkMover(subscriber, records, status, protocol, ports.journal());
+  }
+
+  String source() {
+    return records.source();
+  }
+
+  /** Call this while the node is far from the view, or replays its journal. */
+  void pause() {
+    isPaused = true;
+    feed.unsubscribe();
+    mover.abort();
+    if (!protocol.isMember()) {
+      status.clear();
+    }
+  }
+
+  /** Returns the amount of work done. */
+  int poll(int rules, long nowNs) {
+    if (isPaused) {
+      isPaused = false;
+      records.awaitRing(); // the end of the replay
+    }
+    if (!records.isReady()) {
+      return 0;
+    }
+    if (protocol.isMember()) {
+      confirmer.onTime(nowNs);
+    }
+    if (mover.isBusy()) {
+      feed.unsubscribe();
+      mover.poll(nowNs);
+      return 0;
+    }
+    return feed.poll(rules >= ReplicatedState.LINKS_ARE_BOUND, nowNs);
+  }
+
+  LinkMover mover() {
+    return mover;
+  }
+
+  /** Call this on one background thread. */
+  void syncJournal() {
+    sync.run();
+  }
+}

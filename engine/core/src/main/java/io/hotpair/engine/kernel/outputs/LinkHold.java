@@ -1,0 +1,147 @@
+package io.hotpair.engine.kernel.outputs;
+
+import io.hotpair.engine.kernel.state.OutputStreams;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The part of the output log that one link still needs (K2). A process holds its whole log until
+ * the link confirms, so a hold needs no file to outlast a restart or a failover. Used on the apply
+ * thread unless a method states otherwise.
+ */
+public final class LinkHold {
+  /** A link that lags for longer releases its outputs in larger steps. */
+  private static final int MAX_SAMPLES = 1024;
+
+  /**
+   * A target repeats its confirmation every second. After a forced promotion, its epochs can be
+   * lower than the abandoned ones, so a confirmation that nobody repeats must lose its rank.
+   */
+  private static final long RANK_NS = TimeUnit.SECONDS.toNanos(5);
+
+  /** The stream's last output, and the end of the output log at the same moment. */
+  private record Sample(long number, long epoch, long position) {
+    static final Sample START = new Sample(0, 0, 0);
+  }
+
+  private final String name;
+  private final String stream;
+  private final Deque<Sample> samples = new ArrayDeque<>();
+  private Sample released = Sample.START;
+  private boolean isConfirming;
+  private LinkConfirmation latest;
+  private long latestNs;
+
+  /** The last output of this node's history that the target is known to have. */
+  private long reached;
+
+  private volatile long heldFrom = 1;
+  private volatile long lag;
+  private volatile long heldOutputs;
+
+  LinkHold(String name, String stream) {
+    this.name = name;
+    this.stream = stream;
+  }
+
+  /** Handles a subscriber's request. Only an older target's requests release outputs. */
+  void onFollow(FollowRequest request, OutputStreams streams) {
+    if (request.startedNs() == LinkHolds.CONFIRMING) {
+      expectConfirmations();
+    } else if (!isConfirming) {
+      sample(streams);
+      release(request.number(), Long.MAX_VALUE);
+    }
+  }
+
+  private void expectConfirmations() {
+    if (!isConfirming) {
+      isConfirming = true;
+      holdEverything(); // the older reports may include outputs that the target has dropped
+    }
+  }
+
+  void onConfirmation(LinkConfirmation next, OutputStreams streams, long nowNs) {
+    expectConfirmations();
+    if (latest != null && next.isBefore(latest) && nowNs - latestNs < RANK_NS) {
+      return;
+    }
+    latest = next;
+    latestNs = nowNs;
+    if (next.number() < released.number() || next.epoch() < released.epoch()) {
+      holdEverything();
+    }
+    Sample now = sample(streams);
+    if (next.epoch() == 0) {
+      release(next.number(), Long.MAX_VALUE);
+    } else if (now.epoch() == next.epoch() || hasSampleOf(next.epoch())) {
+      // Histories that share an epoch are equal up to it. A lost history's numbers release nothing.
+      release(next.number(), next.epoch());
+    }
+  }
+
+  private boolean hasSampleOf(long epoch) {
+    return samples.stream().anyMatch(sample -> sample.epoch() == epoch);
+  }
+
+  private Sample sample(OutputStreams streams) {
+    long id = streamId(streams);
+    Sample now = new Sample(streams.lastNumber(id), streams.lastEpoch(id), streams.position());
+    if (!samples.isEmpty()
+        && (samples.size() == MAX_SAMPLES || samples.getLast().number() == now.number())) {
+      samples.removeLast();
+    }
+    samples.addLast(now);
+    return now;
+  }
+
+  private long streamId(OutputStreams streams) {
+    return -1L - streams.names().indexOf(stream);
+  }
+
+  private void release(long number, long epoch) {
+    while (!samples.isEmpty()
+        && samples.getFirst().number() <= number
+        && samples.getFirst().epoch() <= epoch) {
+      released = samples.removeFirst();
+    }
+    reached = number;
+    heldFrom = released.position() + 1;
+  }
+
+  private void holdEverything() {
+    released = Sample.START;
+    reached = 0;
+    heldFrom = 1;
+  }
+
+  /** Updates {@link #lag} and {@link #heldOutputs}. */
+  void measure(OutputStreams streams, long firstPosition) {
+    long held = Math.max(0, streams.position() + 1 - Math.max(heldFrom, firstPosition));
+    heldOutputs = held;
+    lag = Math.min(held, Math.max(0, streams.lastNumber(streamId(streams)) - reached));
+  }
+
+  /** Returns the link's name, as {@link LinkHolds#nameOf} forms it. Thread-safe. */
+  public String name() {
+    return name;
+  }
+
+  long heldFrom() {
+    return heldFrom;
+  }
+
+  /**
+   * Returns how many outputs of the link's stream the target has not confirmed. Until the first
+   * confirmation reaches this process, the result is an upper bound. Thread-safe.
+   */
+  public long lag() {
+    return lag;
+  }
+
+  /** Returns how many outputs of all streams this node must keep for the link. Thread-safe. */
+  public long heldOutputs() {
+    return heldOutputs;
+  }
+}
