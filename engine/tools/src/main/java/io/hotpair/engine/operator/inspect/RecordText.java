@@ -49,7 +49,7 @@ final class RecordText {
     if (record.sessionId() != 0 && record.kind() != RecordKind.OUTPUT) {
       out.append(" session ").append(record.sessionId());
     }
-    if (record.clientSequence() != 0) {
+    if (record.clientSequence() != 0 || record.kind() == RecordKind.LINK_MOVE) {
       out.append(record.kind() == RecordKind.TIMER ? " timer " : " #");
       out.append(record.clientSequence());
     }

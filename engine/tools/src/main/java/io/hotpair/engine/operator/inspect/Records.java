@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.inspect;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.directory.JournalReader;
 import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2LongHashMap;
@@ -27,14 +28,18 @@ public final class Records {
   }
 
   /**
-   * Returns the highest client sequence number of each session. For an output log, returns the
-   * highest output number of each stream. Missing keys map to 0.
+   * Returns the highest client sequence number of each session, since the last move if it is a
+   * link. For an output log, returns the highest output number of each stream. Missing keys map to
+   * 0.
    */
   public static Long2LongHashMap lastNumbers(Path directory) {
     Long2LongHashMap numbers = new Long2LongHashMap(0);
     forEach(
         JournalReader.open(directory),
         record -> {
+          if (record.kind() == RecordKind.LINK_MOVE) {
+            numbers.remove(record.sessionId());
+          }
           if (record.clientSequence() > numbers.get(record.sessionId())) {
             numbers.put(record.sessionId(), record.clientSequence());
           }

@@ -85,7 +85,7 @@ final class SessionTable {
       }
       case RULES -> player.apply(state);
       default -> {
-        // The other records affect no session.
+        // The other records affect no sender.
       }
     }
   }
