@@ -133,7 +133,7 @@ record RestorePlan(
       links.addAll(system.linksTo(component));
     }
     Map<String, RestorePoint> points = new LinkedHashMap<>();
-    ConsistentCut.of(wanted, links, component -> streamsOf(context, component))
+    ConsistentCut.of(wanted, links, component -> streamsOf(context, component), onWarning)
         .values()
         .forEach(point -> points.put(point.manifest().source().clusterName(), point));
     return points;

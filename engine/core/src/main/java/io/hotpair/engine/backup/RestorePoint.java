@@ -106,6 +106,27 @@ record RestorePoint(
     return run.isEmpty() ? manifest.runAround(Log.OUTPUTS, baseOutputs() + 1) : run;
   }
 
+  /**
+   * Returns the time until which the state at this point was current, as far as the backup shows.
+   */
+  long currentUntilNs() {
+    if (sequence == manifest.lastSequence()) {
+      return manifest.untilNs();
+    }
+    if (manifest.reachFrom(sequence) == sequence) {
+      return 0;
+    }
+    try (JournalScan scan = scan(Log.JOURNAL, sequence + 1)) {
+      return scan.next() ? scan.record().timestampNs() : 0;
+    }
+  }
+
+  /** Returns the time since which a restore to this point has all outputs. */
+  long outputsSinceNs() {
+    long snapshotNs = base == null ? 0 : base.timestampNs();
+    return outputRun().stream().mapToLong(Segment::firstNs).reduce(snapshotNs, Math::min);
+  }
+
   JournalScan scan(Log log, long from) {
     return new BackupScan(backup, manifest, log, from);
   }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
  * @param restoreId the id to pass to {@link RestoreContext#restoreId} on the other hosts.
  * @param clusters the clusters for which a node was restored.
  * @param directories all directories that were filled.
- * @param warnings one message for each incomplete backup. The restore used an earlier, complete
- *     state of such a backup. Show these messages to the operator.
+ * @param warnings one message for each incomplete backup, of which the restore used an earlier,
+ *     complete state, and for each link that needs attention. Show these messages to the operator.
  */
 @NullMarked
 public record RestoreResult(

@@ -8,6 +8,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -167,9 +169,26 @@ final class FakeNode implements AnswerOutput, AutoCloseable {
 
   /** Commits an operation that came over a link. */
   void receive(String source, long number) {
+    receive(source, number, 1);
+  }
+
+  void receive(String source, long number, long outputEpoch) {
     buffer.putLong(RecordLayout.PAYLOAD_OFFSET, number);
-    buffer.putLong(RecordLayout.PAYLOAD_OFFSET + Long.BYTES, 1);
+    buffer.putLong(RecordLayout.PAYLOAD_OFFSET + Long.BYTES, outputEpoch);
     commit(RecordKind.OPERATION, LinkSession.idOf(source), number, 2 * Long.BYTES);
+  }
+
+  void bindLink(String source, long clusterId) {
+    commitOfLink(RecordKind.SESSION_NAME, source, 0, LinkSession.binding(clusterId).encode());
+  }
+
+  void moveLink(String source, LinkMove move) {
+    commitOfLink(RecordKind.LINK_MOVE, source, move.number(), move.encode());
+  }
+
+  private void commitOfLink(RecordKind kind, String source, long number, DirectBuffer payload) {
+    buffer.putBytes(RecordLayout.PAYLOAD_OFFSET, payload, 0, payload.capacity());
+    commit(kind, LinkSession.idOf(source), number, payload.capacity());
   }
 
   void appendUncommitted() {

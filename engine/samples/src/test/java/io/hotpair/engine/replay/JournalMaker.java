@@ -1,6 +1,7 @@
 package io.hotpair.engine.replay;
 
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.QueryEncoder;
@@ -98,6 +99,12 @@ public final class JournalMaker implements AutoCloseable {
   /** Appends a session's record whose payload is the whole buffer. */
   public JournalMaker record(RecordKind kind, long sessionId, DirectBuffer bytes) {
     return append(kind, sessionId, 0, bytes, bytes.capacity());
+  }
+
+  /** Appends a record that moves a link's position. */
+  public JournalMaker linkMove(long sessionId, LinkMove move) {
+    DirectBuffer bytes = move.encode();
+    return append(RecordKind.LINK_MOVE, sessionId, move.number(), bytes, bytes.capacity());
   }
 
   /** Appends a record without payload. */

@@ -27,6 +27,7 @@ public final class SnapshotPositions {
   long outputs;
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
   private final Map<Long, Long> streams;
+  private final Map<Long, Long> streamEpochs = new HashMap<>();
   private final Map<Long, Long> linkEpochs = new HashMap<>();
   private final Map<Long, Long> linkClusters = new HashMap<>();
   private RuleVersions rules = RuleVersions.FIRST;
@@ -87,6 +88,7 @@ public final class SnapshotPositions {
         outputs = Math.max(outputs, row.position());
         if (streams != null) {
           streams.put(row.streamId(), row.number());
+          streamEpochs.put(row.streamId(), row.outputEpoch());
         }
       }
     } else if (header.templateId() == StateEndDecoder.TEMPLATE_ID) {
@@ -126,5 +128,20 @@ public final class SnapshotPositions {
   /** Returns the number of the last output on a stream, or 0 if there is none. */
   public long lastNumber(long streamId) {
     return streams.getOrDefault(streamId, 0L);
+  }
+
+  /** Returns the epoch of the last output on a stream, or 0 if there is none. */
+  public long lastEpoch(long streamId) {
+    return streamEpochs.getOrDefault(streamId, 0L);
+  }
+
+  /** Returns the epoch of the output after which a link continues, or 0 if it is unknown. */
+  public long linkEpoch(long sessionId) {
+    return linkEpochs.getOrDefault(sessionId, 0L);
+  }
+
+  /** Returns the id of the cluster to which a link is bound, or 0 if it is not bound. */
+  public long linkCluster(long sessionId) {
+    return linkClusters.getOrDefault(sessionId, 0L);
   }
 }

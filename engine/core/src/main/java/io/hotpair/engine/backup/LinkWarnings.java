@@ -1,0 +1,62 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.engine.config.SystemSettings.Link;
+import java.util.Locale;
+
+/** The warnings about links that a restore may leave stopped. */
+final class LinkWarnings {
+  private LinkWarnings() {}
+
+  static String fromRestored(Link link) {
+    return format(
+        "If '%s' has applied outputs that '%s' published after the restore point, their effects"
+            + " remain, and the link %s stops with LINK_STOPPED. Then %s",
+        link.to(), link.from(), name(link), resume(link));
+  }
+
+  static String intoRestored(Link link) {
+    return format(
+        "The link %s continues from the restored position, and delivers the later outputs again."
+            + " If '%s' has deleted or lost those outputs, the link stops with LINK_STOPPED. Then %s",
+        name(link), link.from(), resume(link));
+  }
+
+  static String stillDiverged(Link link) {
+    return format(
+        "'%s' has applied outputs that '%s' has lost, and the backups have no consistent point"
+            + " before them. The link %s stops with LINK_STOPPED, as in the original system. After"
+            + " the start, %s",
+        link.to(), link.from(), name(link), resume(link));
+  }
+
+  static String movedBeforeLoss(Link link, long sequence) {
+    return format(
+        "All operations of '%s' after sequence %d are LEFT OUT, because it had then applied outputs"
+            + " that '%s' has lost. To keep those operations, restore each component with"
+            + " --component instead. The link %s then stops with LINK_STOPPED.",
+        link.to(), sequence, link.from(), name(link));
+  }
+
+  static String outputsDeleted(Link link, long next) {
+    return format(
+        "'%s' needs the outputs from number %d on, but the backup of '%s' starts with later ones."
+            + " The link %s stops with LINK_STOPPED. After the start, %s",
+        link.to(), next, link.from(), name(link), resume(link));
+  }
+
+  private static String name(Link link) {
+    return link.source() + " -> " + link.to();
+  }
+
+  private static String resume(Link link) {
+    return "run 'hotpair resume "
+        + link.source()
+        + " --system FILE --component "
+        + link.to()
+        + "'.";
+  }
+
+  private static String format(String template, Object... values) {
+    return String.format(Locale.ROOT, template, values);
+  }
+}
