@@ -30,7 +30,7 @@ final class PointChoice {
       return fromEarlierManifest(context, backup, clusterName).orElseThrow(() -> e);
     }
     BackupManifest manifest = selection.manifest();
-    requireName(backup, manifest, clusterName);
+    requireName(context, backup, manifest, clusterName);
     if (context.isToEnd()) {
       for (BackupFile file : manifest.files()) {
         if (isNeeded.test(file)) {
@@ -63,12 +63,18 @@ final class PointChoice {
       return Optional.empty();
     }
     BackupManifest manifest = BackupManifests.read(backup, numbers.get(1));
-    requireName(backup, manifest, clusterName);
+    requireName(context, backup, manifest, clusterName);
     return find(context, backup, manifest);
   }
 
-  private static void requireName(Path backup, BackupManifest manifest, String clusterName) {
+  private static void requireName(
+      RestoreContext context, Path backup, BackupManifest manifest, String clusterName) {
     String stored = manifest.source().clusterName();
+    if (!stored.equals(clusterName) && context.component != null) {
+      throw BackupException.refusal(
+          "%s is a backup of '%s', not of '%s'. Nothing was written. Check --from and --component.",
+          backup, stored, clusterName);
+    }
     if (!stored.equals(clusterName)) {
       throw BackupException.refusal(
           "%s is a backup of the cluster '%s', but hotpair.cluster is '%s'. Nothing was written."

@@ -25,6 +25,7 @@ public final class RestoreContext {
   final List<Settings> watchdogs = new ArrayList<>();
   @Nullable Path backup;
   @Nullable SystemSettings system;
+  @Nullable SingleComponent component;
   @Nullable Function<String, ReplicatedService> services;
   @Nullable String restoreId;
   @Nullable Instant toTime;
@@ -49,7 +50,7 @@ public final class RestoreContext {
 
   /**
    * Restores the state after the record with this sequence number. This option is not available for
-   * a system, because each component has its own sequence numbers.
+   * a whole system, because each component has its own sequence numbers.
    */
   public RestoreContext toSequence(long sequence) {
     if (sequence < 1) {
@@ -73,7 +74,7 @@ public final class RestoreContext {
 
   /**
    * Replays from an earlier snapshot, for example because a later snapshot is corrupt. This option
-   * is not available for a system.
+   * is not available for a whole system.
    *
    * @param sequence only snapshots before this sequence number are used.
    */
@@ -125,6 +126,33 @@ public final class RestoreContext {
         settings.components().forEach(component -> watchdog(settings.watchdog(component)));
       } else {
         settings.componentsOn(host).forEach(component -> node(settings.replica(component, host)));
+      }
+    }
+    return this;
+  }
+
+  /**
+   * Restores one component of a system, and leaves the other components' directories alone. Use
+   * this method instead of {@link #system}, and only once for a restore. The backup may be that of
+   * the system, or that of this component.
+   *
+   * <p>The restore point need not be consistent with the other components, so the component's links
+   * may stop. {@link RestoreResult#warnings} names each link and its remedy.
+   *
+   * @param settings the settings of the system.
+   * @param name the component to restore.
+   * @param hosts the hosts whose directories to fill. Each must have a replica of the component, or
+   *     be {@link SystemSettings#WATCHDOG}.
+   * @throws io.hotpair.engine.config.SettingsException if the component does not exist, or has no
+   *     replica on one of the hosts.
+   */
+  public RestoreContext component(SystemSettings settings, String name, List<String> hosts) {
+    component = new SingleComponent(settings, name);
+    for (String host : hosts) {
+      if (host.equals(SystemSettings.WATCHDOG)) {
+        watchdog(settings.watchdog(name));
+      } else {
+        node(settings.replica(name, host));
       }
     }
     return this;

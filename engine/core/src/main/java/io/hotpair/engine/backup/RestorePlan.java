@@ -40,7 +40,11 @@ record RestorePlan(
     List<String> warnings) {
   static RestorePlan of(RestoreContext context) throws IOException {
     if (context.nodes.isEmpty() && context.watchdogs.isEmpty()) {
-      throw new IllegalArgumentException("a restore needs node(..), watchdog(..) or system(..)");
+      throw new IllegalArgumentException(
+          "a restore needs node(..), watchdog(..), system(..) or component(..)");
+    }
+    if (context.system != null && context.component != null) {
+      throw new IllegalArgumentException("a restore takes system(..) or component(..), not both");
     }
     context.nodes.forEach(RestorePlan::requireListed);
     List<WatchdogSettings> watchdogs =
@@ -118,11 +122,16 @@ record RestorePlan(
     SystemSettings system = context.system;
     if (system == null) {
       String name = clusterNames(context).get(0);
-      return Map.of(name, PointChoice.choose(context, backup, name, onWarning));
+      SingleComponent component = context.component;
+      return Map.of(
+          name,
+          component == null
+              ? PointChoice.choose(context, backup, name, onWarning)
+              : component.choosePoint(context, backup, onWarning));
     }
     if (context.toSequence != 0 || context.snapshotBefore != Long.MAX_VALUE) {
       throw BackupException.refusal(
-          "The components of a system have separate sequences. Use --to-time.");
+          "The components of a system have separate sequences. Use --to-time, or --component.");
     }
     Map<String, RestorePoint> wanted = new LinkedHashMap<>();
     List<SystemSettings.Link> links = new ArrayList<>();

@@ -161,6 +161,11 @@ public final class SettingsOptions {
     return settings();
   }
 
+  /** Returns the component that --component names, if any. */
+  public Optional<String> component() {
+    return Optional.ofNullable(component);
+  }
+
   /** Returns the host that --host names, if any. */
   public Optional<String> host() {
     return Optional.ofNullable(host);

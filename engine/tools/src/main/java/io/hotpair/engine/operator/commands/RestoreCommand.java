@@ -35,6 +35,7 @@ import picocli.CommandLine.ParameterException;
           + "hotpair.dir. Restore the node with the lowest id first: that prints the options "
           + "for the other hosts. Then start all processes without --create.",
       "With --system, it fills the directories of --host, or of all hosts without that option."
+          + " Add --component to restore only that component, from the system's backup or its own."
     })
 public final class RestoreCommand extends Subcommand {
   @Mixin private SettingsOptions options;
@@ -134,26 +135,29 @@ public final class RestoreCommand extends Subcommand {
   }
 
   private List<Path> addSystem(RestoreContext context) {
-    if (!options.isOfWholeSystem() || !nodes.isEmpty() || watchdog != null) {
+    if (!nodes.isEmpty() || watchdog != null) {
       throw new ParameterException(
           spec.commandLine(),
-          "a system is restored with all its components: choose the directories with --host, not"
-              + " with --component, --node or --watchdog");
+          "choose a system's directories with --host and --component, not with --node or --watchdog");
     }
     SystemSettings system = options.system();
-    List<String> all = new ArrayList<>(system.hosts());
+    Optional<String> only = options.component();
+    List<String> all = new ArrayList<>(only.map(system::replicasOf).orElse(system.hosts()));
     all.add(SystemSettings.WATCHDOG);
-    context.system(
-        system,
-        options.host().map(List::of).orElse(all),
-        component -> ServiceKind.of(system.component(component)).newService());
+    List<String> hosts = options.host().map(List::of).orElse(all);
+    if (only.isPresent()) {
+      context.component(system, only.get(), hosts);
+    } else {
+      context.system(
+          system, hosts, component -> ServiceKind.of(system.component(component)).newService());
+    }
     return List.of(options.directory());
   }
 
   private void report(RestoreResult result) {
     result.warnings().forEach(warning -> printError("hotpair: WARNING: " + warning));
     result.clusters().forEach(this::report);
-    if (options.isOfSystem() && !result.clusters().isEmpty()) {
+    if (options.isOfWholeSystem() && !result.clusters().isEmpty()) {
       printLine(
           "Each component ends before the first output that its sender's restore point lacks.");
     }
@@ -163,11 +167,15 @@ public final class RestoreCommand extends Subcommand {
       printLine(
           "Every node and watchdog of the new cluster needs a restored directory. If any remain:");
       String id = " --restore-id " + result.restoreId();
-      String source = options.isOfSystem() ? "--system FILE" : "--config FILE";
+      String source = options.isOfSystem() ? "--system FILE" + componentOption() : "--config FILE";
       printLine("  hotpair restore " + source + nodeOptions(result) + id);
       printLine("  hotpair restore " + source + watchdogOption() + id);
     }
     printLine("Then start all nodes and the watchdog as usual, without --create.");
+  }
+
+  private String componentOption() {
+    return options.component().map(name -> " --component " + name).orElse("");
   }
 
   private String watchdogOption() {
@@ -175,12 +183,13 @@ public final class RestoreCommand extends Subcommand {
   }
 
   private String nodeOptions(RestoreResult result) {
-    if (options.isOfSystem()) {
+    if (options.isOfWholeSystem()) {
       String time = timeNs == null ? "" : " --to-time " + Timestamps.text(timeNs);
       return " --host NAME --from DIR" + time;
     }
     String snapshot = snapshotBefore == null ? "" : " --snapshot-before " + snapshotBefore;
-    return " --from DIR --to-sequence " + result.clusters().get(0).sequence() + snapshot;
+    String host = options.isOfSystem() ? " --host NAME" : "";
+    return host + " --from DIR --to-sequence " + result.clusters().get(0).sequence() + snapshot;
   }
 
   private void report(RestoredCluster cluster) {

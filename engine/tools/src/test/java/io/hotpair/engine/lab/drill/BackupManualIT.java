@@ -44,7 +44,10 @@ class BackupManualIT {
 
   @Test
   void shouldWorkAsThePageSays() throws Exception {
-    steps = STEP.matcher(Files.readString(PAGE)).results().map(step -> step.group(1)).iterator();
+    String page = Files.readString(PAGE);
+    String ofCluster =
+        page.substring(0, page.indexOf("## Restore one component")); // ComponentRestoreIT
+    steps = STEP.matcher(ofCluster).results().map(step -> step.group(1)).iterator();
     Settings settings =
         Settings.defaults()
             .with(Setting.DIGEST_INTERVAL, 1000) // Puts the snapshot at the page's sequence.
