@@ -79,9 +79,14 @@ public enum NoticeCode {
 
   // A blocked watchdog
   FIRST_START_INCOMPLETE(
-      "The cluster is new or its register is missing, and not all configured nodes are running.",
-      "Clients wait.",
-      "Start every node in `hotpair.nodes`."),
+      "The watchdog knows no earlier view, and starts an EMPTY cluster once all configured nodes"
+          + " respond. The cluster may be new. But the watchdog may also have lost its register, and run"
+          + " with `--create` or `hotpair.register.bootstrap`.",
+      "If the cluster has run before, a silent node may have the only copy of committed"
+          + " operations. They are LOST if you empty or replace that node. Clients wait.",
+      "For a cluster that has never run, start every node in `hotpair.nodes`. Otherwise keep the"
+          + " silent node's directory, and follow [A used cluster waits for its first"
+          + " start](recovery.md#a-used-cluster-waits-for-its-first-start)."),
   MEMBERS_MISSING(
       "All members of the last view have stopped, and one has not returned in its original "
           + "directory. It may have committed operations that the others lack.",
@@ -284,8 +289,9 @@ public enum NoticeCode {
           + " A watchdog with a stalled"
           + " disk cannot fail over.",
       "Check the disk and the kernel log (`dmesg`). If the disk does not recover, stop"
-          + " the process and start it with an empty `hotpair.dir` on another disk while the"
-          + " others are running."),
+          + " the process, and keep the disk: a node may have the only copy of committed operations."
+          + " Start a node with an empty `hotpair.dir` on another disk only while another node is"
+          + " serving as primary. Start a watchdog that way while all nodes are running."),
   NETWORK_FILE_SYSTEM(
       "`hotpair.dir` is on a network file system.",
       "Committed operations can be LOST: file locks, memory-mapped files and fsync are"
@@ -429,7 +435,9 @@ public enum NoticeCode {
   OTHER_CLUSTER(
       "Another cluster uses the same multicast group and ports.",
       "Its messages are ignored, but they use bandwidth and CPU.",
-      "Give one of the clusters another `hotpair.port.base`."),
+      "Give one of the clusters another `hotpair.port.base`. If the other cluster's processes"
+          + " should belong to this one, empty no node's directory, because it may have the only copy of"
+          + " committed operations. Follow the watchdog's notices."),
   CLUSTER_AMBIGUOUS(
       "Two clusters with the same name are on the network, and this process has an"
           + " empty directory.",

@@ -23,9 +23,10 @@ public record OtherClusters(EventLog log) implements ClusterListener {
                 + ", from "
                 + source
                 + ") uses the same multicast group and ports. Its messages are ignored."
-                + " Give it another hotpair.port.base. If those nodes belong to this"
-                + " cluster and its register is permanently lost, start the watchdog"
-                + " with --create-for "
+                + " Give it another hotpair.port.base. If its processes should belong to this"
+                + " cluster, empty no node's directory: it may have the only copy of committed"
+                + " operations. If the other cluster's nodes have the data, and their register is"
+                + " permanently lost, start the watchdog with --create-for "
                 + id);
   }
 }

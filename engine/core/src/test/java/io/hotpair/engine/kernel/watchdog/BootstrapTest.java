@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.watchdog;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Position;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
+import io.hotpair.engine.kernel.watchdog.status.BlockerTexts;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +53,28 @@ class BootstrapTest {
     assertTrue(site.watchdog.isReady(site.nowNs - FakeSite.SECOND));
     assertEquals(1, site.view().epoch());
     assertNotEquals(0, site.directories[1].clusterId);
+  }
+
+  @Test
+  void shouldWarnThatASilentNodeMayHaveTheOnlyCopy() {
+    FakeSite site = FakeSite.whole(2);
+    site.commit(5);
+    site.killAll();
+    site.directories[0].empty();
+    site.directories[0].clusterId = 0;
+    withEmptyWatchdog(site, 0, true).start(0);
+    assertCreatesNothing(site);
+
+    assertContains(
+        BlockerTexts.describe(site.watchdog.blocker().orElseThrow()),
+        "FIRST_START_INCOMPLETE: ",
+        "waiting for node 1 to start an EMPTY cluster",
+        "may have the only copy of committed operations, and they are LOST if you empty or replace it",
+        "Keep each node's original directory");
+
+    site.start(1);
+    assertCreatesNothing(site);
+    assertEquals("PROMISES_MISSING", site.watchdog.blocker().orElseThrow().reason().code());
   }
 
   @ParameterizedTest

@@ -45,7 +45,9 @@ public final class BlockerTexts {
   private static String absence(Reason reason) {
     String nodes = nodes(reason.awaitedNodeIds());
     if (reason instanceof Reason.FirstStartIncomplete) {
-      return format("The first start needs all configured nodes, and is waiting for %s.", nodes);
+      return format(
+          "This watchdog knows no earlier view, and is waiting for %s to start an EMPTY cluster.",
+          nodes);
     }
     if (reason instanceof Reason.MembersMissing) {
       return format(
@@ -140,9 +142,16 @@ public final class BlockerTexts {
   }
 
   private static String impact(Reason reason) {
+    if (reason instanceof Reason.FirstStartIncomplete) {
+      // A lost register and an emptied node look exactly like a new cluster (W9).
+      return "If the cluster has run before, a silent node may have the only copy of committed"
+          + " operations, and they are LOST if you empty or replace it. Clients wait. Keep each node's"
+          + " original directory. If this watchdog was started with --create for such a cluster, it"
+          + " ignores the nodes that have data: stop it, and follow this code's runbook in"
+          + " docs/notices.md.";
+    }
     boolean isDown =
-        reason instanceof Reason.FirstStartIncomplete
-            || reason instanceof Reason.MembersMissing
+        reason instanceof Reason.MembersMissing
             || reason instanceof Reason.NodesUnresponsive
             || reason instanceof Reason.DirectoryRecreated
             || reason instanceof Reason.DirectoryRolledBack
@@ -177,7 +186,7 @@ public final class BlockerTexts {
           "Restart this watchdog with a build that supports version %d.", build.wireVersion());
     }
     if (remedy instanceof Remedy.CreateRegister) {
-      return "Only for a new cluster whose nodes have no data: start the watchdog with an empty"
+      return "Only for a cluster that has never run, because a silent node may have data: start the watchdog with an empty"
           + " hotpair.dir and --create (hotpair.register.create). Then restart any running node, and any standby watchdog"
           + " with an empty hotpair.dir.";
     }
