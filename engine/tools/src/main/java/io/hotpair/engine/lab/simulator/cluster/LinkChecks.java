@@ -147,8 +147,11 @@ final class LinkChecks {
       index--;
     }
     boolean isStored = sequence <= Math.min(node.protocol().committed(), node.disk().forced());
-    boolean isChecked =
-        !target.checks().isAbandoned(node) && sequence <= target.history().committed();
+    boolean isAbandoned = target.checks().isAbandoned(node);
+    if (isAbandoned) { // the operator has vouched that this node is stopped (R1)
+      skippedUpTo = Math.max(skippedUpTo, sent.number());
+    }
+    boolean isChecked = !isAbandoned && sequence <= target.history().committed();
     if (!isStored || (isChecked && sent.number() != (index < 0 ? 0 : steps.get(index).number()))) {
       target.fail(
           new Violation(
@@ -260,9 +263,8 @@ final class LinkChecks {
 
   /** Returns whether the target has every output of the source's history, or has passed it over. */
   boolean hasDeliveredAll() {
-    SimNode primary = source.node(source.watchdog().view().primaryId());
-    long published =
-        primary.pipeline().replicated().outputStreams().lastNumber(Forwarded.STREAM_ID);
+    SimNode member = source.processOf(source.watchdog().view().members().get(0));
+    long published = member.pipeline().replicated().outputStreams().lastNumber(Forwarded.STREAM_ID);
     Step last = last();
     boolean isLateStart = last.number() == 0 && isReleased(published);
     return (last.number() == published || isLateStart)
