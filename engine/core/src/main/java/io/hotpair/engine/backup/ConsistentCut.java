@@ -4,7 +4,6 @@ import io.hotpair.engine.config.SystemSettings.Link;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,18 +20,17 @@ import java.util.function.Function;
  * <p>A sender that is ahead of its receiver is harmless, provided that the sender still has the
  * undelivered outputs. The link delivers them after the restore (O9).
  *
- * <p>If a link was stopped in the original system, its backups may have no consistent points. Such
- * a link is restored as it was, with a warning, and stops again.
+ * <p>A link that was stopped in the original system is restored as it was, with a warning, and
+ * stops again. A consistent point would cost the receiver all operations since the stop.
  */
 final class ConsistentCut {
-  private final Map<String, RestorePoint> wanted;
-  private final Map<String, RestorePoint> points = new LinkedHashMap<>();
+  private final Map<String, RestorePoint> points;
   private final LinkEnds ends;
   private final Consumer<String> onWarning;
 
   private ConsistentCut(
       Map<String, RestorePoint> wanted, LinkEnds ends, Consumer<String> onWarning) {
-    this.wanted = wanted;
+    points = new LinkedHashMap<>(wanted);
     this.ends = ends;
     this.onWarning = onWarning;
   }
@@ -47,15 +45,9 @@ final class ConsistentCut {
       Function<String, List<String>> streams,
       Consumer<String> onWarning) {
     ConsistentCut cut = new ConsistentCut(wanted, new LinkEnds(streams), onWarning);
-    List<Link> diverged = links.stream().filter(cut::hasDiverged).toList();
-    Optional<Link> failed = cut.moveReceiversBack(links);
-    if (failed.isPresent() && !diverged.isEmpty()) {
-      failed = cut.moveReceiversBack(links.stream().filter(it -> !diverged.contains(it)).toList());
-    }
-    if (failed.isPresent()) {
-      throw inconsistent(failed.get(), failed.get().from());
-    }
-    links.forEach(link -> cut.keepUndeliveredOutputs(link, diverged.contains(link)));
+
+    cut.moveReceiversBack(links.stream().filter(link -> !cut.hasDiverged(link)).toList());
+    links.forEach(cut::keepUndeliveredOutputs);
     return cut.points;
   }
 
@@ -64,30 +56,26 @@ final class ConsistentCut {
    * in a later epoch or another lineage, unlike a sender whose backup only ends too early.
    */
   private boolean hasDiverged(Link link) {
-    RestorePoint sender = wanted.get(link.from());
-    Delivered position = ends.delivered(link, wanted.get(link.to()));
+    RestorePoint sender = points.get(link.from());
+    Delivered position = delivered(link);
     SentStream sent = ends.sent(link, sender);
     return !sent.has(position)
         && (sent.isOfOtherLineage(position)
             || (position.epoch() != 0 && position.epoch() < sender.epoch()));
   }
 
-  /** Starts from the wanted points. Returns a link whose receiver cannot move back far enough. */
-  private Optional<Link> moveReceiversBack(List<Link> links) {
-    points.putAll(wanted);
+  private void moveReceiversBack(List<Link> links) {
     while (true) { // points only move back, so this ends
       Link link = links.stream().filter(it -> !isConsistent(it)).findFirst().orElse(null);
       if (link == null) {
-        return Optional.empty();
+        return;
       }
       RestorePoint receiver = points.get(link.to());
       long limit = ends.latestWithin(sent(link), link, receiver);
-      Optional<RestorePoint> earlier =
-          RestorePoint.find(receiver.backup(), receiver.manifest(), limit, Long.MAX_VALUE);
-      if (earlier.isEmpty()) {
-        return Optional.of(link);
-      }
-      points.put(link.to(), earlier.get());
+      points.put(
+          link.to(),
+          RestorePoint.find(receiver.backup(), receiver.manifest(), limit, Long.MAX_VALUE)
+              .orElseThrow(() -> inconsistent(link, link.from())));
     }
   }
 
@@ -96,14 +84,11 @@ final class ConsistentCut {
   }
 
   /** Extends the restore of a link's sender to the outputs that the link has not delivered yet. */
-  private void keepUndeliveredOutputs(Link link, boolean hasDiverged) {
+  private void keepUndeliveredOutputs(Link link) {
     if (!isConsistent(link)) {
       onWarning.accept(LinkWarnings.stillDiverged(link));
       keepOutputsFrom(link, 1); // the operator may resume the link at any output
       return;
-    }
-    if (hasDiverged) {
-      onWarning.accept(LinkWarnings.movedBeforeLoss(link, points.get(link.to()).sequence()));
     }
     long next = delivered(link).number() + 1;
     OptionalLong position = sent(link).logPositionFor(next);

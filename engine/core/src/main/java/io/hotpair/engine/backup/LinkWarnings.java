@@ -23,18 +23,9 @@ final class LinkWarnings {
 
   static String stillDiverged(Link link) {
     return format(
-        "'%s' has applied outputs that '%s' has lost, and the backups have no consistent point"
-            + " before them. The link %s stops with LINK_STOPPED, as in the original system. After"
+        "'%s' has applied outputs that '%s' has lost. The link %s stops with LINK_STOPPED, as in the original system. After"
             + " the start, %s",
         link.to(), link.from(), name(link), resume(link));
-  }
-
-  static String movedBeforeLoss(Link link, long sequence) {
-    return format(
-        "All operations of '%s' after sequence %d are LEFT OUT, because it had then applied outputs"
-            + " that '%s' has lost. To keep those operations, restore each component with"
-            + " --component instead. The link %s then stops with LINK_STOPPED.",
-        link.to(), sequence, link.from(), name(link));
   }
 
   static String outputsDeleted(Link link, long next) {
@@ -53,7 +44,7 @@ final class LinkWarnings {
         + link.source()
         + " --system FILE --component "
         + link.to()
-        + "'.";
+        + " --host HOST' on the host of its primary.";
   }
 
   private static String format(String template, Object... values) {

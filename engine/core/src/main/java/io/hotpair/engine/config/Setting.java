@@ -273,7 +273,7 @@ public enum Setting {
       whole(1 << 20, UNLIMITED),
       "4294967296",
       "Maximum size of the output log in bytes. The log grows beyond this size only to "
-          + "keep outputs that a link has not consumed yet.",
+          + "keep outputs that a link has not confirmed yet.",
       "subscribers can be disconnected for longer, or the disk is small"),
   RETENTION(
       Task.DISK,

@@ -144,8 +144,8 @@ public final class ReplicaContext {
 
   /**
    * Declares that another component has a {@link #link} from one of this service's streams. This
-   * replica then keeps the stream's outputs until that component has consumed them, however long
-   * that component is down.
+   * replica then keeps the stream's outputs until that component has stored them, however long that
+   * component is down.
    *
    * @param stream the name of this service's stream.
    * @param component the client settings for the consuming component.

@@ -86,7 +86,7 @@ class ConsistentCutTest extends LinkedBackups {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldEndBeforeLostOutputsWhoseNumbersWereUsedAgain(boolean hasSnapshots) {
+  void shouldKeepTheOperationsAfterLostOutputsWhoseNumbersWereUsedAgain(boolean hasSnapshots) {
     loseOutputs();
     source.runTo(20);
     backUpBoth();
@@ -96,8 +96,8 @@ class ConsistentCutTest extends LinkedBackups {
       backUpBoth();
     }
 
-    assertEquals(8, restore());
-    assertContains(warnings, "'target' after sequence 8 are LEFT OUT", "--component");
+    assertEquals(hasSnapshots ? 15 : 11, restore());
+    assertContains(warnings, "LINK_STOPPED", RESUME);
   }
 
   @ParameterizedTest

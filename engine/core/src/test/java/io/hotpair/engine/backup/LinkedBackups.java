@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class LinkedBackups {
   static final String LINK = "source." + FakeNode.STREAM;
-  static final String RESUME = "'hotpair resume source.sums --system FILE --component target'";
+  static final String RESUME =
+      "'hotpair resume source.sums --system FILE --component target --host HOST'";
   static final long SOURCE_ID = Lineage.clusterId(7, 1);
 
   @TempDir Path temp;

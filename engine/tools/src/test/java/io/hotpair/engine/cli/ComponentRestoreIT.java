@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the steps of "Restore one component" in docs/backup.md with real processes. */
+/**
+ * Runs the steps of "Restore one component" in docs/backup.md, and of "A stopped link" in
+ * docs/system.md, with real processes.
+ */
 class ComponentRestoreIT {
   private static final Pattern STEP = Pattern.compile("(?m)^ {3}((?:hotpair|mv) .*)$");
   private static final Pattern RESTORE_ID = Pattern.compile("restore id: (\\S+)");
@@ -57,6 +60,35 @@ class ComponentRestoreIT {
 
     awaitRedundancy();
     load();
+    resumeLink();
+  }
+
+  /** Clearing has applied executions from after the restore point. */
+  private void resumeLink() throws IOException {
+    Await.COMMANDS.state(this::status, status -> status.contains("LINK_STOPPED"));
+    String page = Files.readString(TestFiles.HOME.resolve("docs/system.md"));
+    String host = status().matches("(?s).*clearing on a: [^\\n]*: primary in view.*") ? "a" : "b";
+    String resume =
+        STEP.matcher(page)
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1)
+            .replace("--host a", "--host " + host);
+
+    CommandRun plan =
+        Await.COMMANDS.state(
+            () -> CommandRun.of(arguments(resume)), run -> run.err().contains("--yes"));
+    assertContains(plan.out(), "LOST AT THE SOURCE");
+    String option = plan.err().substring(plan.err().indexOf(" --yes")).stripTrailing();
+    assertContains(run(resume + option).out(), "matching.executions continues after output");
+
+    Await.COMMANDS.state(this::status, status -> !status.contains("LINK_STOPPED"));
+    assertContains(CommandRun.of(arguments(resume)).err(), "the link is not stopped");
+  }
+
+  private String status() {
+    return CommandRun.of(arguments("hotpair status" + SYSTEM)).out();
   }
 
   private void startSystem() throws IOException {

@@ -17,6 +17,7 @@ import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.state.AnswerChannel;
+import io.hotpair.engine.kv.sbe.Status;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
@@ -82,6 +83,9 @@ public final class LonePrimary implements AutoCloseable {
 
   /** The names of the {@link NodeEvents} methods that were called. */
   final Set<String> events = new HashSet<>();
+
+  /** Why the link is stopped, or null. */
+  String linkStop;
 
   /** The size of {@link #live} at the last flush. */
   int flushed;
@@ -154,6 +158,9 @@ public final class LonePrimary implements AutoCloseable {
 
   private Object onEvent(String event, Object... parts) {
     events.add(event);
+    if (event.startsWith("onLinkStop")) {
+      linkStop = event.equals("onLinkStopped") ? (String) parts[1] : null;
+    }
     if (event.equals("onDivergence")) {
       throw new IllegalStateException("another state than node " + parts[3]);
     }

@@ -91,6 +91,27 @@ class SimulationTest {
     assertTrue(report.count("journals set aside") >= 10, report::summary);
   }
 
+  @Test
+  void shouldPassAndReproduceTheFirstRunsOfSystems() {
+    SimulationReport report =
+        run(new SeedRange(FIRST_SEED, 6, THREADS, true), options(2).with(RunKind.SYSTEM));
+    assertTrue(report.count("outputs through links") >= 100, report::summary);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @Tag("slow")
+  @Tag("optimized")
+  @Tag("gate")
+  void shouldPassFurtherRunsOfSystems(int watchdogs) {
+    SimulationReport report = run(RunKind.SYSTEM, 80, watchdogs);
+    for (String event :
+        List.of(
+            "stops of links", "moves of links", "pruned outputs of links", "forced promotions")) {
+      assertTrue(report.count(event) >= 5, report::summary);
+    }
+  }
+
   /** With few faults, because a restart would hide a node that a claim has stalled. */
   @ParameterizedTest
   @ValueSource(ints = {2, 3})

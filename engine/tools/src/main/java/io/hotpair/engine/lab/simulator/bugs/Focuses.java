@@ -134,8 +134,10 @@ public final class Focuses {
       case COUNT_ON_AN_OBSERVER -> detectedBy("observers-do-not-count", Fault.CRASH);
       case GIVE_AN_OUTPUTS_NUMBER_TWICE, TAKE_AN_OUTPUT_OF_EACH_NODE ->
           detectedBy("outputs-exactly-once");
-      case LEAVE_AN_OUTPUT_OF_A_LINK_OUT ->
-          detectedBy("all-is-well-again", Fault.CRASH, Fault.BLINK);
+      case LEAVE_AN_OUTPUT_OF_A_LINK_OUT, SUBSCRIBE_A_LINK_WITHOUT_ITS_EPOCH ->
+          detectedBy("links-deliver-everything", Fault.CRASH).kind(RunKind.SYSTEM);
+      case RELEASE_WHAT_A_LINK_HAS_RECEIVED ->
+          detectedBy("links-hold-their-outputs", Fault.SHORT_RETENTION).kind(RunKind.SYSTEM);
       case ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND ->
           detectedBy("linearizable").scenario(Scenarios::isolateStandby);
       case BELIEVE_ONE_CLOCK -> detectedBy("time-stays-true", Fault.CLOCK_HOURS_OFF, Fault.CRASH);

@@ -56,6 +56,9 @@ public final class Injectors {
       case RELAY_NOTHING -> atNodes(NodeBugs::withoutRelay);
       case KEEP_EVERY_PROMISE -> new WatchdogBugs.KeepEveryPromise();
       case FORGET_THE_REPLY_CACHE -> fromNodes(NodeBugs::withoutRepeats);
+      case LEAVE_AN_OUTPUT_OF_A_LINK_OUT -> atNodes(LinkBugs::oneOutputLater);
+      case SUBSCRIBE_A_LINK_WITHOUT_ITS_EPOCH -> atNodes(LinkBugs::withoutEpoch);
+      case RELEASE_WHAT_A_LINK_HAS_RECEIVED -> atNodes(LinkBugs::withoutConfirmations);
       case ORDER_HISTORIES_BY_BALLOT -> inRegisters(WatchdogBugs::withoutTimeline);
       case ACCEPT_THE_NEW_HOSTS_BOOT -> new OnlyBootIds(inRegisters(WatchdogBugs::withFirstBoots));
       default -> new LeftOut(bug);

@@ -11,7 +11,6 @@ import io.hotpair.engine.lab.simulator.service.Forwarded;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
-import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
@@ -51,9 +50,9 @@ final class LinkChecks {
   /** The moves that the operator has confirmed, and that are not committed yet. */
   private final List<LinkMove> confirmed = new ArrayList<>();
 
-  /** A record that delivers an output, or an operator's move if {@code output} is null. */
-  private record Step(long sequence, long number, Forwarded output) {
-    static final Step START = new Step(0, 0, null);
+  /** A record that either delivers an output or moves the link. The other field is null. */
+  private record Step(long sequence, long number, Forwarded output, LinkMove move) {
+    static final Step START = new Step(0, 0, null, null);
   }
 
   LinkChecks(SimLink link) {
@@ -70,10 +69,11 @@ final class LinkChecks {
     if (record.sessionId() != SESSION_ID || !(isOutput || record.kind() == RecordKind.LINK_MOVE)) {
       return null;
     }
-    return new Step(
-        sequence,
-        record.clientSequence(),
-        isOutput ? Forwarded.decode(bytes, record.payloadOffset()) : null);
+    long number = record.clientSequence();
+    int at = record.payloadOffset();
+    return isOutput
+        ? new Step(sequence, number, Forwarded.decode(bytes, at), null)
+        : new Step(sequence, number, null, LinkMove.decode(number, bytes, at));
   }
 
   private Step last() {
@@ -102,14 +102,12 @@ final class LinkChecks {
       }
       target.count("outputs through links");
     } else {
-      onMove(disk, next);
+      onMove(next.move());
     }
     steps.add(next);
   }
 
-  private void onMove(SimDisk disk, Step step) {
-    UnsafeBuffer bytes = new UnsafeBuffer(disk.bytes(step.sequence()));
-    LinkMove move = LinkMove.decode(step.number(), bytes, RecordLayout.PAYLOAD_OFFSET);
+  private void onMove(LinkMove move) {
     if (!confirmed.remove(move) || move.formerNumber() != last().number()) {
       throw new Violation(
           "decisions-count-once", move + " is committed at output " + last().number());
@@ -209,7 +207,12 @@ final class LinkChecks {
   }
 
   void onTargetLoss(long lastSequence) {
-    steps.removeIf(step -> step.sequence() > lastSequence);
+    while (last().sequence() > lastSequence) {
+      Step lost = steps.remove(steps.size() - 1);
+      if (lost.move() != null) {
+        confirmed.add(lost.move()); // the chosen journal may have it uncommitted
+      }
+    }
     storedSteps = Math.min(storedSteps, steps.size());
   }
 

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.PeerMessage;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.StoredView;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.record.OutputPackReader;
 import io.hotpair.journal.record.OutputPackWriter;
@@ -20,6 +21,8 @@ import io.hotpair.transport.sbe.AnswerDecoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.CatchUpDecoder;
+import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinEncoder;
@@ -82,6 +85,19 @@ public final class FrameEdits {
                 .held(ack.held());
           }
         });
+  }
+
+  /** Edits a link's request for outputs. */
+  public static Frame linkFollow(Frame frame, BiConsumer<FollowDecoder, FollowEncoder> edit) {
+    if (!frame.is(FollowDecoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    Frame copy = frame.copy();
+    FollowDecoder sent = new FollowDecoder().wrapAndApplyHeader(frame.buffer(), 0, header());
+    if (sent.startedNs() == LinkHolds.CONFIRMING) {
+      edit.accept(sent, new FollowEncoder().wrap(copy.buffer(), BODY));
+    }
+    return copy;
   }
 
   public static Frame heartbeat(Frame frame, BiConsumer<HeartbeatDecoder, HeartbeatEncoder> edit) {

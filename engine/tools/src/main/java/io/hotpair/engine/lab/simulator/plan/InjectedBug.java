@@ -144,6 +144,12 @@ public enum InjectedBug {
   TAKE_AN_OUTPUT_OF_EACH_NODE("O3"),
   /** A link to another component resumes after the wrong output, and so skips one (O9). */
   LEAVE_AN_OUTPUT_OF_A_LINK_OUT("O9"),
+  /**
+   * A link subscribes without the epoch of its last output, so its source checks no history (K1).
+   */
+  SUBSCRIBE_A_LINK_WITHOUT_ITS_EPOCH("K1"),
+  /** A source releases the outputs that a link's target has merely received (K2). */
+  RELEASE_WHAT_A_LINK_HAS_RECEIVED("K2"),
   /** A linearizable query is answered without being ordered among the operations. */
   ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND("linearizable reads"),
   /** Records are timestamped with the primary's clock even if the other clocks disagree. */

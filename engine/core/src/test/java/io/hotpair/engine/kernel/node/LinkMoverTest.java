@@ -1,0 +1,161 @@
+package io.hotpair.engine.kernel.node;
+
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.kernel.model.Lineage;
+import io.hotpair.engine.kernel.node.links.LinkFeeds;
+import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.state.LinkMove;
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+
+/** An operator's move of a stopped link (K3). */
+class LinkMoverTest extends LinkFixture {
+  private LinkPlan await(CompletableFuture<LinkPlan> result) {
+    for (int i = 0; i < 100 && !result.isDone(); i++) {
+      run(0.1);
+    }
+    assertTrue(result.isDone());
+    return result.join();
+  }
+
+  private LinkPlan plan(long after) {
+    return await(target.node.links().plan(ScriptedSource.NAME, after));
+  }
+
+  private LinkPlan confirm(long id) {
+    return await(target.node.links().confirm(ScriptedSource.NAME, id));
+  }
+
+  private static void assertRefused(String reason, Runnable request) {
+    assertContains(
+        assertThrows(CompletionException.class, request::run).getCause().getMessage(), reason);
+  }
+
+  @Test
+  void shouldMoveBackToTheLastSharedOutputOnce() {
+    loseHistory();
+    LinkPlan plan = plan(LinkFeeds.SUGGESTED);
+    assertEquals(new LinkMove(5, 3, 2, ScriptedSource.CLUSTER_ID), plan.move());
+    assertContains(
+        plan.describe(), "LOST AT THE SOURCE: this component has applied outputs 4 to 5", "TWICE");
+    assertFalse(plan.describe().matches("(?s).*(SKIPPED|REPEATED|UNVERIFIED).*"), plan.describe());
+    run(3);
+    assertEquals(numbers(1, 2, 3, 4, 5), applied, "a plan changes nothing");
+
+    confirm(plan.id());
+    run(1);
+    assertNull(target.linkStop);
+    source.loseAfter(5).publish(1, 4);
+    restart();
+    run(1);
+
+    assertEquals(numbers(1, 2, 3, 4, 5, 4, 5, 6), applied);
+    assertRefused("is not the current plan", () -> confirm(plan.id()));
+  }
+
+  @Test
+  void shouldNameWhatAChosenPositionSkipsOrRepeats() {
+    loseHistory();
+
+    assertContains(plan(6).describe(), "never apply the source's outputs 4 to 6", "UNVERIFIED");
+    assertContains(plan(2).describe(), "will apply output 3 a second time");
+    assertRefused("has only 6 outputs", () -> plan(7));
+  }
+
+  @Test
+  void shouldSkipDeletedOutputs() {
+    source.publish(2, 2);
+    run(1);
+    source.publish(5, 2).first = 5;
+    restart();
+    run(3);
+    source.first = 6;
+    assertRefused("deleted its outputs up to 5", () -> plan(4));
+
+    LinkPlan plan = plan(LinkFeeds.SUGGESTED);
+    confirm(plan.id());
+    run(1);
+
+    assertContains(plan.describe(), "never apply the source's outputs 3 to 5");
+    assertTrue(plan.isProven());
+    assertEquals(numbers(1, 2, 6, 7), applied);
+  }
+
+  @Test
+  void shouldStartAgainWithARecreatedSource() {
+    source.publish(2, 2);
+    run(1);
+    source.loseAfter(0).publish(3, 2).clusterIds = List.of(Lineage.clusterId(6, 1));
+    run(6);
+
+    LinkPlan plan = plan(LinkFeeds.SUGGESTED);
+    confirm(plan.id());
+    run(1);
+
+    assertContains(plan.describe(), "has applied outputs 1 to 2 of a history");
+    assertEquals(numbers(1, 2, 1, 2, 3), applied);
+  }
+
+  @Test
+  void shouldNeedAPositionIfAnOlderSourceNamesNone() {
+    source.namesTheDifference = false;
+    loseHistory();
+
+    assertRefused("choose one with --after", () -> plan(LinkFeeds.SUGGESTED));
+    assertEquals(3, plan(3).shared());
+  }
+
+  @Test
+  void shouldAcceptOnlyTheLastPlanOfThisPrimary() {
+    loseHistory();
+    LinkPlan first = plan(3);
+    LinkPlan second = plan(4);
+    assertRefused("is not the current plan", () -> confirm(first.id()));
+
+    target.leadAlone();
+    run(1);
+    assertRefused("is not the current plan", () -> confirm(second.id()));
+    assertFalse(target.kinds().contains(RecordKind.LINK_MOVE));
+  }
+
+  @Test
+  void shouldReportAnUnknownOutcomeAndTakeATruncatedMoveBack() {
+    loseHistory();
+    LinkPlan plan = plan(3);
+    long shared = target.kinds().size();
+    target.adoptWith(OTHER);
+    CompletableFuture<LinkPlan> result =
+        target.node.links().confirm(ScriptedSource.NAME, plan.id());
+    run(1);
+    assertFalse(result.isDone(), "the move is not committed");
+
+    target.follow(OTHER, shared);
+    run(2);
+
+    assertTrue(result.isCancelled());
+    assertEquals("5@2", source.subscriptions.get(source.subscriptions.size() - 1));
+    assertRefused("not the primary", () -> plan(3));
+  }
+
+  @Test
+  void shouldRefuseWhatItCannotPlan() {
+    source.publish(2, 2);
+    run(1);
+    assertRefused("is not stopped", () -> plan(1));
+    assertRefused(
+        "Its links are [risk.orders]", () -> await(target.node.links().plan("risk.x", 1)));
+
+    loseHistory();
+    source.clusterIds = List.of();
+    assertRefused("does not respond", () -> plan(1));
+  }
+}

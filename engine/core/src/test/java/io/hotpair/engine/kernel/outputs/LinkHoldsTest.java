@@ -1,0 +1,177 @@
+package io.hotpair.engine.kernel.outputs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.testing.EmptySnapshots;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What a source keeps for its links (K2). Each operation publishes one output on each of two
+ * streams.
+ */
+class LinkHoldsTest {
+  private static final String RISK = LinkHolds.nameOf("executions", "trading.risk");
+  private static final String CLEARING = LinkHolds.nameOf("executions", "trading.clearing");
+  private static final long SECOND_NS = 1_000_000_000;
+
+  private final ReplicatedState state =
+      new ReplicatedState(new TwoStreams(), AnswerOutput.NONE, 16);
+  private final OutputStreams streams = state.outputStreams();
+  private final LinkHold hold = new LinkHold(RISK, "executions");
+  private long nowNs;
+  private long targetSequence;
+
+  private static final class TwoStreams implements EmptySnapshots {
+    @Override
+    public void onStart(ServiceContext context) {
+      context.outputs("prices", "executions");
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      return 0;
+    }
+  }
+
+  private void publish(int operations, long epoch) {
+    state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
+    for (int i = 0; i < operations; i++) {
+      state.at(epoch, streams.position() + 1, 0);
+      streams.toStream(2, 8);
+      streams.toStream(1, 8);
+    }
+  }
+
+  private long confirm(long number, long epoch) {
+    return confirm(number, epoch, 1, ++targetSequence);
+  }
+
+  private long confirm(long number, long epoch, long targetEpoch, long sequence) {
+    hold.onConfirmation(new LinkConfirmation(number, epoch, targetEpoch, sequence), streams, nowNs);
+    return hold.heldFrom();
+  }
+
+  private static FollowRequest request(long id, long startedNs, long number) {
+    return new FollowRequest(id, startedNs, 1, 0, "executions", number, 1, 1, "");
+  }
+
+  private long report(long startedNs, long number) {
+    hold.onFollow(request(1, startedNs, number), streams);
+    return hold.heldFrom();
+  }
+
+  @Test
+  void shouldReleaseOnlyWhatIsConfirmed() {
+    publish(10, 1);
+    assertEquals(1, report(LinkHolds.CONFIRMING, 10));
+    assertEquals(1, confirm(0, 0));
+    publish(10, 1);
+    assertEquals(1, confirm(9, 1));
+    assertEquals(21, confirm(10, 1));
+    assertEquals(41, confirm(20, 1));
+  }
+
+  @Test
+  void shouldReleaseOtherStreamsWhileTheLinksStreamIsIdle() {
+    publish(0, 1);
+    state.at(1, 1, 0);
+    streams.toStream(1, 8);
+    assertEquals(2, confirm(0, 0));
+  }
+
+  @Test
+  void shouldTrustAnOlderTargetOnlyUntilANewerOneAppears() {
+    publish(10, 1);
+    assertEquals(1, report(0, 9));
+    assertEquals(21, report(0, 10));
+    assertEquals(1, report(LinkHolds.CONFIRMING, 10));
+    assertEquals(1, report(0, 10));
+  }
+
+  @Test
+  void shouldReleaseNothingForOutputsOfALostHistory() {
+    publish(10, 1);
+    confirm(0, 0);
+    publish(10, 3);
+
+    assertEquals(1, confirm(30, 2));
+    assertEquals(21, confirm(30, 1), "epoch 1 is shared, but has ended here at output 10");
+  }
+
+  @Test
+  void shouldLowerTheHoldOnlyForALaterConfirmation() {
+    publish(10, 1);
+    assertEquals(21, confirm(10, 1, 5, 100));
+    assertEquals(21, confirm(4, 1, 5, 99));
+    assertEquals(21, confirm(4, 1, 4, 200));
+    assertEquals(1, confirm(4, 1, 6, 50));
+    assertEquals(1, confirm(10, 1, 5, 100), "a delayed frame of the lost history");
+  }
+
+  @Test
+  void shouldHoldOutputsAgainAfterAMoveBack() {
+    publish(10, 1);
+    publish(10, 2);
+    assertEquals(41, confirm(20, 2));
+    assertEquals(1, confirm(20, 1));
+  }
+
+  @Test
+  void shouldFollowATargetWhoseEpochsHaveFallen() {
+    publish(10, 1);
+    confirm(10, 1, 9, 100);
+    nowNs += 4 * SECOND_NS;
+    confirm(10, 1, 9, 100);
+    nowNs += 4 * SECOND_NS;
+    assertEquals(21, confirm(4, 1, 2, 50));
+    nowNs += SECOND_NS;
+    assertEquals(1, confirm(4, 1, 2, 50));
+  }
+
+  @Test
+  void shouldKeepReleasingForALinkThatLagsForLong() {
+    for (int i = 0; i < 3000; i++) {
+      publish(1, 1);
+      confirm(0, 0);
+    }
+    publish(10, 2);
+
+    assertEquals(2 * 1023 + 1, confirm(3005, 2));
+    assertEquals(2 * 3010 + 1, confirm(3010, 2));
+  }
+
+  @Test
+  void shouldMeasureTheLagAndTheHeldOutputs() {
+    publish(10, 1);
+    confirm(0, 0);
+    publish(30, 1);
+    hold.measure(streams, 5);
+    assertEquals(List.of(40L, 76L), List.of(hold.lag(), hold.heldOutputs()));
+
+    confirm(15, 1);
+    hold.measure(streams, 5);
+    assertEquals(List.of(25L, 60L), List.of(hold.lag(), hold.heldOutputs()));
+  }
+
+  @Test
+  void shouldHoldForEachLinkAndForNoOtherSubscriber() {
+    LinkHolds holds = new LinkHolds(List.of(RISK, CLEARING));
+    publish(10, 1);
+    holds.onFollow(
+        request(LinkHolds.nextFollowerId(LinkHolds.newFollowerId(RISK, -1)), 0, 10), streams);
+    holds.onFollow(request(7, 0, 10), streams);
+    assertEquals(1, holds.heldFrom());
+
+    holds.onFollow(request(LinkHolds.newFollowerId(CLEARING, 12345), 0, 10), streams);
+    assertEquals(21, holds.heldFrom());
+    assertEquals(Long.MAX_VALUE, LinkHolds.NONE.heldFrom());
+  }
+}
