@@ -18,8 +18,11 @@ import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.PauseEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
@@ -60,7 +63,8 @@ class FrameRefusalTest {
   }
 
   static Stream<Map.Entry<String, byte[]>> releasedFrames() {
-    return Stream.of(5, 6).flatMap(version -> FrameSamples.ofVersion(version).entrySet().stream());
+    return Stream.of(5, 6, 7)
+        .flatMap(version -> FrameSamples.ofVersion(version).entrySet().stream());
   }
 
   @ParameterizedTest
@@ -150,6 +154,31 @@ class FrameRefusalTest {
     }
   }
 
+  /** Pause is no sample, because it never reaches the listener. */
+  @Test
+  void shouldAcceptAPauseOfVersion7OnlyWithItsExactLayout() {
+    UnsafeBuffer pause = new UnsafeBuffer(new byte[HEADER_LENGTH + PauseEncoder.BLOCK_LENGTH]);
+    MessageHeaderEncoder header = new MessageHeaderEncoder();
+    new PauseEncoder().wrapAndApplyHeader(pause, 0, header).recipientId(1);
+    header.version(7);
+    deliver("Pause", pause.byteArray());
+    assertEquals(0, rejections.total());
+
+    header.blockLength(PauseEncoder.BLOCK_LENGTH - 1);
+    deliver("Pause", Arrays.copyOf(pause.byteArray(), pause.capacity() - 1));
+    assertEquals(1, rejections.count(Reason.BLOCK_LENGTH));
+  }
+
+  @Test
+  void shouldRefuseAConfirmOfAVersionThatLacksIt() {
+    byte[] confirm = FrameSamples.all().get("Confirm");
+    confirm[VERSION_OFFSET] = 7;
+    deliver("Confirm", confirm);
+
+    assertEquals(1, rejections.count(Reason.TEMPLATE));
+    assertEquals(0, listener.heard);
+  }
+
   @Test
   void shouldRefuseAFrameOnAStreamWhereItDoesNotBelong() {
     Map<String, byte[]> frames = FrameSamples.all();
@@ -228,6 +257,8 @@ class FrameRefusalTest {
           "Answered",
           "SessionName",
           "SessionClose",
+          "Confirm",
+          "Pause",
           "SessionCheck" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer", "AnswerBatch" -> answers.onFrame(buffer, MARGIN, frame.length);
@@ -371,6 +402,12 @@ class FrameRefusalTest {
     @Override
     public boolean onSessionClose(long sessionId) {
       hear(sessionId);
+      return true;
+    }
+
+    @Override
+    public boolean onConfirm(ConfirmDecoder confirm) {
+      hear(confirm.followerId(), confirm.number(), confirm.targetSequence());
       return true;
     }
 

@@ -144,12 +144,13 @@ public final class FrameCheck {
 
   /**
    * Marks a frame as version 6 if its message has not changed since, because builds of version 5
-   * drop frames of version 7. A frame's version therefore does not identify the sender's build.
+   * drop frames of later versions. A frame's version therefore does not identify the sender's
+   * build.
    *
    * @param frame has its header at index 0.
    */
   public static void markCompatible(MutableDirectBuffer frame) {
-    int version = ReleasedLayout.NEWEST;
+    int version = ReleasedLayout.COMPATIBLE;
     ReleasedLayout layout =
         ReleasedLayout.of(version, uint16(frame, MessageHeaderDecoder.templateIdEncodingOffset()));
     int length = uint16(frame, MessageHeaderDecoder.blockLengthEncodingOffset());

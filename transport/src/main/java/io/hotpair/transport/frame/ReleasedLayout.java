@@ -1,7 +1,7 @@
 package io.hotpair.transport.frame;
 
 /**
- * The size of each message in versions 5 and 6 of the wire protocol. The generated decoders know
+ * The size of each message in versions 5 to 7 of the wire protocol. The generated decoders know
  * only the current sizes, and they read every field of a frame's version without looking at the
  * frame's block length. These values are released and never change.
  */
@@ -37,11 +37,15 @@ enum ReleasedLayout {
   OFFER_BATCH(7453, 0, 16, 0, 1),
   ANSWER(7710, 29, 29, 0, 1),
   ANSWER_BATCH(7967, 0, 28, 0, 1),
+  PAUSE(8224, 0, 0, 9, 0, 0),
   RELAYED(10280, 8, 8, 0, 1),
   RELAY_REQUEST(10537, 13, 13, 0, 0);
 
   static final int OLDEST = 5;
-  static final int NEWEST = 6;
+  static final int NEWEST = 7;
+
+  /** The newest version that a build of the oldest version accepts. */
+  static final int COMPATIBLE = OLDEST + 1;
 
   /** Template ids are multiples of this. */
   private static final int TEMPLATE_STEP = 257;
@@ -60,7 +64,10 @@ enum ReleasedLayout {
   /** Is 0 if version 5 has no such message. */
   private final int blockLength5;
 
+  /** Is 0 if version 6 has no such message. */
   private final int blockLength6;
+
+  private final int blockLength7;
 
   /** The length of one entry of the repeating group, or 0 without a group. */
   final int entryLength;
@@ -68,17 +75,33 @@ enum ReleasedLayout {
   /** The number of variable-length fields. */
   final int dataFields;
 
+  /** Declares a message that version 7 did not change. */
   ReleasedLayout(
       int templateId, int blockLength5, int blockLength6, int entryLength, int dataFields) {
+    this(templateId, blockLength5, blockLength6, blockLength6, entryLength, dataFields);
+  }
+
+  ReleasedLayout(
+      int templateId,
+      int blockLength5,
+      int blockLength6,
+      int blockLength7,
+      int entryLength,
+      int dataFields) {
     this.templateId = templateId;
     this.blockLength5 = blockLength5;
     this.blockLength6 = blockLength6;
+    this.blockLength7 = blockLength7;
     this.entryLength = entryLength;
     this.dataFields = dataFields;
   }
 
   int blockLength(int version) {
-    return version == OLDEST ? blockLength5 : blockLength6;
+    return switch (version) {
+      case 5 -> blockLength5;
+      case 6 -> blockLength6;
+      default -> blockLength7;
+    };
   }
 
   /** Returns null if the version has no such message. */

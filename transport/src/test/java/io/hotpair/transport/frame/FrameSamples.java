@@ -10,6 +10,7 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.AnsweredEncoder;
 import io.hotpair.transport.sbe.CatchUpEncoder;
 import io.hotpair.transport.sbe.CatchUpRequestEncoder;
+import io.hotpair.transport.sbe.ConfirmEncoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
@@ -248,6 +249,9 @@ public final class FrameSamples {
         "SessionCheck",
         buffer,
         check.sessionId(1).responseStreamId(2).responseChannel("aeron:ipc").encodedLength());
+    ConfirmEncoder confirm = new ConfirmEncoder().wrapAndApplyHeader(buffer, 0, header);
+    confirm.followerId(1).number(2).numberEpoch(3).targetEpoch(4).targetSequence(5);
+    keep("Confirm", buffer, confirm.encodedLength());
     SessionCloseEncoder close = new SessionCloseEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionClose", buffer, close.sessionId(1).encodedLength());
     AnswerEncoder answer = new AnswerEncoder().wrapAndApplyHeader(buffer, 0, header);
