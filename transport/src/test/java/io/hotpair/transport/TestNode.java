@@ -6,6 +6,7 @@ import io.hotpair.transport.message.CatchUpHandler;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.RecordHandler;
+import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
@@ -222,6 +223,12 @@ public final class TestNode
   public boolean onFollow(FollowDecoder follow) {
     String channel = follow.responseChannel();
     ingress.add("follow " + follow.streamId() + " " + channel + " '" + follow.streamName() + "'");
+    return true;
+  }
+
+  @Override
+  public boolean onConfirm(ConfirmDecoder confirm) {
+    ingress.add("confirm " + confirm.followerId() + " " + confirm.number());
     return true;
   }
 

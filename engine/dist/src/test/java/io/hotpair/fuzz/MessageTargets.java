@@ -52,6 +52,8 @@ import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.AnsweredEncoder;
 import io.hotpair.transport.sbe.CatchUpEncoder;
+import io.hotpair.transport.sbe.ConfirmDecoder;
+import io.hotpair.transport.sbe.ConfirmEncoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
@@ -210,7 +212,7 @@ public final class MessageTargets {
     return new Target(name, decoder, seeds);
   }
 
-  private static int templateOf(byte[] message) {
+  public static int templateOf(byte[] message) {
     return new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0).templateId();
   }
 
@@ -416,6 +418,10 @@ public final class MessageTargets {
             PauseEncoder::limit,
             e -> e.recipientId(1).isPaused((short) 1)),
         encode(
+            new ConfirmEncoder()::wrapAndApplyHeader,
+            ConfirmEncoder::limit,
+            e -> e.followerId(1).number(2).numberEpoch(3).targetEpoch(4).targetSequence(5)),
+        encode(
             new SessionCloseEncoder()::wrapAndApplyHeader,
             SessionCloseEncoder::limit,
             e -> e.sessionId(1)));
@@ -553,6 +559,11 @@ public final class MessageTargets {
         followedOwner = OptionalLong.of(follow.streamId());
       }
       return take(channel, follow.clusterName());
+    }
+
+    @Override
+    public boolean onConfirm(ConfirmDecoder confirm) {
+      return take(confirm.targetSequence());
     }
 
     @Override

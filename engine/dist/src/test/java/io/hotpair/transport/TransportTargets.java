@@ -30,6 +30,7 @@ import io.hotpair.transport.keys.UnheardSenders;
 import io.hotpair.transport.keys.WireKey;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.Recipients;
+import io.hotpair.transport.sbe.ConfirmEncoder;
 import io.hotpair.transport.socket.DatagramKind;
 import io.hotpair.transport.socket.Gate;
 import io.hotpair.transport.socket.InboundStream;
@@ -40,6 +41,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -68,7 +70,9 @@ public final class TransportTargets {
     TransportTargets targets = new TransportTargets();
     ByteBuffer sealed = new DatagramSeal().seal(ByteBuffer.wrap(setup()), KEY);
     byte[] signed = Target.copy(new UnsafeBuffer(sealed), 0, sealed.limit());
-    List<byte[]> messages = MessageTargets.ingressSeeds();
+    List<byte[]> messages = new ArrayList<>(MessageTargets.ingressSeeds());
+    // Every seed must be accepted, and a client with its own key cannot confirm.
+    messages.removeIf(message -> MessageTargets.templateOf(message) == ConfirmEncoder.TEMPLATE_ID);
     for (byte[] message : messages) {
       new UnsafeBuffer(message)
           .putLong(

@@ -223,6 +223,28 @@ class ClientKeysTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void shouldAcceptAConfirmationOnlyWithTheClustersKey() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
+      TestNode node = launchNode(group);
+      IngressPublisher link = new TestClient(group).transport.ingress();
+      group.await("the link confirms", () -> link.confirm(1, 5, 1, 1, 1) == SendResult.SENT);
+      group.await("its confirmation arrives", () -> node.ingress.contains("confirm 1 5"));
+
+      TestClient client = launchClient(group, RETAIL);
+      long id = client.driver.newClientId();
+      IngressPublisher ingress = client.transport.ingress();
+      group.await("the client confirms", () -> ingress.confirm(id, 9, 1, 1, 1) == SendResult.SENT);
+      group.await("it offers", () -> ingress.offer(id, 1, buffer, 0, 1) == SendResult.SENT);
+      group.await("its offer arrives", () -> node.ingress.size() > 1);
+
+      assertEquals(List.of("confirm 1 5", "offer " + id + " 1"), node.ingress);
+      assertEquals(1, group.rejections.count(Reason.FIELD));
+      assertEquals(List.of(), group.errors);
+    }
+  }
+
   private static TestNode launchNode(Group group) {
     group.useKeys(() -> List.of(PAIR));
     group.know(() -> List.of(RETAIL, MARKET));

@@ -36,7 +36,7 @@ class OtherVersionsTest implements CatchUpHandler {
   void shouldNameEachVersionThatIsTooFarAwayOnce() {
     for (int i = 0; i < 3; i++) {
       hear(3);
-      hear(9);
+      hear(CatchUpEncoder.SCHEMA_VERSION + 2);
       hear(CatchUpEncoder.SCHEMA_VERSION);
       hear(CatchUpEncoder.SCHEMA_VERSION + 1);
     }
@@ -44,7 +44,7 @@ class OtherVersionsTest implements CatchUpHandler {
     notices.tell(System.nanoTime() + 2 * Notices.SETTLING_NS);
     assertEquals(2, notices.current().size());
     String text = notices.current().get(0).text();
-    assertTrue(text.contains("uses wire protocol version 3, but this build supports 5 to 8"), text);
+    assertTrue(text.contains("uses wire protocol version 3, but this build supports 5 to 9"), text);
   }
 
   @Override

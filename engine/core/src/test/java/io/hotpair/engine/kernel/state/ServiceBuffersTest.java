@@ -180,7 +180,7 @@ class ServiceBuffersTest {
 
   @Test
   void shouldShowAQueryAmongZerosAndClearItsAnswer() {
-    start(ReplicatedState.RULES - 1);
+    start(ReplicatedState.BUFFERS_ARE_CLEAN - 1);
     ServiceBuffer result = ServiceBuffer.forAnswers(error -> {});
     service.script =
         (query, answer) -> {
