@@ -98,6 +98,32 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} {{ $labels.process }}: the snapshot thread or a listener is stalled"
           action: Run 'hotpair status' on that host. The event threadStalled shows where the thread hangs.
+      # The source still keeps outputs for the link that are more than a minute old: it holds more than
+      # it has published since. A healthy link confirms every second, whatever the rate.
+      # The lag would not do: it counts one stream, and the published outputs count all streams.
+      # The lag is absent during an upgrade, while links cannot confirm yet.
+      - alert: HotpairLinkBehind
+        expr: >-
+          max by (cluster, link) (
+            (hotpair_link_held_outputs > on (cluster, instance, process) group_left ()
+              clamp_min(hotpair_node_outputs_total - hotpair_node_outputs_total offset 1m, 0))
+            and hotpair_link_lag_outputs
+            and on (cluster, instance, process) hotpair:view_members)
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.cluster }}: the link {{ $labels.link }} is more than a minute behind, and its outputs pile up"
+          action: Run 'hotpair status' on the hosts of the link's target. Start the target, or fix what slows or stops it.
+          page: docs/paged/link-behind.md
+      # The source may have nothing to hold for a stopped link, so only the target knows for sure.
+      - alert: HotpairLinkStopped
+        expr: group by (cluster) (hotpair_notice{code="LINK_STOPPED"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.cluster }}: a link has stopped, so this component receives no input from that source"
+          action: Run 'hotpair status' on this component's hosts. The notice LINK_STOPPED names the link and the cause.
+          page: docs/paged/link-stopped.md
       - alert: HotpairDiskHangs
         expr: hotpair_disk_wait_seconds > 1
         for: 5s

@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -50,7 +51,7 @@ class StatusNoticesTest {
     Settings settings = Settings.defaults().with(Setting.DIR, directory);
     log = ProcessLog.open(settings, "node-0");
     driver = MediaDriverLauncher.launch(new MediaDriverContext().errorHandler(error -> {}));
-    counters = new NodeCounters(driver.aeron(), 0, "", 2);
+    counters = new NodeCounters(driver.aeron(), 0, "", 2, new LinkHolds(List.of("trades -> a.b")));
     counters.progress(7, 7, 7, Long.MAX_VALUE);
     file = ProcessFile.write(settings, "node-0", driver.directory(), "", log.events());
   }
@@ -95,6 +96,15 @@ class StatusNoticesTest {
     assertTrue(status().out().contains("; watchdog never seen\n"), status().toString());
     assertTrue(process().containsKey("watchdogSilentNs"));
     assertEquals(null, process().get("watchdogSilentNs"));
+  }
+
+  @Test
+  void shouldShowALinksBacklog() {
+    assertTrue(
+        status().out().contains("\n  link trades -> a.b: lag 0, held outputs 0\n"),
+        status().toString());
+    assertEquals(
+        Map.of("trades -> a.b", Map.of("lag", 0L, "heldOutputs", 0L)), process().get("links"));
   }
 
   @Test

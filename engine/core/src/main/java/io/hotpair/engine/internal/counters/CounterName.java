@@ -53,8 +53,9 @@ public enum CounterName {
   SILENCE_MAX_NS("silence max ns"),
   SUSPECTED("suspected"),
   MEMBER("member"),
+  HELD_OUTPUTS("held outputs"),
 
-  // A reader derives these from the others.
+  // A reader derives these from the others. Only a link's lag has its own counter.
   LAG("lag"),
   DISK_WAIT_NS("disk wait ns"),
   CLUSTER_TIME_US("cluster time us");

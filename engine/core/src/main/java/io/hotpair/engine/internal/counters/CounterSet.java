@@ -35,6 +35,11 @@ public final class CounterSet implements AutoCloseable {
     return open(typeId, "node " + nodeId + " " + name.label(), notes);
   }
 
+  /** Opens one of a node's counters for a link that reads the node's outputs. */
+  Counter addForLink(String link, int typeId, CounterName name) {
+    return open(typeId, "link " + link + ": " + name.label());
+  }
+
   private Counter open(int typeId, String label, String... notes) {
     String note = notes.length == 0 ? "" : " (" + String.join("; ", notes) + ")";
     Counter counter = aeron.addCounter(typeId, prefix + ": " + label + note);

@@ -14,5 +14,8 @@ public final class CounterTypes {
   /** The first type id of a node's own counters. */
   public static final int NODE = 2_200;
 
+  /** The first type id of a node's per-link counters. */
+  public static final int LINK = 2_300;
+
   private CounterTypes() {}
 }

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.Counter;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.protocol.View;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -40,13 +41,15 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter clockOffsetNs;
   private final Counter stalledNs;
   private final Counter taskStalledNs;
+  private final LinkCounters[] links;
 
   /**
    * Opens the counters.
    *
    * @param group distinguishes components that share one Aeron counters file; empty otherwise
+   * @param holds the links that read this node's outputs
    */
-  public NodeCounters(Aeron aeron, int nodeId, String group, int nodes) {
+  public NodeCounters(Aeron aeron, int nodeId, String group, int nodes, LinkHolds holds) {
     counters = new CounterSet(aeron, "hotpair node " + nodeId, group);
     int type = CounterTypes.NODE;
     role =
@@ -86,6 +89,10 @@ public final class NodeCounters implements AutoCloseable {
     stalledNs =
         counters.add(type + 29, CounterName.STALLED_NS, "of a duty thread; 0: none is stalled");
     taskStalledNs = counters.add(type + 30, CounterName.TASK_STALLED_NS, "0: none is stalled");
+    links =
+        holds.links().stream()
+            .map(link -> new LinkCounters(counters, link))
+            .toArray(LinkCounters[]::new);
   }
 
   /** Publishes the node's role and view. */
@@ -97,8 +104,8 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /**
-   * Publishes the node's state, its rules version, and its numbers of sessions, outputs and
-   * subscribers.
+   * Publishes the node's state, its rules version, its numbers of sessions, outputs and
+   * subscribers, and each link's backlog.
    */
   public void state(Node node) {
     state.setRelease(node.state().ordinal() + 1);
@@ -108,6 +115,9 @@ public final class NodeCounters implements AutoCloseable {
     warm.setRelease(node.sharedRole().isWarm() ? 1 : 0);
     outputs.setRelease(node.outputs().said());
     followers.setRelease(node.outputs().following());
+    for (LinkCounters link : links) {
+      link.publish(node.rulesInForce().hotpair());
+    }
   }
 
   /** Publishes the node's positions, and the time since the last message from the watchdog. */

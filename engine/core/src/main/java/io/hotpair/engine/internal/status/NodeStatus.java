@@ -129,6 +129,10 @@ public record NodeStatus(String role, Map<CounterName, Long> counters) {
    * the process's build lacks the counter.
    */
   public OptionalLong known(CounterName name) {
+    return known(counters, name);
+  }
+
+  static OptionalLong known(Map<CounterName, Long> counters, CounterName name) {
     long value = counters.getOrDefault(name, NO_VALUE);
     return value == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(value);
   }

@@ -25,14 +25,19 @@ import java.util.regex.Pattern;
  * @param process the process, or the part of a process that serves one component
  * @param own the process's own counters and, for a node, its role
  * @param nodes for a watchdog, the status of each node by id; empty for a node
+ * @param links for a node, the backlog of each link that reads its outputs, by the link's name
  */
 public record ProcessState(
-    ProcessFile.Entry process, NodeStatus own, SortedMap<Integer, NodeStatus> nodes) {
+    ProcessFile.Entry process,
+    NodeStatus own,
+    SortedMap<Integer, NodeStatus> nodes,
+    SortedMap<String, LinkBacklog> links) {
   /** The key of the notice of a node whose snapshots have failed their proof (S3). */
   public static final String FAILED_PROOF_NOTICE = "snapshotProof";
 
   private static final Pattern OWN = Pattern.compile("(?:node \\d+|watchdog) (.+)");
   private static final Pattern NODE = Pattern.compile("watchdog node (\\d+) (.+)");
+  private static final Pattern LINK = Pattern.compile("node \\d+ link (.+): (.+)");
   private static final double NS_PER_S = 1e9;
 
   /** The watchdog's counters for a node that have no value before the node's first heartbeat. */
@@ -49,6 +54,7 @@ public record ProcessState(
 
   public ProcessState {
     nodes = Collections.unmodifiableSortedMap(nodes);
+    links = Collections.unmodifiableSortedMap(links);
   }
 
   /**
@@ -95,19 +101,25 @@ public record ProcessState(
 
   /**
    * Builds the state from raw counters. Separates the process's own counters from its counters for
-   * each node, and computes how long ago the counters were updated.
+   * each node and link, and computes how long ago the counters were updated.
    */
   public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
     Map<CounterName, Long> own = new TreeMap<>();
     SortedMap<Integer, Map<CounterName, Long>> nodes = new TreeMap<>();
+    Map<String, Map<CounterName, Long>> links = new TreeMap<>();
     counters.forEach(
         (label, value) -> {
           Matcher node = NODE.matcher(label);
+          Matcher link = LINK.matcher(label);
           Matcher plain = OWN.matcher(label);
           if (node.matches()) {
             Map<CounterName, Long> row =
                 nodes.computeIfAbsent(Integer.valueOf(node.group(1)), id -> new TreeMap<>());
             CounterName.of(node.group(2)).ifPresent(name -> row.put(name, value));
+          } else if (link.matches()) {
+            Map<CounterName, Long> row =
+                links.computeIfAbsent(link.group(1), name -> new TreeMap<>());
+            CounterName.of(link.group(2)).ifPresent(name -> row.put(name, value));
           } else if (plain.matches()) {
             CounterName.of(plain.group(1)).ifPresent(name -> own.put(name, value));
           }
@@ -128,7 +140,15 @@ public record ProcessState(
           CounterName.LAG,
           Math.max(0, own.get(CounterName.APPENDED) - own.get(CounterName.APPLIED)));
     }
-    return new ProcessState(process, NodeStatus.ofItself(own), heard(nodes, ageNs));
+    return new ProcessState(
+        process, NodeStatus.ofItself(own), heard(nodes, ageNs), backlogs(links));
+  }
+
+  private static SortedMap<String, LinkBacklog> backlogs(
+      Map<String, Map<CounterName, Long>> links) {
+    SortedMap<String, LinkBacklog> backlogs = new TreeMap<>();
+    links.forEach((name, counters) -> backlogs.put(name, LinkBacklog.of(counters)));
+    return backlogs;
   }
 
   private static long aged(long silentNs, long ageNs) {
@@ -299,7 +319,11 @@ public record ProcessState(
     object.put("notices", process.notices());
     object.put("noticeCodes", noticeCodes());
     object.put("troubles", troubles());
-    if (!isNode()) {
+    if (isNode()) {
+      Map<String, Object> rows = new TreeMap<>();
+      links.forEach((name, backlog) -> rows.put(name, backlog.toJson()));
+      object.put("links", rows);
+    } else {
       object.remove("role");
       Map<String, Object> rows = new TreeMap<>();
       nodes.forEach((id, node) -> rows.put(Integer.toString(id), named(node)));

@@ -93,6 +93,7 @@ public final class ReplicaWiring {
   private final HostClocks clocks;
   private final EpochNanoClock epochClock;
   private final NodeDirectory directory;
+  private final LinkHolds holds;
   private final NodeSetup.OutputPorts outputPorts;
   private final Node node;
   private StallMonitor stalls;
@@ -135,8 +136,7 @@ public final class ReplicaWiring {
             : new GuardedClock(plan.application().clock(), new IsolatedFaults(log));
     directory = new NodeDirectory(settings.directory, journal);
     // No link reads from an observer, so an observer retains no outputs for links.
-    LinkHolds holds =
-        settings.isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
+    holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(plan.application().feeding());
     outputPorts = NodeOutputs.ports(files, holds, driver::wake);
     node = opened(newNode(roles));
   }
@@ -217,7 +217,8 @@ public final class ReplicaWiring {
     NodeTransport transport = connect(adapters.handlers(), cluster);
     int nodes = topology.nodeIds().size();
     NodeCounters counters =
-        openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
+        openOnDriver(
+            () -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes, holds));
     Upkeep upkeep = new Upkeep(settings, files, node, log);
     NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep);
     Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);

@@ -36,6 +36,20 @@ class ProcessStateTest {
   }
 
   @Test
+  void shouldKeepALinksCountersApartFromTheNodes() {
+    counters.put("node 0 held", 9L);
+    counters.put("node 0 applied", 7L);
+    Map<String, Object> without = state("node-0").toJson();
+    assertEquals(Map.of(), without.get("links"));
+
+    counters.put("node 0 link trades -> a: b: lag", 30L);
+    counters.put("node 0 link trades -> a: b: held outputs", 40L);
+    counters.put("node 0 link trades -> a: b: a newer build's counter", 1L);
+    without.put("links", Map.of("trades -> a: b", Map.of("lag", 30L, "heldOutputs", 40L)));
+    assertEquals(without, state("node-0").toJson());
+  }
+
+  @Test
   void shouldDistinguishTheCurrentRoleFromTheLastReportedRole() {
     counters.put("watchdog turned at ns", NOW_NS);
     node(0, 4, 0, SECOND_NS / 20);

@@ -4,6 +4,7 @@ import io.hotpair.engine.command.NodeNames;
 import io.hotpair.engine.command.SettingsOptions;
 import io.hotpair.engine.command.Subcommand;
 import io.hotpair.engine.internal.counters.CounterName;
+import io.hotpair.engine.internal.status.LinkBacklog;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.internal.watchdog.Drains;
@@ -85,6 +86,7 @@ public final class StatusCommand extends Subcommand {
       out().println(": not running");
     } else if (state.isNode()) {
       printNode(state.own());
+      state.links().forEach(this::printLink);
     } else {
       printWatchdog(state, names);
     }
@@ -162,6 +164,12 @@ public final class StatusCommand extends Subcommand {
             : "seen " + ms(own, CounterName.WATCHDOG_SILENT_NS) + " ms ago");
   }
 
+  private void printLink(String name, LinkBacklog link) {
+    printf(
+        "  link %s: lag %s, held outputs %s%n",
+        name, grouped(link.lag()), grouped(link.heldOutputs()));
+  }
+
   /** Returns an empty string for a node whose build does not report whether it is warm. */
   private static String warmth(NodeStatus own) {
     if (own.known(CounterName.WARM).isEmpty()) {
@@ -171,23 +179,26 @@ public final class StatusCommand extends Subcommand {
   }
 
   private static String plain(NodeStatus node, CounterName name) {
-    return text(node, name, Long::toString);
+    return text(node.known(name), Long::toString);
   }
 
   private static String shortForm(NodeStatus node, CounterName name) {
-    return text(node, name, ViewNumbers::format);
+    return text(node.known(name), ViewNumbers::format);
   }
 
   private static String grouped(NodeStatus node, CounterName name) {
-    return text(node, name, value -> String.format(Locale.ROOT, "%,d", value));
+    return grouped(node.known(name));
+  }
+
+  private static String grouped(OptionalLong number) {
+    return text(number, value -> String.format(Locale.ROOT, "%,d", value));
   }
 
   private static String ms(NodeStatus node, CounterName name) {
-    return text(node, name, ns -> String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS));
+    return text(node.known(name), ns -> String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS));
   }
 
-  private static String text(NodeStatus node, CounterName name, LongFunction<String> format) {
-    OptionalLong value = node.known(name);
+  private static String text(OptionalLong value, LongFunction<String> format) {
     return value.isPresent() ? format.apply(value.getAsLong()) : "-";
   }
 }

@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.internal.status.LinkBacklog;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
@@ -92,6 +93,12 @@ final class HostMetrics {
     seconds(Metric.NODE_STALLED, of, own, CounterName.STALLED_NS);
     seconds(Metric.NODE_TASK_STALLED, of, own, CounterName.TASK_STALLED_NS);
     seconds(Metric.NODE_WATCHDOG_SILENT, of, own, CounterName.WATCHDOG_SILENT_NS);
+    state.links().forEach((name, link) -> addLink(link, of.add("link", name)));
+  }
+
+  private void addLink(LinkBacklog link, Labels of) {
+    link.lag().ifPresent(lag -> metrics.add(Metric.LINK_LAG, of, (double) lag));
+    link.heldOutputs().ifPresent(held -> metrics.add(Metric.LINK_HELD, of, (double) held));
   }
 
   private void addStorage(StorageStatus kept, Labels of) {

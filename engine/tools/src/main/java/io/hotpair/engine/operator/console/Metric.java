@@ -93,6 +93,17 @@ public enum Metric {
       Type.GAUGE,
       "hotpair_node_watchdog_silent_seconds",
       "Time since the node last received a message from the watchdog. Absent before the first one."),
+  LINK_LAG(
+      Type.GAUGE,
+      "hotpair_link_lag_outputs",
+      "Outputs of the link's stream that its target has not confirmed, on a node of its source."
+          + " Absent before Hotpair's rules version 9.",
+      List.of("cluster", "process", "link")),
+  LINK_HELD(
+      Type.GAUGE,
+      "hotpair_link_held_outputs",
+      "Outputs of all streams that a node of the link's source must keep for the link.",
+      List.of("cluster", "process", "link")),
   OPERATION_LATENCY(
       Type.HISTOGRAM,
       "hotpair_operation_seconds",

@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.operator.console.ScrapedCluster.Fault;
 import io.hotpair.testing.Program;
 import io.hotpair.testing.TestFiles;
@@ -148,6 +149,28 @@ class AlertRulesIT {
     clusters.add(running("down").withGateway(false, false));
     expected.add("null GatewayNotReady");
     assertEquals(expected, firingAfter(4));
+  }
+
+  @Test
+  void shouldPageOnlyForALinkThatIsStoppedOrBehind() throws Exception {
+    List<String> behind = List.of("LinkBehind");
+    expect(running("idle").withLink(0, 0, 0), List.of());
+    expect(running("trickle").withLink(1, 1, 1), List.of());
+    expect(running("busy").withLink(60_000_000, 3_000_000, 3_000_000), List.of());
+    expect(running("busy-on-other-streams").withLink(60_000, 0, 3_000), List.of());
+    expect(running("upgrading").withLink(60_000, Long.MAX_VALUE, 900_000), List.of());
+    expect(
+        running("replaying")
+            .withLink(60_000, 3_000, 3_000)
+            .with("n1", "role", 2)
+            .with("n1", "link trades -> clearing: held outputs", 900_000),
+        List.of());
+    expect(running("slow-target").withLink(60_000, 90_000, 90_000), behind);
+    expect(running("stuck-while-idle").withLink(0, 1, 1), behind);
+    expect(running("stuck-on-a-quiet-stream").withLink(60_000, 1, 900_000), behind);
+    expect(running("stopped").withNoticeOnNodes(NoticeCode.LINK_STOPPED), List.of("LinkStopped"));
+    expect(running("other-notice").withNoticeOnNodes(NoticeCode.CLOCK_SKEW), List.of());
+    assertEquals(expected, firingAfter(6));
   }
 
   private static ScrapedCluster running(String name) {

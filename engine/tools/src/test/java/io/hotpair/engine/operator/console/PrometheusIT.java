@@ -102,6 +102,7 @@ class PrometheusIT {
             .matcher(json)
             .results()
             .map(found -> found.group(1).replace("\\\"", "\"").replace("=\"$cluster\"", "=~\".+\""))
+            .filter(query -> !query.startsWith("hotpair_link_")) // this system has no link
             .toList();
     assertTrue(queries.size() > 10, () -> "too few: " + queries);
     return queries;

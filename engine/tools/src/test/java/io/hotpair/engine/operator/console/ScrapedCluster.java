@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.ProcessFile;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -50,6 +52,7 @@ final class ScrapedCluster {
   private final Map<String, Map<String, Long>> overrides = new HashMap<>();
   private final Map<String, StorageStatus> storage = new HashMap<>();
   private final Map<String, Double> gateway = new HashMap<>();
+  private final SortedMap<String, String> notices = new TreeMap<>();
   private final long[] waits = new long[BUCKETS];
 
   ScrapedCluster(String name, List<String> hosts, Fault fault, Set<String> hit) {
@@ -66,6 +69,21 @@ final class ScrapedCluster {
 
   ScrapedCluster with(String host, String counter, long value) {
     overrides.computeIfAbsent(host, any -> new HashMap<>()).put(counter, value);
+    return this;
+  }
+
+  /** Gives both nodes a link, and lets them publish this many outputs a minute on all streams. */
+  ScrapedCluster withLink(long outputsPerMinute, long lag, long held) {
+    for (String node : List.of("n0", "n1")) {
+      with(node, "outputs", outputsPerMinute);
+      with(node, "link trades -> clearing: lag", lag);
+      with(node, "link trades -> clearing: held outputs", held);
+    }
+    return this;
+  }
+
+  ScrapedCluster withNoticeOnNodes(NoticeCode code) {
+    notices.put(code.name(), code.message("Details."));
     return this;
   }
 
@@ -168,7 +186,15 @@ final class ScrapedCluster {
     Path path = Path.of(host);
     return ProcessState.of(
         new ProcessFile.Entry(
-            process, 1, Build.CURRENT, isAlive, path, path, "", path, new TreeMap<>()),
+            process,
+            1,
+            Build.CURRENT,
+            isAlive,
+            path,
+            path,
+            "",
+            path,
+            isNode ? notices : new TreeMap<>()),
         counters,
         NOW_NS);
   }
