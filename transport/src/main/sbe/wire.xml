@@ -377,7 +377,7 @@
     <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
   </sbe:message>
 
-  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes, from rules version 7: submits consecutive operations. It also shows that the client reads AnswerBatch. A batch has at most 1,344 bytes. From rules version 8, it has version 7 and at most 8,192 bytes, and the AnswerBatch may be as long.">
+  <sbe:message name="OfferBatch" id="7453" sinceVersion="6" description="Client to all nodes, from rules version 7: submits consecutive operations. It also shows that the client reads AnswerBatch. A batch has at most 1,344 bytes. From rules version 8, it has version 7 or later and at most 8,192 bytes, and the AnswerBatch may be as long.">
     <field name="sessionId" id="1" type="int64"/>
     <field name="clientSequence" id="2" type="int64" description="The first operation's number within the session."/>
     <data name="entries" id="3" type="bytes" description="For each operation: its length (uint16), and its bytes."/>
