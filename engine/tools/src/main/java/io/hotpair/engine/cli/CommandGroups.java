@@ -21,7 +21,9 @@ final class CommandGroups {
               List.of("doctor", "node", "watchdog", "gateway", "key", "settings", "cache")),
           new Group("Monitor", List.of("status", "console", "follow")),
           new Group("Maintain", List.of("move", "drain", "snapshot", "backup", "journal")),
-          new Group("Recover", List.of("promote", "accept", "restore", "skip", "rules", "wire")),
+          new Group(
+              "Recover",
+              List.of("promote", "accept", "restore", "resume", "skip", "rules", "wire")),
           new Group("Test a service", List.of("check", "shadow", "load")),
           new Group(
               "Test and plan for failures",

@@ -3,23 +3,23 @@ package io.hotpair.engine.internal.operator;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.node.links.LinkResult;
 import io.hotpair.engine.kernel.state.LinkMove;
 import java.nio.file.Path;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
 /** Passes the requests of {@code hotpair resume} to a primary on the same host. */
 public final class LinkRequests extends OperatorRequests {
   private static final String PLAN = "plan";
   private static final String CONFIRM = "confirm";
   private static final String RESUMED = "resumed";
-  private static final String UNKNOWN = "not known whether the link was resumed: ";
+  private static final String UNKNOWN =
+      "not known whether the link was resumed, because the move was not committed in time. Run the command"
+          + " without --yes on the primary's host. It refuses a link that is running";
 
   /** Longer than a plan waits for the link's source. */
-  private static final long TIMEOUT_S = 8;
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
 
   /** A plan's text, and the id that confirms it. */
   public record Plan(long id, String text) {}
@@ -60,23 +60,27 @@ public final class LinkRequests extends OperatorRequests {
     String[] parts = text.split(" ", 3);
     long number = Long.parseLong(parts[1]);
     boolean isPlan = parts[0].equals(PLAN);
-    CompletableFuture<LinkPlan> result =
-        isPlan ? links.plan(parts[2], number) : links.confirm(parts[2], number);
-    try {
-      LinkPlan plan = result.get(TIMEOUT_S, TimeUnit.SECONDS);
-      return isPlan ? plan.id() + " " + plan.describe() : onMoved(plan, log);
-    } catch (ExecutionException e) {
-      return "not resumed: " + e.getCause().getMessage();
-    } catch (CancellationException | TimeoutException | InterruptedException e) {
-      if (e instanceof InterruptedException) {
-        Thread.currentThread().interrupt();
-      }
-      result.cancel(false);
-      return isPlan
-          ? "not resumed: the node is busy or is stopping. Repeat the command"
-          : UNKNOWN
-              + "the move was not committed in time. Run the command without --yes. It refuses a link that is running";
+    LinkResult result = isPlan ? links.plan(parts[2], number) : links.confirm(parts[2], number);
+    return switch (await(result)) {
+      case DONE ->
+          isPlan
+              ? result.plan().id() + " " + result.plan().describe()
+              : onMoved(result.plan(), log);
+      case REFUSED -> "not resumed: " + result.reason();
+      case PENDING, UNKNOWN ->
+          isPlan ? "not resumed: the node is busy or is stopping. Repeat the command" : UNKNOWN;
+    };
+  }
+
+  private static LinkResult.Outcome await(LinkResult result) {
+    long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+    while (result.outcome() == LinkResult.Outcome.PENDING
+        && System.nanoTime() - deadlineNs < 0
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
     }
+    result.abandon();
+    return result.outcome();
   }
 
   private static String onMoved(LinkPlan plan, EventLog log) {

@@ -23,7 +23,7 @@ public class OperatorRequests {
   /** The prefix of a request to end a host's drain. */
   public static final String END = "end ";
 
-  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+  static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Path request;
   private final Path answer;

@@ -4,40 +4,50 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.node.links.LinkResult;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 /** An operator's move of a stopped link (K3). */
 class LinkMoverTest extends LinkFixture {
-  private LinkPlan await(CompletableFuture<LinkPlan> result) {
-    for (int i = 0; i < 100 && !result.isDone(); i++) {
+  private LinkResult await(LinkResult result) {
+    for (int i = 0; i < 100 && result.outcome() == LinkResult.Outcome.PENDING; i++) {
       run(0.1);
     }
-    assertTrue(result.isDone());
-    return result.join();
+    return result;
   }
 
-  private LinkPlan plan(long after) {
+  private LinkResult tryPlan(long after) {
     return await(target.node.links().plan(ScriptedSource.NAME, after));
   }
 
-  private LinkPlan confirm(long id) {
+  private LinkResult tryConfirm(long id) {
     return await(target.node.links().confirm(ScriptedSource.NAME, id));
   }
 
-  private static void assertRefused(String reason, Runnable request) {
-    assertContains(
-        assertThrows(CompletionException.class, request::run).getCause().getMessage(), reason);
+  private static LinkPlan done(LinkResult result) {
+    assertEquals(LinkResult.Outcome.DONE, result.outcome(), result.reason());
+    return result.plan();
+  }
+
+  private LinkPlan plan(long after) {
+    return done(tryPlan(after));
+  }
+
+  private void confirm(long id) {
+    done(tryConfirm(id));
+  }
+
+  private static void assertRefused(String reason, LinkResult result) {
+    assertEquals(LinkResult.Outcome.REFUSED, result.outcome());
+    assertContains(result.reason(), reason);
   }
 
   @Test
@@ -59,7 +69,7 @@ class LinkMoverTest extends LinkFixture {
     run(1);
 
     assertEquals(numbers(1, 2, 3, 4, 5, 4, 5, 6), applied);
-    assertRefused("is not the current plan", () -> confirm(plan.id()));
+    assertRefused("is not the current plan", tryConfirm(plan.id()));
   }
 
   @Test
@@ -68,7 +78,7 @@ class LinkMoverTest extends LinkFixture {
 
     assertContains(plan(6).describe(), "never apply the source's outputs 4 to 6", "UNVERIFIED");
     assertContains(plan(2).describe(), "will apply output 3 a second time");
-    assertRefused("has only 6 outputs", () -> plan(7));
+    assertRefused("has only 6 outputs", tryPlan(7));
   }
 
   @Test
@@ -79,7 +89,7 @@ class LinkMoverTest extends LinkFixture {
     restart();
     run(3);
     source.first = 6;
-    assertRefused("deleted its outputs up to 5", () -> plan(4));
+    assertRefused("deleted its outputs up to 5", tryPlan(4));
 
     LinkPlan plan = plan(LinkFeeds.SUGGESTED);
     confirm(plan.id());
@@ -110,7 +120,7 @@ class LinkMoverTest extends LinkFixture {
     source.namesTheDifference = false;
     loseHistory();
 
-    assertRefused("choose one with --after", () -> plan(LinkFeeds.SUGGESTED));
+    assertRefused("choose one with --after", tryPlan(LinkFeeds.SUGGESTED));
     assertEquals(3, plan(3).shared());
   }
 
@@ -119,11 +129,11 @@ class LinkMoverTest extends LinkFixture {
     loseHistory();
     LinkPlan first = plan(3);
     LinkPlan second = plan(4);
-    assertRefused("is not the current plan", () -> confirm(first.id()));
+    assertRefused("is not the current plan", tryConfirm(first.id()));
 
     target.leadAlone();
     run(1);
-    assertRefused("is not the current plan", () -> confirm(second.id()));
+    assertRefused("is not the current plan", tryConfirm(second.id()));
     assertFalse(target.kinds().contains(RecordKind.LINK_MOVE));
   }
 
@@ -133,29 +143,36 @@ class LinkMoverTest extends LinkFixture {
     LinkPlan plan = plan(3);
     long shared = target.kinds().size();
     target.adoptWith(OTHER);
-    CompletableFuture<LinkPlan> result =
-        target.node.links().confirm(ScriptedSource.NAME, plan.id());
+    LinkResult result = target.node.links().confirm(ScriptedSource.NAME, plan.id());
     run(1);
-    assertFalse(result.isDone(), "the move is not committed");
+    assertEquals(LinkResult.Outcome.PENDING, result.outcome(), "the move is not committed");
 
     target.follow(OTHER, shared);
     run(2);
 
-    assertTrue(result.isCancelled());
+    assertEquals(LinkResult.Outcome.UNKNOWN, result.outcome());
     assertEquals("5@2", source.subscriptions.get(source.subscriptions.size() - 1));
-    assertRefused("not the primary", () -> plan(3));
+    assertRefused("not the primary", tryPlan(3));
+  }
+
+  @Test
+  void shouldNotCarryOutARequestWhoseOperatorHasGivenUp() {
+    loseHistory();
+    target.node.links().confirm(ScriptedSource.NAME, plan(3).id()).abandon();
+    run(1);
+
+    assertFalse(target.kinds().contains(RecordKind.LINK_MOVE));
   }
 
   @Test
   void shouldRefuseWhatItCannotPlan() {
     source.publish(2, 2);
     run(1);
-    assertRefused("is not stopped", () -> plan(1));
-    assertRefused(
-        "Its links are [risk.orders]", () -> await(target.node.links().plan("risk.x", 1)));
+    assertRefused("is not stopped", tryPlan(1));
+    assertRefused("Its links are [risk.orders]", await(target.node.links().plan("risk.x", 1)));
 
     loseHistory();
     source.clusterIds = List.of();
-    assertRefused("does not respond", () -> plan(1));
+    assertRefused("does not respond", tryPlan(1));
   }
 }

@@ -7,7 +7,6 @@ import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 
@@ -24,10 +23,10 @@ public final class LinkFeeds {
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
 
   private interface Action {
-    void start(LinkMover mover, CompletableFuture<LinkPlan> result, long nowNs);
+    void start(LinkMover mover, LinkResult result, long nowNs);
   }
 
-  private record Request(String source, Action action, CompletableFuture<LinkPlan> result) {}
+  private record Request(String source, Action action, LinkResult result) {}
 
   /** {@code applied} supplies the node's last applied record to any thread. */
   public LinkFeeds(
@@ -79,8 +78,8 @@ public final class LinkFeeds {
   }
 
   private void start(Request request, int rules, long nowNs) {
-    if (request.result().isDone()) {
-      return; // the operator has given up
+    if (request.result().isAbandoned()) {
+      return;
     }
     try {
       LinkMover mover = find(request.source()).mover();
@@ -96,7 +95,7 @@ public final class LinkFeeds {
       }
       request.action().start(mover, request.result(), nowNs);
     } catch (IllegalStateException e) {
-      request.result().completeExceptionally(e);
+      request.result().refuse(e.getMessage());
     }
   }
 
@@ -114,25 +113,21 @@ public final class LinkFeeds {
   }
 
   /**
-   * Plans the move of a stopped link, and changes nothing. A refusal fails the result with an
-   * {@link IllegalStateException}. Thread-safe.
+   * Plans the move of a stopped link, and changes nothing. Thread-safe.
    *
    * @param after the output after which to resume, or {@link #SUGGESTED}.
    */
-  public CompletableFuture<LinkPlan> plan(String source, long after) {
+  public LinkResult plan(String source, long after) {
     return submit(source, (mover, result, nowNs) -> mover.plan(after, result, nowNs));
   }
 
-  /**
-   * Carries out the last plan. The result completes when the move is committed. It is cancelled if
-   * the outcome is unknown, and otherwise fails like that of {@link #plan}. Thread-safe.
-   */
-  public CompletableFuture<LinkPlan> confirm(String source, long planId) {
+  /** Carries out the last plan. The result is DONE once the move is committed. Thread-safe. */
+  public LinkResult confirm(String source, long planId) {
     return submit(source, (mover, result, nowNs) -> mover.confirm(planId, result));
   }
 
-  private CompletableFuture<LinkPlan> submit(String source, Action action) {
-    Request request = new Request(source, action, new CompletableFuture<>());
+  private LinkResult submit(String source, Action action) {
+    Request request = new Request(source, action, new LinkResult());
     requests.add(request);
     return request.result();
   }

@@ -5,12 +5,10 @@ import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.ring.LinkPosition;
 import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.journal.Journal;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Plans and carries out an operator's move of a stopped link (K3), one request at a time. A request
- * that is refused fails with an {@link IllegalStateException}. Used on the sequencing thread.
+ * that cannot start throws an {@link IllegalStateException}. Used on the sequencing thread.
  */
 final class LinkMover {
   private static final long PLAN_IDS = 1_000_000_000;
@@ -31,7 +29,7 @@ final class LinkMover {
   private final Journal journal;
 
   private State state = State.IDLE;
-  private CompletableFuture<LinkPlan> result;
+  private LinkResult result;
   private LinkProbe probe;
 
   /** The last plan, until it is used or the link moves on. */
@@ -65,7 +63,7 @@ final class LinkMover {
    * Starts a plan. If {@code after} is negative, the plan chooses the position that loses the
    * least.
    */
-  void plan(long after, CompletableFuture<LinkPlan> future, long nowNs) {
+  void plan(long after, LinkResult pending, long nowNs) {
     requireStopped();
     stop = status.stop();
     long wanted = after < 0 ? stop.resumeAfter() : after;
@@ -81,16 +79,16 @@ final class LinkMover {
     epoch = protocol.view().epoch();
     jumps = position.jumps();
     probe = new LinkProbe(subscriber, wanted, after < 0, nowNs);
-    begin(State.PROBING, future);
+    begin(State.PROBING, pending);
   }
 
-  void confirm(long planId, CompletableFuture<LinkPlan> future) {
+  void confirm(long planId, LinkResult pending) {
     requireStopped();
     if (plan == null || plan.id() != planId || !isPlanCurrent()) {
       throw new IllegalStateException(
           planId + " is not the current plan. Run the command without --yes for a new one");
     }
-    begin(State.PUBLISHING, future);
+    begin(State.PUBLISHING, pending);
   }
 
   private boolean isPlanCurrent() {
@@ -110,9 +108,9 @@ final class LinkMover {
     }
   }
 
-  private void begin(State next, CompletableFuture<LinkPlan> future) {
+  private void begin(State next, LinkResult pending) {
     state = next;
-    result = future;
+    result = pending;
   }
 
   void poll(long nowNs) {
@@ -120,14 +118,16 @@ final class LinkMover {
       abort();
     } else if (state == State.PROBING && probe.poll(nowNs)) {
       onProbed(nowNs);
-    } else if (state == State.PUBLISHING && (result.isDone() || records.move(plan.move()))) {
-      state = result.isDone() ? State.IDLE : State.COMMITTING; // the operator may have given up
+    } else if (state == State.PUBLISHING && result.isAbandoned()) {
+      state = State.IDLE;
+    } else if (state == State.PUBLISHING && records.move(plan.move())) {
+      state = State.COMMITTING;
       sequence = 0;
     } else if (state == State.COMMITTING) {
       sequence = sequence == 0 ? journal.lastSequence() : sequence;
       if (protocol.committed() >= sequence) {
         state = State.IDLE;
-        result.complete(plan);
+        result.onDone(plan);
       }
     }
   }
@@ -135,7 +135,7 @@ final class LinkMover {
   private void onProbed(long nowNs) {
     state = State.IDLE;
     if (probe.refusal() != null) {
-      result.completeExceptionally(new IllegalStateException(probe.refusal()));
+      result.refuse(probe.refusal());
       return;
     }
     LinkMove move = probe.moveFrom(position.number());
@@ -150,7 +150,7 @@ final class LinkMover {
                 && stop.cause() != LinkStop.Cause.SOURCE_DIVERGED);
     long id = 1 + Math.floorMod(31 * nowNs + protocol.incarnation(), PLAN_IDS - 1);
     plan = new LinkPlan(id, records.source(), stop.reason(), move, shared, isProven);
-    result.complete(plan);
+    result.onDone(plan);
   }
 
   private long sharedAfter(LinkMove move) {
@@ -165,13 +165,9 @@ final class LinkMover {
   /** Ends the request in progress, because this node is no longer the primary. */
   void abort() {
     if (state == State.COMMITTING) {
-      result.completeExceptionally(
-          new CancellationException(
-              "the primary has changed, and the move may or may not be committed"));
+      result.onUnknown();
     } else if (isBusy()) {
-      result.completeExceptionally(
-          new IllegalStateException(
-              "the primary has changed. Repeat the command on the new primary's host"));
+      result.refuse("the primary has changed. Repeat the command on the new primary's host");
     }
     state = State.IDLE;
   }

@@ -3,10 +3,10 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.links.LinkFeeds;
 import io.hotpair.engine.kernel.node.links.LinkPlan;
+import io.hotpair.engine.kernel.node.links.LinkResult;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A simulated operator who resumes a stopped link as its plan suggests (K3). The operator is slow,
@@ -24,7 +24,7 @@ final class LinkOperator {
   /** The process that has the current request, and that request's result. */
   private Node asked;
 
-  private CompletableFuture<LinkPlan> result;
+  private LinkResult result;
   private boolean isConfirming;
 
   /** A plan that must not count again. */
@@ -47,7 +47,7 @@ final class LinkOperator {
       result = null;
     } else if (result == null) {
       ask(primary);
-    } else if (result.isDone()) {
+    } else if (result.outcome() != LinkResult.Outcome.PENDING) {
       onResult();
     }
   }
@@ -74,13 +74,13 @@ final class LinkOperator {
   }
 
   private void onResult() {
-    CompletableFuture<LinkPlan> done = result;
+    LinkResult done = result;
     result = null;
-    if (done.isCompletedExceptionally()) {
-      target.line(NAME, "cannot resume the link: " + done.handle((plan, error) -> error).join());
+    if (done.outcome() != LinkResult.Outcome.DONE) {
+      target.line(NAME, "cannot resume the link: " + done.outcome() + ", " + done.reason());
       return;
     }
-    LinkPlan plan = done.join();
+    LinkPlan plan = done.plan();
     if (!isConfirming) {
       target.line(NAME, plan.describe());
       link.checks().onPlan(plan);
