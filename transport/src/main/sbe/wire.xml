@@ -57,7 +57,7 @@
       <validValue name="TAKES_NOTHING" description="The primary has paused intake. Sent for an open or a requested session. The payload is the reason in UTF-8.">8</validValue>
       <validValue name="OUTPUT" description="An output for a subscriber. The payload is a record of the output log, and sessionId is the subscriber's id.">9</validValue>
       <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output. From version 7, sequence is the rules version.">10</validValue>
-      <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains.">11</validValue>
+      <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains. From version 8, sequence is the epoch of the output before it.">11</validValue>
       <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8. From version 8, clientSequence is the first output that is known to differ, or 0.">12</validValue>
       <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
       <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>

@@ -101,13 +101,11 @@ groups:
       # The source still keeps outputs for the link that are more than a minute old: it holds more than
       # it has published since. A healthy link confirms every second, whatever the rate.
       # The lag would not do: it counts one stream, and the published outputs count all streams.
-      # The lag is absent during an upgrade, while links cannot confirm yet.
       - alert: HotpairLinkBehind
         expr: >-
           max by (cluster, link) (
             (hotpair_link_held_outputs > on (cluster, instance, process) group_left ()
               clamp_min(hotpair_node_outputs_total - hotpair_node_outputs_total offset 1m, 0))
-            and hotpair_link_lag_outputs
             and on (cluster, instance, process) hotpair:view_members)
         for: 2m
         labels: {severity: page}

@@ -71,7 +71,8 @@ final class ConsistentCut {
         return;
       }
       RestorePoint receiver = points.get(link.to());
-      long limit = ends.latestWithin(sent(link), link, receiver);
+      long limit =
+          Math.min(ends.latestWithin(sent(link), link, receiver), firstUnknownMove(link) - 1);
       points.put(
           link.to(),
           RestorePoint.find(receiver.backup(), receiver.manifest(), limit, Long.MAX_VALUE)
@@ -80,7 +81,12 @@ final class ConsistentCut {
   }
 
   private boolean isConsistent(Link link) {
-    return sent(link).has(delivered(link));
+    return sent(link).has(delivered(link))
+        && points.get(link.to()).sequence() < firstUnknownMove(link);
+  }
+
+  private long firstUnknownMove(Link link) {
+    return ends.firstMoveUnknownTo(points.get(link.from()), link, points.get(link.to()));
   }
 
   /** Extends the restore of a link's sender to the outputs that the link has not delivered yet. */

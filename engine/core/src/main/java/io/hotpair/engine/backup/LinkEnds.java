@@ -2,11 +2,14 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.SystemSettings.Link;
 import io.hotpair.engine.internal.snapshot.SnapshotPositions;
+import io.hotpair.engine.kernel.state.LinkMove;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.journal.manifest.BackupFile;
 import io.hotpair.journal.manifest.BackupFile.Log;
+import io.hotpair.journal.manifest.BackupFile.Segment;
 import io.hotpair.journal.record.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +30,8 @@ final class LinkEnds {
   private final Map<Path, SnapshotPositions> snapshots = new HashMap<>();
   private final Map<End, SentStream> sent = new HashMap<>();
   private final Map<End, Delivered> delivered = new HashMap<>();
+
+  private final Map<Link, Long> unknownMoves = new HashMap<>();
 
   /** One end of a link, at a sequence number of that component. */
   private record End(Link link, long sequence) {}
@@ -55,6 +60,42 @@ final class LinkEnds {
    */
   long latestWithin(SentStream sender, Link link, RestorePoint receiver) {
     return replay(link, receiver, sender::has).latestAccepted();
+  }
+
+  /**
+   * Returns the sequence number of the receiver's first move back that is later than the sender's
+   * backup, or {@link Long#MAX_VALUE}. That backup may be of the history that the move gave up. It
+   * would then deliver outputs again whose effects the receiver has.
+   */
+  long firstMoveUnknownTo(RestorePoint sender, Link link, RestorePoint receiver) {
+    return unknownMoves.computeIfAbsent(
+        link, key -> findMoveAfter(sender.manifest().untilNs(), link, receiver));
+  }
+
+  private static long findMoveAfter(long timeNs, Link link, RestorePoint receiver) {
+    long sessionId = LinkSession.idOf(link.source());
+    long from =
+        receiver.manifest().journal().stream()
+            .filter(it -> it.lastNs() > timeNs)
+            .mapToLong(Segment::first)
+            .min()
+            .orElse(receiver.sequence() + 1);
+    try (JournalScan scan = receiver.scan(Log.JOURNAL, from)) {
+      scan.skipGaps((first, last) -> {});
+      while (scan.next() && scan.sequence() <= receiver.sequence()) {
+        RecordFlyweight record = scan.record();
+        if (record.kind() == RecordKind.LINK_MOVE
+            && record.sessionId() == sessionId
+            && record.timestampNs() > timeNs) {
+          LinkMove move =
+              LinkMove.decode(record.clientSequence(), record.buffer(), record.payloadOffset());
+          if (move.number() < move.formerNumber()) {
+            return record.sequence();
+          }
+        }
+      }
+    }
+    return Long.MAX_VALUE;
   }
 
   private record Replayed(Delivered position, long latestAccepted) {}

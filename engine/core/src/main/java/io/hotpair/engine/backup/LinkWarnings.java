@@ -17,7 +17,8 @@ final class LinkWarnings {
   static String intoRestored(Link link) {
     return format(
         "The link %s continues from the restored position, and delivers the later outputs again."
-            + " If '%s' has deleted or lost those outputs, the link stops with LINK_STOPPED. Then %s",
+            + " If '%s' has deleted or lost those outputs, the link stops with LINK_STOPPED, unless it had applied"
+            + " no output at the restore point: it then SKIPS deleted outputs. If it stops, %s",
         name(link), link.from(), resume(link));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.state.LinkMove;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class ConsistentCutTest extends LinkedBackups {
     target.moveLink(LINK, new LinkMove(6, 3, 1, SOURCE_ID));
     deliver(4, 6, 2); // records 13 to 15
     source.runTo(9); // outputs 4 and 5
+    sourceIdle = Duration.ofMinutes(1);
     backUpBoth();
 
     assertEquals(14, restore());
@@ -73,15 +75,21 @@ class ConsistentCutTest extends LinkedBackups {
     assertEquals(7, restore());
   }
 
-  @Test
-  void shouldNotTakeALostHistoryOfTheSenderForTheNewOne() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldEndBeforeAMoveBackThatTheSendersBackupPrecedes(boolean isIdle) {
     source.runTo(9); // the backup has outputs 4 to 6, which are lost afterwards
     deliver(1, 6, 1);
+    backUpBoth();
     target.moveLink(LINK, new LinkMove(6, 3, 1, SOURCE_ID)); // record 12
-    deliver(4, 5, 2);
+    if (isIdle) {
+      target.runTo(20).snapshot();
+    } else {
+      deliver(4, 5, 2);
+    }
     backUpBoth();
 
-    assertEquals(12, restore());
+    assertEquals(11, restore(), "the source would deliver outputs 4 to 6 again");
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,9 @@ abstract class LinkedBackups {
   FakeNode source;
   FakeNode target;
   Path backup;
+
+  /** How long the source's backup lasts beyond its last record. */
+  Duration sourceIdle = Duration.ZERO;
 
   /** The system's settings, with the directories to restore into. */
   SystemSettings restored;
@@ -67,7 +71,9 @@ abstract class LinkedBackups {
   }
 
   void backUpSource() {
-    source.backUp(backup.resolve("source"));
+    BackupContext context = source.backupContext(backup.resolve("source"));
+    context.positions = source.currentAfter(sourceIdle);
+    FakeNode.run(context);
   }
 
   void backUpBoth() {

@@ -116,7 +116,7 @@ public final class NodeCounters implements AutoCloseable {
     outputs.setRelease(node.outputs().said());
     followers.setRelease(node.outputs().following());
     for (LinkCounters link : links) {
-      link.publish(node.rulesInForce().hotpair());
+      link.publish();
     }
   }
 

@@ -232,6 +232,11 @@ public final class LoggedNodeEvents implements NodeEvents {
   }
 
   @Override
+  public void onLinkSkipped(String source, long from, long to) {
+    log.event("linkSkipped", "source", source, "from", from, "to", to);
+  }
+
+  @Override
   public void onLinkStopEnded(String source) {
     log.event("linkStopEnded", "source", source);
     log.notices().clear("link." + source);

@@ -36,6 +36,7 @@ final class Feed {
   private long position;
   private AnswerChannel.Status stopped;
   private long stoppedNumber;
+  private long stoppedEpoch;
   private DirectBuffer stoppedText = NOTHING;
   private volatile boolean hasSent;
   private volatile boolean isGivenUp;
@@ -152,8 +153,10 @@ final class Feed {
   private boolean sendOutputs(
       AnswerChannel.Status status, long last, DirectBuffer buffer, int offset, int length) {
     AnswerChannel answers = shared.answerChannel(request);
+    AnswerChannel to = answers == null ? channel : answers;
     boolean isSent =
-        send(answers == null ? channel : answers, status, last, buffer, offset, length);
+        to.send(status, request.followerId(), last, 0, buffer, offset, length)
+            == AnswerChannel.Result.SENT;
     if (isSent && answers == null) {
       lastOnOwnChannel = last;
     }
@@ -166,8 +169,11 @@ final class Feed {
   /**
    * Stops the feed because the outputs that the subscriber needs next have been deleted. The
    * subscriber may resume at output number {@code earliest}.
+   *
+   * @param epochBefore the epoch of the output before that one.
    */
-  void stopAtGap(long earliest) {
+  void stopAtGap(long earliest, long epochBefore) {
+    stoppedEpoch = epochBefore;
     stopped = AnswerChannel.Status.OUTPUTS_GONE;
     stoppedNumber = earliest;
   }
@@ -181,6 +187,7 @@ final class Feed {
   void refuse(long differsFrom, String reason) {
     stopped = AnswerChannel.Status.OUTPUTS_REFUSED;
     stoppedNumber = differsFrom;
+    stoppedEpoch = 0;
     stoppedText = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -204,19 +211,15 @@ final class Feed {
           AnswerChannel.Status.OUTPUTS_UP_TO, request.followerId(), last, rules, NOTHING, 0, 0);
     } else {
       long number = request.isProbe() ? last : stoppedNumber;
-      send(channel, stopped, number, stoppedText, 0, stoppedText.capacity());
+      channel.send(
+          stopped,
+          request.followerId(),
+          number,
+          stoppedEpoch,
+          stoppedText,
+          0,
+          stoppedText.capacity());
     }
-  }
-
-  private boolean send(
-      AnswerChannel to,
-      AnswerChannel.Status status,
-      long number,
-      DirectBuffer buffer,
-      int offset,
-      int length) {
-    return to.send(status, request.followerId(), number, 0, buffer, offset, length)
-        == AnswerChannel.Result.SENT;
   }
 
   /** Marks the feed as abandoned. Thread-safe. */

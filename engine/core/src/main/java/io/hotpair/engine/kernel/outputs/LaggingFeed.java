@@ -19,6 +19,7 @@ final class LaggingFeed {
   private final Feed feed;
   private final OutputLog log;
   private final long lastNumber;
+  private final long lastEpoch;
   private final long lastPosition;
   private final long end;
   private final long epoch;
@@ -39,22 +40,20 @@ final class LaggingFeed {
   private boolean isFound;
   private boolean isRecordWaiting;
 
+  /** A stream's last output. */
+  record Last(long number, long epoch, long position) {}
+
   /**
    * Creates a feed that catches a subscriber up to the stream's last output.
    *
    * @param isDiverged the result of {@link AheadCheck#isDiverged} for the subscriber.
    */
-  LaggingFeed(
-      Feed feed,
-      OutputLog log,
-      long lastNumber,
-      long lastPosition,
-      long epoch,
-      boolean isDiverged) {
+  LaggingFeed(Feed feed, OutputLog log, Last last, long epoch, boolean isDiverged) {
     this.feed = feed;
     this.log = log;
-    this.lastNumber = lastNumber;
-    this.lastPosition = lastPosition;
+    lastNumber = last.number();
+    lastEpoch = last.epoch();
+    lastPosition = last.position();
     this.epoch = epoch;
     this.isDiverged = isDiverged;
     end = log.end();
@@ -146,7 +145,7 @@ final class LaggingFeed {
    */
   private boolean find() {
     if (lastPosition < log.first()) {
-      feed.stopAtGap(lastNumber + 1); // the entire stream has been pruned
+      feed.stopAtGap(lastNumber + 1, lastEpoch); // the entire stream has been pruned
       return false;
     }
     cursor = log.cursor(lastPosition);
@@ -166,7 +165,7 @@ final class LaggingFeed {
       }
       long back = isMarkBehind ? output.mark() : output.previous();
       if (back < log.first()) {
-        feed.stopAtGap(output.number());
+        feed.stopAtGap(output.number(), output.previousEpoch());
         return false;
       }
       read(back);

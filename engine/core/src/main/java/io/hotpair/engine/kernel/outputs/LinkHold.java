@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
 import io.hotpair.engine.kernel.state.OutputStreams;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -45,9 +46,13 @@ public final class LinkHold {
     this.stream = stream;
   }
 
-  /** Handles a subscriber's request. Only an older target's requests release outputs. */
-  void onFollow(FollowRequest request, OutputStreams streams) {
-    if (request.startedNs() == LinkHolds.CONFIRMING) {
+  /**
+   * Handles a subscriber's request. It releases outputs only while the link cannot confirm, because
+   * the target or this cluster's rules version is too old.
+   */
+  void onFollow(FollowRequest request, OutputStreams streams, int rules) {
+    if (request.startedNs() == LinkHolds.CONFIRMING
+        && rules >= ReplicatedState.LINKS_ARE_CONFIRMED) {
       expectConfirmations();
     } else if (!isConfirming) {
       sample(streams);

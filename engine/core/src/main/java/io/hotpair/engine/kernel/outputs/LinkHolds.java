@@ -67,6 +67,11 @@ public final class LinkHolds {
     return (followerId & ~RANDOM_MASK) | ((followerId + 1) & RANDOM_MASK);
   }
 
+  /** Returns an id that no source takes for a link's. */
+  public static long ordinaryId(long followerId) {
+    return followerId & ~MARK;
+  }
+
   private static long keyOf(String name) {
     return Integer.toUnsignedLong(name.hashCode());
   }
@@ -81,10 +86,10 @@ public final class LinkHolds {
     return null;
   }
 
-  void onFollow(FollowRequest request, OutputStreams streams) {
+  void onFollow(FollowRequest request, OutputStreams streams, int rules) {
     LinkHold link = find(request.followerId());
     if (link != null) {
-      link.onFollow(request, streams);
+      link.onFollow(request, streams, rules);
     }
   }
 

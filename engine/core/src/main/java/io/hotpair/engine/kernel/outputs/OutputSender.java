@@ -231,8 +231,10 @@ public final class OutputSender {
         new LaggingFeed(
             subscriber.feed,
             log,
-            streams.lastNumber(streamId),
-            streams.lastPosition(streamId),
+            new LaggingFeed.Last(
+                streams.lastNumber(streamId),
+                streams.lastEpoch(streamId),
+                streams.lastPosition(streamId)),
             streams.epoch(),
             subscriber.ahead.isDiverged(subscriber.feed, streams)));
   }
@@ -249,7 +251,7 @@ public final class OutputSender {
 
   private void onRequest(FollowRequest request, long nowNs) {
     if (streams != null) {
-      holds.onFollow(request, streams);
+      holds.onFollow(request, streams, rules);
     }
     Subscriber known = byId.get(request.followerId());
     if (known == null) {

@@ -51,6 +51,19 @@ class LinkConfirmerTest extends LinkFixture {
   }
 
   @Test
+  void shouldKeepConfirmingAfterASilence() {
+    source.publish(3, 2);
+    run(1);
+    source.clusterIds = List.of();
+    run(5);
+    source.publish(1, 2).clusterIds = List.of(ScriptedSource.CLUSTER_ID);
+    source.rules = 0; // a node reports no rules version to a subscriber that lags
+    run(3);
+
+    assertEquals(4, last().number());
+  }
+
+  @Test
   void shouldSendNothingNewToAnOlderSource() {
     source.publish(3, 2).rules = 8;
     run(3);

@@ -4,6 +4,7 @@ import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.Lineage;
 import java.util.List;
@@ -31,6 +32,7 @@ class LinkFeedTest extends LinkFixture {
     run(3);
 
     assertEquals(numbers(6, 7), applied);
+    assertTrue(target.events.contains("onLinkSkipped"));
   }
 
   @Test

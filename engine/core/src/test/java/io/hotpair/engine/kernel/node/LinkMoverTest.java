@@ -101,6 +101,18 @@ class LinkMoverTest extends LinkFixture {
   }
 
   @Test
+  void shouldLearnTheEpochFromASourceThatHasDeletedEverything() {
+    source.publish(2, 2);
+    run(1);
+    source.publish(3, 4).first = 6;
+    restart();
+    run(3);
+
+    assertEquals(
+        new LinkMove(2, 5, 4, ScriptedSource.CLUSTER_ID), plan(LinkFeeds.SUGGESTED).move());
+  }
+
+  @Test
   void shouldStartAgainWithARecreatedSource() {
     source.publish(2, 2);
     run(1);

@@ -119,7 +119,12 @@ final class ScriptedSource implements LinkSubscriber.Port {
   private void reply(long fromId, Reply.Kind kind, long number, DirectBuffer payload) {
     Reply reply =
         new Reply()
-            .header(kind, 0, subscriberId, number, rules)
+            .header(
+                kind,
+                0,
+                subscriberId,
+                number,
+                kind == Reply.Kind.OUTPUTS_GONE ? epochOf(number - 1) : rules)
             .payload(payload, 0, payload.capacity());
     replies.add(
         () -> {

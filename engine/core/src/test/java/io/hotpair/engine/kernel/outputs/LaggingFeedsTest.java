@@ -58,6 +58,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   private Outputs outputs;
   private OutputStreams streams;
   private ReplicatedState state;
+  private long goneEpoch;
   private String refusal = "";
   private long nowNs;
 
@@ -107,8 +108,10 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
         new LaggingFeed(
             feed,
             log,
-            streams.lastNumber(streamId),
-            streams.lastPosition(streamId),
+            new LaggingFeed.Last(
+                streams.lastNumber(streamId),
+                streams.lastEpoch(streamId),
+                streams.lastPosition(streamId)),
             streams.epoch(),
             new AheadCheck().isDiverged(feed, streams)));
     Feed back = null;
@@ -228,6 +231,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     feed.sendStatus(0, 0);
     // Of the first 2,000 outputs 21 were to owners.
     assertEquals(List.of(-1_980L), sent);
+    assertEquals(3, goneEpoch);
   }
 
   @Test
@@ -237,6 +241,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     assertTrue(feed.isStopped());
     feed.sendStatus(0, 0);
     assertEquals(List.of(-2L), sent);
+    assertEquals(3, goneEpoch);
   }
 
   @Test
@@ -329,10 +334,15 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
           sent.add(output.number());
         }
       }
-      case OUTPUTS_GONE -> sent.add(-number);
+      case OUTPUTS_GONE -> {
+        sent.add(-number);
+        goneEpoch = sequence;
+      }
       case OUTPUTS_REFUSED -> {
         String reason = buffer.getStringWithoutLengthUtf8(offset, length);
         refusal = reason;
+        assertTrue(
+            reason.contains("from output " + number + " on"), "the frame has the number, too");
         sent.add(-Long.parseLong(reason.replaceAll(".*from output (\\d+) on.*", "$1")));
       }
       case OUTPUTS_UP_TO -> {}

@@ -26,6 +26,7 @@ class LinkHoldsTest {
       new ReplicatedState(new TwoStreams(), AnswerOutput.NONE, 16);
   private final OutputStreams streams = state.outputStreams();
   private final LinkHold hold = new LinkHold(RISK, "executions");
+  private int rules = ReplicatedState.RULES;
   private long nowNs;
   private long targetSequence;
 
@@ -64,7 +65,7 @@ class LinkHoldsTest {
   }
 
   private long report(long startedNs, long number) {
-    hold.onFollow(request(1, startedNs, number), streams);
+    hold.onFollow(request(1, startedNs, number), streams, rules);
     return hold.heldFrom();
   }
 
@@ -94,6 +95,15 @@ class LinkHoldsTest {
     assertEquals(21, report(0, 10));
     assertEquals(1, report(LinkHolds.CONFIRMING, 10));
     assertEquals(1, report(0, 10));
+  }
+
+  @Test
+  void shouldTrustReportsUntilTheSourceReadsConfirmations() {
+    publish(10, 1);
+    rules = 8;
+    assertEquals(21, report(LinkHolds.CONFIRMING, 10));
+    rules = 9;
+    assertEquals(1, report(LinkHolds.CONFIRMING, 10));
   }
 
   @Test
@@ -166,11 +176,13 @@ class LinkHoldsTest {
     LinkHolds holds = new LinkHolds(List.of(RISK, CLEARING));
     publish(10, 1);
     holds.onFollow(
-        request(LinkHolds.nextFollowerId(LinkHolds.newFollowerId(RISK, -1)), 0, 10), streams);
-    holds.onFollow(request(7, 0, 10), streams);
+        request(LinkHolds.nextFollowerId(LinkHolds.newFollowerId(RISK, -1)), 0, 10),
+        streams,
+        rules);
+    holds.onFollow(request(7, 0, 10), streams, rules);
     assertEquals(1, holds.heldFrom());
 
-    holds.onFollow(request(LinkHolds.newFollowerId(CLEARING, 12345), 0, 10), streams);
+    holds.onFollow(request(LinkHolds.newFollowerId(CLEARING, 12345), 0, 10), streams, rules);
     assertEquals(21, holds.heldFrom());
     assertEquals(Long.MAX_VALUE, LinkHolds.NONE.heldFrom());
   }

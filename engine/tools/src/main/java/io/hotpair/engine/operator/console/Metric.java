@@ -96,8 +96,7 @@ public enum Metric {
   LINK_LAG(
       Type.GAUGE,
       "hotpair_link_lag_outputs",
-      "Outputs of the link's stream that its target has not confirmed, on a node of its source."
-          + " Absent before Hotpair's rules version 9.",
+      "Outputs of the link's stream that its target has not confirmed, on a node of its source.",
       List.of("cluster", "process", "link")),
   LINK_HELD(
       Type.GAUGE,

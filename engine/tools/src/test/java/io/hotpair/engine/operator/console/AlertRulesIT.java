@@ -158,7 +158,7 @@ class AlertRulesIT {
     expect(running("trickle").withLink(1, 1, 1), List.of());
     expect(running("busy").withLink(60_000_000, 3_000_000, 3_000_000), List.of());
     expect(running("busy-on-other-streams").withLink(60_000, 0, 3_000), List.of());
-    expect(running("upgrading").withLink(60_000, Long.MAX_VALUE, 900_000), List.of());
+
     expect(
         running("replaying")
             .withLink(60_000, 3_000, 3_000)

@@ -93,7 +93,11 @@ final class LinkFeed implements OutputMerge.Taker {
     nowNs = timeNs;
     followPosition();
     if (isSubscriptionDue()) {
-      subscribe();
+      startAtEnd();
+      subscriber.follow(endNumber, endEpoch, this);
+    } else if (state == State.SUBSCRIBED && isLeftBehind()) {
+      startAtEnd();
+      subscriber.skipTo(endNumber, endEpoch);
     }
     int work = 0;
     boolean isReading = true;
@@ -128,7 +132,7 @@ final class LinkFeed implements OutputMerge.Taker {
   private boolean isSubscriptionDue() {
     return switch (state) {
       case UNSUBSCRIBED -> !status.isStoppedForGood();
-      case SUBSCRIBED -> isLeftBehind() || (takenNumber >= endNumber && !isAtEnd());
+      case SUBSCRIBED -> takenNumber >= endNumber && !isAtEnd();
       case FAILED -> nowNs - sinceNs >= RETRY_NS && !status.isStoppedForGood();
     };
   }
@@ -151,7 +155,7 @@ final class LinkFeed implements OutputMerge.Taker {
         : takenNumber == endNumber && takenEpoch == endEpoch;
   }
 
-  private void subscribe() {
+  private void startAtEnd() {
     state = State.SUBSCRIBED;
     sinceNs = nowNs;
     takenNumber = endNumber;
@@ -160,7 +164,6 @@ final class LinkFeed implements OutputMerge.Taker {
     heldNumber = 0;
     dueNumber = endNumber;
     dueNs = nowNs + RETRY_NS;
-    subscriber.follow(endNumber, endEpoch, this);
   }
 
   /**
@@ -224,6 +227,7 @@ final class LinkFeed implements OutputMerge.Taker {
     if (endNumber == 0 && isAtEnd()) {
       skippedTo = to;
       takenNumber = to;
+      status.onSkipped(from, to);
       return true;
     }
     fail(LinkStop.gone(from, to));

@@ -32,7 +32,7 @@ final class LinkProbe implements OutputMerge.Taker {
     this.after = after;
     this.mayAdvance = mayAdvance;
     startedNs = nowNs;
-    subscriber.follow(Math.max(0, after - 1), 0, this);
+    subscriber.peek(Math.max(0, after - 1), this);
   }
 
   /** Returns whether the probe has ended. */
@@ -43,7 +43,8 @@ final class LinkProbe implements OutputMerge.Taker {
     subscriber.onTime(true, nowNs);
     long last = subscriber.sourceLast();
     if (!isOver() && last >= 0 && nowNs - startedNs >= LISTEN_NS) {
-      isAnswered = last == after && goneTo == after; // no output is left to show the epoch
+      isAnswered = last == after && goneTo == after; // no output is left to read
+      epoch = subscriber.epochOfDeleted(after);
       if (last < after) {
         refusal =
             "the source has only "

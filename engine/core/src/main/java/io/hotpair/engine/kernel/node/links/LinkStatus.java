@@ -21,6 +21,10 @@ final class LinkStatus {
     }
   }
 
+  void onSkipped(long from, long to) {
+    events.onLinkSkipped(source, from, to);
+  }
+
   void clear() {
     if (stop != null) {
       stop = null;

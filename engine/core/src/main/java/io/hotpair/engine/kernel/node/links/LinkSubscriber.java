@@ -20,11 +20,19 @@ public final class LinkSubscriber {
 
   private final String stream;
   private final Port wire;
+
+  /** The source recognizes the link by this id. */
+  private long linkId;
+
+  /** The current subscription's id. */
   private long followerId;
+
   private Subscription subscription;
   private ClusterFinder finder;
   private long timeNs;
   private long heardNs;
+  private long goneTo;
+  private long goneEpoch;
 
   /** The cluster whose replies count, or 0 during the search for it. */
   private long foundId;
@@ -32,7 +40,8 @@ public final class LinkSubscriber {
   /** The cluster that last sent outputs. While it responds, a copy of it is ignored (B2). */
   private long preferredId;
 
-  private boolean readsConfirmations;
+  /** The cluster that has reported a rules version with confirmations, or 0. */
+  private long confirmableId;
 
   /** The network between a link and its source. */
   public interface Port extends ClusterPort {
@@ -46,7 +55,7 @@ public final class LinkSubscriber {
   }
 
   public LinkSubscriber(long followerId, String stream, Port wire) {
-    this.followerId = followerId;
+    linkId = followerId;
     this.stream = stream;
     this.wire = wire;
   }
@@ -56,7 +65,27 @@ public final class LinkSubscriber {
    * checks the history again, and no reply to an earlier subscription counts.
    */
   void follow(long number, long epoch, OutputMerge.Taker taker) {
-    followerId = LinkHolds.nextFollowerId(followerId);
+    linkId = LinkHolds.nextFollowerId(linkId);
+    subscribe(linkId, number, epoch, taker);
+  }
+
+  /** Like {@link #follow}, but no source takes this subscription's position for the link's. */
+  void peek(long number, OutputMerge.Taker taker) {
+    linkId = LinkHolds.nextFollowerId(linkId);
+    subscribe(LinkHolds.ordinaryId(linkId), number, 0, taker);
+  }
+
+  /**
+   * Moves the subscription forward within its history. It keeps its id, because the source would
+   * serve an abandoned id for five more seconds.
+   */
+  void skipTo(long number, long epoch) {
+    subscription.restart(number, epoch);
+  }
+
+  private void subscribe(long id, long number, long epoch, OutputMerge.Taker taker) {
+    followerId = id;
+    goneEpoch = 0;
     Subscription.Request request =
         new Subscription.Request(followerId, LinkHolds.CONFIRMING, 0, stream);
     subscription = new Subscription(request, new OutputMerge(number, epoch, taker), wire);
@@ -65,7 +94,7 @@ public final class LinkSubscriber {
 
   private void search() {
     foundId = 0;
-    readsConfirmations = false;
+
     finder = new ClusterFinder(ClusterFinder.LISTEN_NS);
     wire.unbind();
   }
@@ -125,8 +154,12 @@ public final class LinkSubscriber {
 
   private void onSourceReply(Reply reply) {
     heardNs = timeNs;
-    if (reply.kind() == Reply.Kind.OUTPUTS_UP_TO) {
-      readsConfirmations |= reply.sequence() >= ReplicatedState.LINKS_ARE_CONFIRMED;
+    if (reply.kind() == Reply.Kind.OUTPUTS_UP_TO
+        && reply.sequence() >= ReplicatedState.LINKS_ARE_CONFIRMED) {
+      confirmableId = foundId;
+    } else if (reply.kind() == Reply.Kind.OUTPUTS_GONE) {
+      goneTo = reply.number() - 1;
+      goneEpoch = reply.sequence();
     } else if (reply.kind() == Reply.Kind.OUTPUT || reply.kind() == Reply.Kind.OUTPUT_PACK) {
       preferredId = foundId;
     }
@@ -150,9 +183,15 @@ public final class LinkSubscriber {
    * did.
    */
   boolean confirm(LinkConfirmation confirmation) {
-    if (readsConfirmations) {
-      wire.confirm(followerId, confirmation);
+    boolean isReadable = foundId != 0 && foundId == confirmableId;
+    if (isReadable) {
+      wire.confirm(linkId, confirmation);
     }
-    return readsConfirmations;
+    return isReadable;
+  }
+
+  /** Returns the epoch that the source has reported for a deleted output, or 0. */
+  long epochOfDeleted(long number) {
+    return number == goneTo ? goneEpoch : 0;
   }
 }

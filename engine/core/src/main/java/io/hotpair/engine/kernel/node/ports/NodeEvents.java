@@ -92,6 +92,9 @@ public interface NodeEvents {
   /** Called when a link has stopped delivering operations. The reason includes the remedy. */
   default void onLinkStopped(String source, String reason) {}
 
+  /** Called when a link that has no output yet starts after those that its source has deleted. */
+  default void onLinkSkipped(String source, long from, long to) {}
+
   /** Called when a stopped link works again, or this node has left the view. */
   default void onLinkStopEnded(String source) {}
 
