@@ -80,13 +80,11 @@ public final class Focuses {
               .durability(Durability.MAPPED)
               .scenario(Scenarios::losePowerAfterSnapshot);
       case FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT ->
-          detectedBy(
-                  "outputs-are-kept",
-                  Fault.SNAPSHOT,
-                  Fault.POWER_LOSS,
-                  Fault.CRASH_ALL,
-                  Fault.CUT_CLIENT)
-              .durability(Durability.FORCED);
+          detectedBy("directory-survives-power-loss", Fault.SNAPSHOT);
+      case FORGET_TO_FORCE_COPIED_OUTPUTS ->
+          detectedBy("directory-survives-power-loss", Fault.SNAPSHOT, Fault.CRASH, Fault.CUT_NODES);
+      case PRUNE_TO_THE_NEWEST_SNAPSHOT ->
+          detectedBy("retained-snapshots-are-usable", Fault.SNAPSHOT);
       case RAISE_RULES_AHEAD_OF_A_MEMBER, RAISE_RULES_WHILE_A_NODE_IS_AWAY ->
           detectedBy("no-node-fails", Fault.UPGRADE, Fault.CRASH);
       case RAISE_THE_WIRE_WITHOUT_A_WATCHDOG ->

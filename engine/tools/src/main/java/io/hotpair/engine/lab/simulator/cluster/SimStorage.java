@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 import io.hotpair.engine.internal.snapshot.Disk;
 import io.hotpair.engine.internal.snapshot.Heap;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.storage.StoragePort;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.storage.SimDisk;
@@ -29,8 +30,11 @@ final class SimStorage implements StoragePort {
   private final SimPeerSearch search;
   private final Disk files;
   private boolean hasFailed;
+  private boolean wasLow;
 
   /** The JVM's real heap would make a run depend on the garbage collector. */
+  static final Heap HEAP = new EmptyHeap(Integer.MAX_VALUE, 0, 0);
+
   private record EmptyHeap(long maxBytes, long usedBytes, long retainedBytes) implements Heap {}
 
   SimStorage(SimRun sim, SimNode node, SimPeerSearch search) {
@@ -38,7 +42,15 @@ final class SimStorage implements StoragePort {
     this.node = node;
     this.search = search;
     disk = node.disk();
-    files = new SimFileAccess(disk.files(), node.points(), this::fails, this::freeBytes);
+    files =
+        new SimFileAccess(
+            disk.files(), node.points(), this::fails, this::freeBytes, this::onRemoved);
+  }
+
+  private void onRemoved(Path path) {
+    if (!path.endsWith(SnapshotManager.REQUEST_NAME)) {
+      RestartCheck.run(sim, node, "removing the name " + path.getFileName());
+    }
   }
 
   private boolean fails() {
@@ -49,13 +61,13 @@ final class SimStorage implements StoragePort {
 
   private long freeBytes() {
     boolean isLow = node.isUp() && node.pipeline().sharedRole().isIntakeStopped();
-    hasFailed |= isLow;
+    wasLow |= isLow;
     return isLow ? 1 : Long.MAX_VALUE;
   }
 
   /** Returns whether the disk has failed or has been low on space since the launch. */
   boolean hasFailed() {
-    return hasFailed;
+    return hasFailed || wasLow;
   }
 
   @Override
@@ -65,7 +77,7 @@ final class SimStorage implements StoragePort {
 
   @Override
   public Heap heap() {
-    return new EmptyHeap(Integer.MAX_VALUE, 0, 0);
+    return HEAP;
   }
 
   @Override
@@ -140,6 +152,24 @@ final class SimStorage implements StoragePort {
     public void onPruning(long upTo) {
       sim.checks().afterStep(node); // the history must see each committed record
     }
+
+    @Override
+    public long pruningLimit(long requested) {
+      return sim.injector().injects(InjectedBug.PRUNE_TO_THE_NEWEST_SNAPSHOT) && requested > 0
+          ? disk.snapshots().get(0).sequence()
+          : requested;
+    }
+
+    @Override
+    public void onPruned() {
+      RetentionChecks.afterPruningRecords(sim, node);
+      RestartCheck.run(sim, node, "pruning the journal");
+    }
+
+    @Override
+    public void onRestarted() {
+      RestartCheck.run(sim, node, "installing a snapshot");
+    }
   }
 
   private final class OfLog implements SimJournal.Hooks {
@@ -156,7 +186,22 @@ final class SimStorage implements StoragePort {
 
     @Override
     public void force() {
-      log.force();
+      if (log == disk.outputs()
+          || !sim.injector().injects(InjectedBug.FORGET_TO_FORCE_COPIED_OUTPUTS)) {
+        log.force();
+      }
+    }
+
+    @Override
+    public void onPruned() {
+      if (log != disk.outputs()) {
+        RestartCheck.run(sim, node, "pruning copied outputs");
+      }
+    }
+
+    @Override
+    public void onRestarted() {
+      RestartCheck.run(sim, node, "emptying a log of outputs");
     }
 
     @Override
@@ -172,6 +217,9 @@ final class SimStorage implements StoragePort {
       StorageChecks.beforePruning(sim, node, upTo);
       sim.history().onOutputsReleased(log, upTo);
       sim.event(node.name(), "prunes its outputs up to #", upTo);
+      if (!wasLow) { // a catch-up may delete further outputs to make room
+        RetentionChecks.beforePruningOutputs(sim, node, upTo);
+      }
       sim.count("pruned output segments");
     }
   }

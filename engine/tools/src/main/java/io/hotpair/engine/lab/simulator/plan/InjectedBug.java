@@ -138,6 +138,10 @@ public enum InjectedBug {
   COUNT_ON_AN_OBSERVER("P12"),
   /** A snapshot is completed before the outputs that it covers are fsynced (O4). */
   FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT("O4"),
+  /** A snapshot from the primary is installed before its copied outputs are fsynced (J1). */
+  FORGET_TO_FORCE_COPIED_OUTPUTS("J1"),
+  /** The journal is pruned up to the newest snapshot, so the older snapshots are useless. */
+  PRUNE_TO_THE_NEWEST_SNAPSHOT("retention"),
   /** Two outputs of a stream have the same number (O1). */
   GIVE_AN_OUTPUTS_NUMBER_TWICE("O1"),
   /** A subscriber processes every node's copy of an output (O3). */

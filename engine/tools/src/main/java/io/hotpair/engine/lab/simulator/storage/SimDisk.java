@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -136,6 +137,31 @@ public final class SimDisk {
     undoCorruption();
   }
 
+  /**
+   * Returns a copy of the logs and files that a failure would leave now. Unlike {@link #losePower},
+   * this changes nothing and draws no random number, so a check can call it at any point of a run.
+   *
+   * @param isPowerLoss whether everything that was not fsynced is lost
+   */
+  public SimDisk remains(boolean isPowerLoss) {
+    SimDisk copy = new SimDisk(host, new SimRandom(0));
+    copy.first = first;
+    copy.before = before;
+    copy.skips = skips;
+    copy.segmentStarts.addAll(segmentStarts);
+    copy.records.addAll(records);
+    if (isPowerLoss && cut != null) {
+      copy.drop(cut.at);
+      copy.records.addAll(cut.tail);
+      copy.drop(Math.max(cut.forcedBefore, first - 1));
+    } else if (isPowerLoss) {
+      copy.drop(forced);
+    }
+    copy.files.addRemainsOf(files, isPowerLoss);
+    copy.outputs = outputs == null ? null : outputs.remains(isPowerLoss);
+    return copy;
+  }
+
   /** Returns the output log that is stored next to the journal. */
   public SimDisk outputs() {
     if (outputs == null) {
@@ -249,7 +275,7 @@ public final class SimDisk {
 
   /** Returns access to the files that never fails, for the simulator's own use. */
   public Disk inspect() {
-    return new SimFileAccess(files, new CrashPoints(), () -> false, () -> 0);
+    return new SimFileAccess(files, new CrashPoints(), () -> false, () -> 0, path -> {});
   }
 
   /** Lists the snapshots, newest first. */
@@ -282,6 +308,11 @@ public final class SimDisk {
 
   public byte[] bytes(long sequence) {
     return stored(sequence).bytes();
+  }
+
+  /** Returns the total length of a range of records. */
+  public long length(long from, long to) {
+    return LongStream.rangeClosed(from, to).map(at -> bytes(at).length).sum();
   }
 
   /** Decodes a record of an output log. */

@@ -63,8 +63,13 @@ final class SimFile {
   }
 
   SimFile copy() {
+    return remains(false);
+  }
+
+  /** See {@link SimDisk#remains}. */
+  SimFile remains(boolean isPowerLoss) {
     SimFile copy = new SimFile();
-    copy.write(ByteBuffer.wrap(bytes, 0, length), 0);
+    copy.write(ByteBuffer.wrap(bytes, 0, isPowerLoss ? forced : length), 0);
     copy.force();
     return copy;
   }

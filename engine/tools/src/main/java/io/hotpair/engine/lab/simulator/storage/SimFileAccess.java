@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,9 +20,16 @@ public final class SimFileAccess implements Disk {
   private final CrashPoints points;
   private final BooleanSupplier isFailing;
   private final LongSupplier freeBytes;
+  private final Consumer<Path> onRemoved;
 
+  /** {@code onRemoved} receives the old path of each entry that was renamed or deleted. */
   public SimFileAccess(
-      SimFiles files, CrashPoints points, BooleanSupplier isFailing, LongSupplier freeBytes) {
+      SimFiles files,
+      CrashPoints points,
+      BooleanSupplier isFailing,
+      LongSupplier freeBytes,
+      Consumer<Path> onRemoved) {
+    this.onRemoved = onRemoved;
     this.freeBytes = freeBytes;
     this.files = files;
     this.points = points;
@@ -86,13 +94,17 @@ public final class SimFileAccess implements Disk {
     beforeChange();
     existing(from);
     files.rename(from, to);
+    onRemoved.accept(from);
     beforeChange(); // the directory's fsync
   }
 
   @Override
   public void delete(Path path) throws IOException {
     beforeChange();
-    files.delete(path);
+    if (exists(path)) {
+      files.delete(path);
+      onRemoved.accept(path);
+    }
   }
 
   @Override

@@ -29,6 +29,12 @@ public final class SimFiles {
       return new Entry(
           file == null ? null : file.copy(), log == null ? null : log.copy(log.host()));
     }
+
+    Entry remains(boolean isPowerLoss) {
+      return new Entry(
+          file == null ? null : file.remains(isPowerLoss),
+          log == null ? null : log.remains(isPowerLoss));
+    }
   }
 
   @Nullable Entry get(Path path) {
@@ -75,6 +81,11 @@ public final class SimFiles {
     Map<Path, Entry> source = new TreeMap<>(other.entries);
     setAside(ROOT);
     source.forEach((path, entry) -> entries.put(path, entry.copy()));
+  }
+
+  /** See {@link SimDisk#remains}. */
+  void addRemainsOf(SimFiles other, boolean isPowerLoss) {
+    other.entries.forEach((path, entry) -> entries.put(path, entry.remains(isPowerLoss)));
   }
 
   void losePower(SimRandom random) {

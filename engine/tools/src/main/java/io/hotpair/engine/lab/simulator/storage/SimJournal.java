@@ -10,7 +10,6 @@ import io.hotpair.journal.writer.SegmentUsage;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,6 +34,17 @@ public final class SimJournal implements SegmentedJournal {
 
     /** Called before the records up to a sequence are pruned. */
     default void onPruning(long upTo) {}
+
+    /** Returns the sequence up to which a request to prune takes effect. */
+    default long pruningLimit(long requested) {
+      return requested;
+    }
+
+    /** Called after records have been pruned. */
+    default void onPruned() {}
+
+    /** Called after the journal has been emptied, to continue at another sequence. */
+    default void onRestarted() {}
   }
 
   private final SimDisk disk;
@@ -163,11 +173,13 @@ public final class SimJournal implements SegmentedJournal {
 
   @Override
   public void prune(long upToSequence) {
-    Long first = disk.laterSegments().floor(Math.min(upToSequence, disk.last()) + 1);
+    Long first =
+        disk.laterSegments().floor(Math.min(hooks.pruningLimit(upToSequence), disk.last()) + 1);
     if (first != null) {
       points.pass();
       hooks.onPruning(first - 1);
       disk.prune(first, epochs.upTo(first - 1));
+      hooks.onPruned();
     }
   }
 
@@ -184,8 +196,7 @@ public final class SimJournal implements SegmentedJournal {
   }
 
   private SegmentUsage usageOf(long first, long last) {
-    return new SegmentUsage(
-        first, last, LongStream.rangeClosed(first, last).map(at -> disk.bytes(at).length).sum());
+    return new SegmentUsage(first, last, disk.length(first, last));
   }
 
   @Override
@@ -251,6 +262,7 @@ public final class SimJournal implements SegmentedJournal {
     cursors.forEach(cursor -> cursor.isCut |= cursor.sequence > history.lastSequence());
     begin(history);
     roll();
+    hooks.onRestarted();
     points.spend(disk.takesNs());
     points.pass();
   }
