@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.kernel.node.Silent;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentUsage;
+import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -29,6 +31,7 @@ class OutputRetentionTest {
   private static final long LIMIT = 4 << 20;
   private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
   private static final long NO_HOLD = Long.MAX_VALUE;
+  private static final OutputLimits ROOMY = new OutputLimits(16 * LIMIT, 24 * HOUR_MS);
 
   @TempDir private Path directory;
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[128 << 10]);
@@ -142,5 +145,76 @@ class OutputRetentionTest {
     upkeep(NO_HOLD);
 
     assertTrue(bytes() < before, log.usage().toString());
+  }
+
+  /** Fills three segments and starts a fourth, which together are far below the size limit. */
+  private List<SegmentUsage> fillSegments() {
+    retention = new OutputRetention(ROOMY, () -> copiedBytes);
+    while (log.usage().size() < 4) {
+      append(64 << 10, 1);
+    }
+    return log.usage();
+  }
+
+  @Test
+  void shouldKeepASegmentWhoseLastOutputIsTheFirstThatALinkNeeds() {
+    long last = fillSegments().get(0).lastSequence();
+    nowMs += 100 * HOUR_MS;
+
+    retention.run(log, last, nowMs);
+    assertEquals(1, log.firstSequence());
+
+    retention.run(log, last + 1, nowMs);
+    assertEquals(last + 1, log.firstSequence());
+  }
+
+  @Test
+  void shouldKeepOutputsUntilTheyAreOlderThanTheLimitAndNeverDeleteTheActiveSegment() {
+    long firstActive = fillSegments().get(3).firstSequence();
+    nowMs += ROOMY.maxAgeMs();
+
+    retention.run(log, NO_HOLD, nowMs);
+    assertEquals(1, log.firstSequence());
+
+    retention.run(log, NO_HOLD, nowMs + 1);
+    assertEquals(firstActive, log.firstSequence());
+  }
+
+  @Test
+  void shouldDeleteOnlyWhatExceedsTheSizeLimitAndSpareTheLastFullSegment() {
+    List<SegmentUsage> segments = fillSegments();
+    copiedBytes = ROOMY.maxBytes() - bytes() - ROOMY.segmentBytes();
+    retention.run(log, NO_HOLD, nowMs);
+    assertEquals(1, log.firstSequence());
+
+    copiedBytes++;
+    retention.run(log, NO_HOLD, nowMs);
+    assertEquals(segments.get(1).firstSequence(), log.firstSequence());
+
+    copiedBytes = ROOMY.maxBytes();
+    retention.run(log, NO_HOLD, nowMs);
+    assertEquals(segments.get(2).firstSequence(), log.firstSequence());
+  }
+
+  @Test
+  void shouldNotTakeASegmentForExpiredIfItIsTruncatedDuringTheRun() {
+    fillSegments();
+    SegmentedJournal truncated =
+        Silent.except(
+            SegmentedJournal.class,
+            (method, arguments) ->
+                switch (method) {
+                  case "usage" -> log.usage();
+                  case "cursor" -> Silent.of(JournalCursor.class);
+                  case "prune" -> {
+                    log.prune((long) arguments[0]);
+                    yield null;
+                  }
+                  default -> null;
+                });
+
+    retention.run(truncated, NO_HOLD, nowMs);
+
+    assertEquals(1, log.firstSequence());
   }
 }

@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.kernel.node.Spy;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.StateSnapshot;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.EpochTable;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +37,8 @@ class CopiedOutputsTest {
   private Journal own;
   private Journal copies;
   private CopiedOutputs copy;
+  private BiConsumer<String, Object[]> beforeOwnCall = (method, arguments) -> {};
+  private BiConsumer<String, Object[]> beforeCopiesCall = (method, arguments) -> {};
 
   @BeforeEach
   void open() {
@@ -48,7 +53,15 @@ class CopiedOutputsTest {
             StateSnapshot.class,
             (method, arguments) ->
                 method.equals("outputs") ? (Object) TARGET : new RuleVersions(rules, 1));
-    copy = new CopiedOutputs(own, copies, snapshot);
+    copy =
+        new CopiedOutputs(
+            Spy.on(
+                Journal.class, own, (method, arguments) -> beforeOwnCall.accept(method, arguments)),
+            Spy.on(
+                Journal.class,
+                copies,
+                (method, arguments) -> beforeCopiesCall.accept(method, arguments)),
+            snapshot);
   }
 
   @AfterEach
@@ -243,5 +256,121 @@ class CopiedOutputsTest {
     close();
     open();
     installAndAssertFrom(1);
+  }
+
+  /** Returns the position up to which the own log is fsynced from now on. */
+  private AtomicLong watchFsyncsOfOwnLog() {
+    AtomicLong fsynced = new AtomicLong();
+    beforeOwnCall =
+        (method, arguments) -> {
+          if (method.startsWith("force")) {
+            fsynced.set(arguments == null ? own.lastSequence() : (long) arguments[0]);
+          }
+        };
+    return fsynced;
+  }
+
+  @Test
+  void shouldFsyncTheOwnOutputsThatTheCopiesContinue() {
+    beginWithOwn(20, 3);
+    receive(20, TARGET);
+    assertTrue(copy.tryComplete());
+    AtomicLong fsynced = watchFsyncsOfOwnLog();
+
+    copy.force();
+
+    assertEquals(20, fsynced.get());
+  }
+
+  @Test
+  void shouldFreeOnlyCopiesThatAreFsyncedInTheOwnLog() {
+    createCopy(UNPACKED);
+    copy.begin();
+    receive(1, TARGET);
+    AtomicLong fsynced = watchFsyncsOfOwnLog();
+    beforeCopiesCall =
+        (method, arguments) ->
+            assertTrue(!method.equals("prune") || (long) arguments[0] < fsynced.get());
+
+    copy.install(45L * OutputRecords.record(1, 3, 3).capacity(), () -> {});
+
+    assertEquals(81, copies.firstSequence());
+    assertEquals(TARGET, fsynced.get(), "the caller deletes the remaining copies");
+  }
+
+  @Test
+  void shouldReplaceTheOwnOutputsAfterTheLastOneThatMatches() {
+    beginWithOwn(20, 3);
+    receive(20, TARGET);
+    for (long number = 21; number <= 25; number++) {
+      UnsafeBuffer record = OutputRecords.record(number, 9, 9);
+      own.append(record, 0, record.capacity());
+    }
+
+    assertInstalledFrom(1);
+  }
+
+  @Test
+  void shouldKeepTheOwnLogIfThePrimaryBeginsWithItsLastOutput() {
+    beginWithOwn(90, 3);
+
+    copy.onFirstAvailable(90);
+    copy.pruneOwnLog();
+
+    receive(90, TARGET);
+    assertInstalledFrom(1);
+  }
+
+  @Test
+  void shouldNotPruneTheOwnOutputThatThePrimaryBeginsWith() {
+    beginWithOwn(90, 9);
+    receive(90, TARGET);
+    assertFalse(copy.tryComplete());
+
+    copy.onFirstAvailable(80);
+    copy.pruneOwnLog();
+
+    assertEquals(41, own.firstSequence());
+  }
+
+  private void failOwnReadsWith(JournalException failure) {
+    beginWithOwn(20, 3);
+    receive(20, TARGET);
+    beforeOwnCall =
+        (method, arguments) -> {
+          if (method.equals("cursor")) {
+            throw failure;
+          }
+        };
+  }
+
+  @Test
+  void shouldNotGiveUpTheOwnLogForATemporaryReadError() {
+    failOwnReadsWith(new JournalException("too many open files"));
+
+    assertThrows(JournalException.class, copy::tryComplete);
+    assertThrows(JournalException.class, () -> copy.install(Long.MAX_VALUE, () -> {}));
+
+    beforeOwnCall = (method, arguments) -> {};
+    assertInstalledFrom(1);
+  }
+
+  @Test
+  void shouldCopyEverythingIfTheOwnLogIsCorrupt() {
+    failOwnReadsWith(JournalException.ofCorruption("output 20 is corrupt", null));
+
+    assertFalse(copy.tryComplete());
+    assertEquals(0, copy.position());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, 5", "0, 0"})
+  void shouldPackOnlyUnderRulesWhoseBuildsCanReadPacks(int newer, long storedAtOnce) {
+    createCopy(ReplicatedState.OUTPUTS_ARE_PACKED + newer);
+    copy.begin();
+
+    receive(1, 5);
+
+    assertEquals(storedAtOnce, copies.lastSequence());
   }
 }

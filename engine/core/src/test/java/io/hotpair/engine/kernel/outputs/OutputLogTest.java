@@ -1,11 +1,13 @@
 package io.hotpair.engine.kernel.outputs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.Silent;
+import io.hotpair.engine.kernel.node.Spy;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
@@ -165,6 +167,90 @@ class OutputLogTest {
     assertTrue(assertThrows(JournalException.class, () -> make(8, 8, 3)).isCorruption());
     assertEquals(20, journal.lastSequence());
     assertEquals(List.of(), corruptions);
+  }
+
+  @Test
+  void shouldLeaveACorruptFirstOutputBeforeTheSnapshotToARepair() throws IOException {
+    make(1, 20, 3);
+    restart();
+    corrupt(1);
+    corrupt(2);
+    log.start(1);
+
+    assertTrue(assertThrows(JournalException.class, () -> make(2, 2, 3)).isCorruption());
+    assertEquals(20, journal.lastSequence());
+  }
+
+  @Test
+  void shouldCompareTheFirstOutputOfTheLogToo() {
+    make(1, 20, 7);
+    restart();
+
+    make(1, 1, 3);
+
+    assertEquals(1, journal.lastSequence());
+    assertEquals(3, epochAt(1));
+  }
+
+  @Test
+  void shouldContinueAfterASnapshotThatIsAheadOfTheLog() {
+    make(1, 20, 3);
+
+    log.start(30);
+    make(31, 31, 3);
+
+    assertEquals(31, log.first());
+    assertEquals(31, journal.lastSequence());
+  }
+
+  @Test
+  void shouldCountAPackedOutputOnlyOnceItIsInTheLog() {
+    log.isPacking(true);
+    make(1, 5, 3);
+    assertFalse(log.isFlushed());
+    assertEquals(0, log.end());
+
+    log.flush();
+
+    assertTrue(log.isFlushed());
+    assertEquals(5, log.end());
+    assertEquals(5, journal.lastSequence());
+  }
+
+  @Test
+  void shouldReplaceALostHistoryOfALaterEpochFromTheFirstRetainedOutput() {
+    make(1, 20, 7);
+    restart();
+    log.start(20);
+    make(21, 25, 7);
+    journal.prune(20);
+    log.start(20);
+
+    make(21, 21, 3);
+
+    assertEquals(21, journal.lastSequence());
+    assertEquals(3, epochAt(21));
+  }
+
+  @Test
+  void shouldLogANewOutputIfTheLostHistoryIsPrunedWhileItIsCompared() {
+    make(1, 20, 7);
+    restart();
+    Journal pruning =
+        Spy.on(
+            Journal.class,
+            journal,
+            (method, arguments) -> {
+              if (method.equals("cursor")) {
+                journal.prune(20);
+              }
+            });
+    log = new OutputLog(pruning, 0, corruptions::add);
+
+    make(1, 1, 3);
+
+    assertEquals(1, journal.lastSequence());
+    assertEquals(3, epochAt(1));
   }
 
   private void corrupt(long position) throws IOException {

@@ -2,6 +2,7 @@ package io.hotpair.engine.kernel.node.catchup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.AdoptedView;
 import io.hotpair.engine.kernel.model.PeerMessage;
@@ -20,6 +21,7 @@ import io.hotpair.journal.record.OutputRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ class SnapshotReceiverTest {
 
   @TempDir private Path directory;
   private final List<Object> sent = new ArrayList<>();
+  private final AtomicBoolean isReopened = new AtomicBoolean();
   private final StateSnapshot snapshot =
       Silent.except(
           StateSnapshot.class,
@@ -57,6 +60,15 @@ class SnapshotReceiverTest {
     }
   }
 
+  @Test
+  void shouldNotInstallASnapshotThatAnEarlierPrimaryHasSent() {
+    SnapshotReceiver receiver = receiverWithoutSpace(null);
+    receiver.onChunk(EPOCH - 1, new SnapshotChunk(1, 1, 1, 0, new UnsafeBuffer(new byte[1])));
+
+    assertNull(receiver.poll(SECOND_NS));
+    assertTrue(isReopened.get());
+  }
+
   private SnapshotReceiver receiverWithoutSpace(CopiedOutputs copy) {
     return new SnapshotReceiver(
         Silent.except(
@@ -66,6 +78,7 @@ class SnapshotReceiverTest {
                   case "received" -> snapshot;
                   case "copiedOutputs" -> copy;
                   case "isAcceptingChunks" -> true;
+                  case "reopen" -> isReopened.getAndSet(true);
                   default -> null;
                 }),
         Silent.except(
