@@ -40,9 +40,11 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
+    <junit-platform.version>1.14.4</junit-platform.version>
     <archunit.version>1.4.2</archunit.version>
     <lincheck.version>3.7</lincheck.version>
     <jacoco.version>0.8.14</jacoco.version>
+    <pitest.version>1.20.4</pitest.version>
     <jmh.version>1.37</jmh.version>
     <philadelphia.version>2.0.0</philadelphia.version>
     <tls-channel.version>0.10.1</tls-channel.version>

@@ -16,6 +16,8 @@
   <properties>
     <module.name>io.hotpair.tools</module.name>
     <test.options>${less.inlining}</test.options>
+    <!-- Only the builds that run MutationTest fetch PIT. -->
+    <pitest.phase>none</pitest.phase>
   </properties>
 
   <dependencies>
@@ -65,7 +67,86 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <!-- PIT contains another version of ASM than Chronicle needs, so it stays off the class path. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>pitest</id>
+            <phase>${pitest.phase}</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/pitest</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest</artifactId>
+                  <version>${pitest.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-entry</artifactId>
+                  <version>${pitest.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-command-line</artifactId>
+                  <version>${pitest.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-junit5-plugin</artifactId>
+                  <version>1.2.3</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.junit.platform</groupId>
+                  <artifactId>junit-platform-launcher</artifactId>
+                  <version>${junit-platform.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.commons</groupId>
+                  <artifactId>commons-text</artifactId>
+                  <version>1.13.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.commons</groupId>
+                  <artifactId>commons-lang3</artifactId>
+                  <version>3.17.0</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <pitest.phase>process-test-classes</pitest.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>mutation</id>
+      <activation>
+        <property>
+          <name>test</name>
+          <value>MutationTest</value>
+        </property>
+      </activation>
+      <properties>
+        <pitest.phase>process-test-classes</pitest.phase>
+      </properties>
+    </profile>
     <!-- The test jar exists only if the tests are built. -->
     <profile>
       <id>fixtures</id>
