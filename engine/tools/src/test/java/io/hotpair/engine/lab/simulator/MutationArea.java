@@ -60,7 +60,12 @@ record MutationArea(String name, List<String> classes, List<String> tests) {
                   "kernel.outputs.OutputLog"),
               STORAGE_TESTS),
           new MutationArea(
-              "links", inEngine("kernel.node.links.*", "kernel.outputs.LinkHold*"), LINK_TESTS));
+              "links",
+              inEngine(
+                  "kernel.node.links.*",
+                  "kernel.node.ring.LinkPosition*",
+                  "kernel.outputs.LinkHold*"),
+              LINK_TESTS));
 
   private static List<String> inEngine(String... globs) {
     return Arrays.stream(globs).map(glob -> ENGINE + glob).toList();
