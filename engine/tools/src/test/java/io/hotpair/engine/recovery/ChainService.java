@@ -16,6 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The operation {@code -n} makes build {@code n} throw. Later builds apply it, so a forgotten
  * skip either stops a node or changes its state. Some other operations throw before they change
  * anything, and the service rejects every operation that fails in that way.
+ *
+ * <p>The operations from a link are only listed, so they change no answer and no output.
  */
 public final class ChainService implements ReplicatedService {
   static final String STREAM = "states";
@@ -35,6 +37,9 @@ public final class ChainService implements ReplicatedService {
    */
   private static final int FRAME_BYTES = 384 << 10;
 
+  /** Marks an output on which one build of a link's target throws. */
+  private static final int POISONED_LENGTH = Long.BYTES + Integer.BYTES;
+
   /** Lets the host act on the thread of a callback. */
   interface Hooks {
     default String name() {
@@ -52,6 +57,8 @@ public final class ChainService implements ReplicatedService {
 
   private final Hooks hooks;
   private final int build;
+  private final Deliveries deliveries = new Deliveries();
+  private ServiceContext context;
   private Outputs outputs;
   private volatile int version = 1;
   private volatile long state;
@@ -69,9 +76,22 @@ public final class ChainService implements ReplicatedService {
     return (state * 31 + operation) * 31 + version;
   }
 
+  /** Returns an operation whose output makes this build of a link's target throw. */
+  static long poison(int targetBuild) {
+    return BULKY - targetBuild;
+  }
+
   @Override
   public String name() {
     return hooks.name();
+  }
+
+  long state() {
+    return state;
+  }
+
+  Deliveries deliveries() {
+    return deliveries;
   }
 
   void load(long imported) {
@@ -94,6 +114,7 @@ public final class ChainService implements ReplicatedService {
 
   @Override
   public void onStart(ServiceContext context) {
+    this.context = context;
     outputs = context.outputs(STREAM);
     hooks.onStart();
   }
@@ -101,6 +122,10 @@ public final class ChainService implements ReplicatedService {
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     hooks.onOperation();
+    if (isFromLink(operation)) {
+      onDelivery(operation);
+      return 0;
+    }
     long number = operation.buffer().getLong(operation.offset());
     if (number == INVALID) {
       throw new IllegalArgumentException("an invalid operation");
@@ -111,7 +136,12 @@ public final class ChainService implements ReplicatedService {
     }
     long next = next(state, number, version);
     outputs.buffer().putLong(0, next);
-    outputs.toStream(1, Long.BYTES);
+    if (number != BULKY && number > poison(OF_COMMANDS)) {
+      outputs.buffer().putInt(Long.BYTES, (int) (BULKY - number));
+      outputs.toStream(1, POISONED_LENGTH);
+    } else {
+      outputs.toStream(1, Long.BYTES);
+    }
     state = next;
     if (number == -build || (number < 0 && build == OF_COMMANDS)) {
       throw new IllegalStateException("the bug of build " + -number);
@@ -121,11 +151,28 @@ public final class ChainService implements ReplicatedService {
     return 2 * Long.BYTES;
   }
 
+  private boolean isFromLink(Operation operation) {
+    return context.link(operation.sessionId()).equals(SystemFile.LINK);
+  }
+
+  private void onDelivery(Operation operation) {
+    long value = operation.buffer().getLong(operation.offset());
+    deliveries.add(
+        new Deliveries.Delivery(operation.sequence(), operation.clientSequence(), value));
+    if (operation.length() == POISONED_LENGTH) {
+      int buggy = operation.buffer().getInt(operation.offset() + Long.BYTES);
+      // After a loss of history, a fixed build receives the output again, and applies it.
+      if (buggy == build || (build == OF_COMMANDS && buggy >= version)) {
+        throw new IllegalStateException("the bug of build " + buggy);
+      }
+    }
+  }
+
   @Override
   public int onFailedOperation(
       Operation operation, RuntimeException failure, MutableDirectBuffer answer) {
     long number = operation.buffer().getLong(operation.offset());
-    if (number < 0) {
+    if (number < 0 || isFromLink(operation)) {
       throw failure;
     }
     if (number != INVALID) {
@@ -137,7 +184,7 @@ public final class ChainService implements ReplicatedService {
 
   @Override
   public long digest() {
-    return state;
+    return state + deliveries.digest();
   }
 
   @Override
@@ -147,6 +194,7 @@ public final class ChainService implements ReplicatedService {
     hooks.onHalfWritten();
     frame.putLong(0, state);
     output.frame(frame, 0, FRAME_BYTES);
+    deliveries.write(output);
   }
 
   @Override
@@ -154,5 +202,6 @@ public final class ChainService implements ReplicatedService {
     input.poll((frame, offset, length) -> state = 0);
     hooks.onHalfRead();
     input.poll((frame, offset, length) -> state = frame.getLong(offset));
+    deliveries.read(input);
   }
 }

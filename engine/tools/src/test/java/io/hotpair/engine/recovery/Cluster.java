@@ -30,6 +30,7 @@ import org.agrona.CloseHelper;
  * and possibly an observer.
  */
 final class Cluster implements AutoCloseable {
+  static final int PORTS = 100;
   static final int SESSION_WINDOW = 64;
   static final int SEGMENT_RECORDS = 200;
   static final int OUTPUT_LOG_BYTES = 16 << 20;
@@ -42,6 +43,7 @@ final class Cluster implements AutoCloseable {
   final List<NodeHost> observers = new ArrayList<>();
   final List<WatchdogHost> watchdogs = new ArrayList<>();
   private final List<AutoCloseable> everyHost = new ArrayList<>();
+  private final List<HostLog> nodeLogs = new ArrayList<>();
   private final Path root;
   private final Settings common;
   private final ThreadingMode nodeThreads;
@@ -52,6 +54,7 @@ final class Cluster implements AutoCloseable {
   private int build = 1;
   private int paths;
   private Runnable duty = () -> {};
+  private Layout layout = new Standalone();
 
   Cluster(Path root, int port, ClusterClock clock, ThreadingMode nodeThreads) {
     this.nodeThreads = nodeThreads;
@@ -78,10 +81,21 @@ final class Cluster implements AutoCloseable {
             .with(Setting.SNAPSHOT_CPU_PERCENT, 100);
   }
 
+  /** Makes this cluster a component of a system. Call this before any host is added. */
+  void layOut(Layout component) {
+    layout = component;
+  }
+
+  Layout layout() {
+    return layout;
+  }
+
   Settings settings() {
-    return common
-        .with(Setting.NODES, "%s=127.0.0.1,%s=127.0.0.1".formatted(firstId, firstId + 1))
-        .with(Setting.OBSERVERS, observerId() + "=127.0.0.1");
+    Settings pair =
+        common.with(Setting.NODES, "%s=127.0.0.1,%s=127.0.0.1".formatted(firstId, firstId + 1));
+    return layout.allowsObservers()
+        ? pair.with(Setting.OBSERVERS, observerId() + "=127.0.0.1")
+        : pair;
   }
 
   List<Integer> nodeIds() {
@@ -111,7 +125,8 @@ final class Cluster implements AutoCloseable {
   }
 
   NodeHost newNode(int id) throws IOException {
-    NodeHost node = new NodeHost(id, newPath("node-" + id), clock, nodeThreads);
+    NodeHost node = new NodeHost(id, newPath("node-" + id), clock, nodeThreads, layout);
+    nodeLogs.add(node.log());
     node.configure(settings());
     everyHost.add(node::close);
     return node;
@@ -126,7 +141,7 @@ final class Cluster implements AutoCloseable {
 
   /** Adds a host with an empty directory. */
   WatchdogHost addWatchdog() {
-    WatchdogHost watchdog = new WatchdogHost(newPath("watchdog"), settings());
+    WatchdogHost watchdog = new WatchdogHost(newPath("watchdog"), settings(), layout);
     everyHost.add(watchdog::stop);
     watchdogs.add(watchdog);
     return watchdog;
@@ -136,12 +151,30 @@ final class Cluster implements AutoCloseable {
     return Stream.concat(nodes.stream(), observers.stream()).toList();
   }
 
+  /** Counts an event over all nodes that the cluster has ever had. */
+  long countEvents(String event) {
+    return nodeLogs.stream().mapToLong(log -> log.count(event)).sum();
+  }
+
+  /** Crashes all nodes at the same moment, so that none takes over. */
+  void killNodes() {
+    nodes.forEach(NodeHost::crash);
+    nodes.forEach(NodeHost::stop);
+  }
+
   NodeHost peerOf(NodeHost node) {
     return nodes.get(1 - nodes.indexOf(node));
   }
 
   boolean hasPrimary() {
     return nodes.stream().anyMatch(node -> node.status().role() == ReplicaRole.PRIMARY);
+  }
+
+  /** Returns the primary, even if the other roles have not settled. */
+  Optional<NodeHost> runningPrimary() {
+    return nodes.stream()
+        .filter(node -> node.isRunning() && node.status().role() == ReplicaRole.PRIMARY)
+        .findFirst();
   }
 
   /** Starts the nodes and observers that are not running. */

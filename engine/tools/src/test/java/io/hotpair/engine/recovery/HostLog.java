@@ -52,6 +52,11 @@ final class HostLog implements AutoCloseable {
         .count();
   }
 
+  /** Counts an event over all processes of the host. */
+  long count(String event) {
+    return events().filter(each -> each.is(event)).count();
+  }
+
   private Stream<LoggedEvent> events() {
     try {
       tail.poll(events);

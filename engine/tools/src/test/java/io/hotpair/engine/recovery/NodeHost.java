@@ -12,6 +12,7 @@ import io.hotpair.engine.replica.ReplicaContext;
 import io.hotpair.engine.replica.ReplicaStatus;
 import io.hotpair.engine.replica.TestHosts;
 import io.hotpair.engine.replica.TestReplica;
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.DiskDamage;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
@@ -40,12 +41,13 @@ import org.agrona.CloseHelper;
 /** The host of a node or an observer: its ids, its disk, and the process that may run on it. */
 final class NodeHost {
   final int id;
+  final Path root;
   final Path directory;
   final Path outputLog;
   private final Path snapshots;
   private final ClusterClock clock;
   private final ThreadingMode threads;
-  private final Path root;
+  private final Layout layout;
   private final HostLog log;
   private Settings settings;
   private ChainService service;
@@ -55,12 +57,14 @@ final class NodeHost {
   private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
   private CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
-  NodeHost(int id, Path root, ClusterClock clock, ThreadingMode threads) throws IOException {
+  NodeHost(int id, Path root, ClusterClock clock, ThreadingMode threads, Layout layout)
+      throws IOException {
+    this.layout = layout;
     this.threads = threads;
     this.clock = clock;
     this.id = id;
     this.root = root;
-    directory = root.resolve("data");
+    directory = layout.nodeDirectory(root, id);
     outputLog = directory.resolve(NodeFiles.OUTPUTS);
     snapshots = directory.resolve("snapshots");
     log = new HostLog(root);
@@ -74,6 +78,7 @@ final class NodeHost {
 
   void copyVolumeOf(NodeHost other) throws IOException, InterruptedException {
     // Files.copy would fill the holes of the sparse segments.
+    Files.createDirectories(directory.getParent());
     Program.of("cp", "-a", other.directory, directory).expect(0);
   }
 
@@ -112,6 +117,7 @@ final class NodeHost {
         .serviceFactory(() -> new ChainService(build, snapshotHooks()))
         .eventLog(log.open())
         .failureHandler(failure::complete);
+    layout.addLinks(context);
     if (clock.lags()) {
       context.clock(clock);
     }
@@ -344,7 +350,7 @@ final class NodeHost {
     try (JournalCursor cursor = reader.cursor(reader.firstSequence())) {
       while (cursor.next()) {
         output.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        if (output.length() == Long.BYTES) {
+        if (output.length() < Outputs.MAX_LENGTH) {
           outputs.add(output.buffer().getLong(output.offset()));
         }
       }

@@ -36,11 +36,12 @@ final class Operator {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    CommandRun run =
-        CommandRun.of(
-            Stream.concat(Stream.of(words), Stream.of("--config", config))
-                .map(Object::toString)
-                .toArray(String[]::new));
+    return execute(Stream.concat(Stream.of(words), Stream.of("--config", config)).toArray());
+  }
+
+  /** Runs a command whose words name its settings. */
+  static CommandRun execute(Object... words) {
+    CommandRun run = CommandRun.of(Stream.of(words).map(Object::toString).toArray(String[]::new));
     System.out.print(
         ("$ hotpair " + Arrays.toString(words) + "\n" + run.out() + run.err()).indent(4));
     return run;
@@ -75,7 +76,7 @@ final class Operator {
         .orElseThrow(() -> new AssertionError(pattern + " is not in " + text));
   }
 
-  private static Optional<String> find(String pattern, String text) {
+  static Optional<String> find(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).findFirst();
   }
 }

@@ -8,7 +8,6 @@ import io.hotpair.engine.backup.Backup;
 import io.hotpair.engine.backup.SequenceRange;
 import io.hotpair.engine.backup.StateImport;
 import io.hotpair.engine.cli.CommandRun;
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.recovery.Variant.Age;
 import io.hotpair.engine.recovery.Variant.Damage;
@@ -246,6 +245,11 @@ final class Procedures {
     traffic.gateway.submitBurst(Traffic.BURST);
     traffic.gateway.submit(-cluster.build());
     traffic.gateway.submitBurst(Traffic.BURST);
+    skipFailedOperation();
+  }
+
+  /** Waits until the service has thrown on every node. Returns the record that is skipped. */
+  long skipFailedOperation() throws IOException {
     cluster.nodes.forEach(NodeHost::awaitFailure);
     cluster.replicas().forEach(NodeHost::stop);
     String notices = cluster.nodes.get(0).log().notices().toString();
@@ -255,6 +259,7 @@ final class Procedures {
       operator.run(node.settings(), "skip", sequence, "--why", "a test");
     }
     cluster.startReplicas();
+    return Long.parseLong(sequence);
   }
 
   /** The service hangs at the same operation on every node, and later resumes (S5). */
@@ -407,15 +412,11 @@ final class Procedures {
     abandoned.addSite(AbandonedHosts.Kind.STRANGER);
     cluster.observers.forEach(NodeHost::stop);
     cluster.observers.clear();
-    List<Object> words =
-        new ArrayList<>(
-            List.of("restore", "--from", backups.directory(), "--to-sequence", sequence));
     for (int id : cluster.nodeIds()) {
-      words.addAll(List.of("--node", id + "=" + cluster.addNode(id).directory));
+      cluster.addNode(id);
     }
     WatchdogHost watchdog = cluster.addWatchdog();
-    words.addAll(List.of("--watchdog", watchdog.settings().get(Setting.DIR)));
-    operator.run(watchdog.settings(), words.toArray());
+    cluster.layout().restore(operator, backups.directory(), sequence, cluster.nodes, watchdog);
     watchdog.start(0);
     cluster.startReplicas();
     traffic.loseAfter(sequence);

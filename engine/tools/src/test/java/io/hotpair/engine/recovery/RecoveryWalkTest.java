@@ -2,15 +2,18 @@ package io.hotpair.engine.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.process.FreePorts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +39,14 @@ final class RecoveryWalkTest {
       prune:pruned:write:kill, failover:pruned:restore:kill_and_promote, return_node, hang
       """;
 
+  private static final String FIXED_SYSTEM =
+      """
+      system, source.skip, link.skip, target.promote, source_alone.promote, target_late.restore,
+      source.restore, source.promote, link.backlog
+      """;
+
   private static final String PAIRS = "pairs";
-  private static final String CHOICE = System.getProperty("walk", FIXED);
+  private static final String CHOICE = System.getProperty("walk", FIXED + "/" + FIXED_SYSTEM);
   private static final long SEED = Long.getLong("hotpair.test.seed", 1);
 
   /** A walk mostly waits, so the walks run side by side. */
@@ -46,26 +55,61 @@ final class RecoveryWalkTest {
   @Tag("gate")
   @Execution(ExecutionMode.CONCURRENT)
   Stream<DynamicTest> proceduresLoseOnlyWhatTheyState() {
-    if (CHOICE.matches("\\d+[smh]")) {
+    if (CHOICE.matches("(" + SystemWalk.PREFIX + ")?\\d+[smh]")) {
       return Stream.of(dynamicTest("random walks for " + CHOICE, RecoveryWalkTest::walkAtRandom));
     }
-    List<Walk> walks = (CHOICE.equals(PAIRS) ? Walk.allPairs(SEED) : parse(CHOICE, SEED)).toList();
-    int ports = FreePorts.findBase(walks.size());
-    return IntStream.range(0, walks.size())
-        .mapToObj(
-            i -> dynamicTest(walks.get(i).toString(), () -> walks.get(i).run(ports + 100 * i)));
+    List<? extends Walkable> walks =
+        (CHOICE.equals(PAIRS) ? Walk.allPairs(SEED) : parse(CHOICE, SEED)).toList();
+    int nextPort = FreePorts.findBase(walks.stream().mapToInt(Walkable::clusters).sum());
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Walkable walk : walks) {
+      int portBase = nextPort;
+      tests.add(dynamicTest(walk.toString(), () -> walk.run(portBase)));
+      nextPort += Cluster.PORTS * walk.clusters();
+    }
+    return tests.stream();
   }
 
   /** Continues after a failed walk, and reports all failures at the end. */
   private static void walkAtRandom() {
-    long endNs = System.nanoTime() + Duration.parse("PT" + CHOICE).toNanos();
+    LongFunction<Walkable> draw =
+        CHOICE.startsWith(SystemWalk.PREFIX) ? SystemWalk::random : Walk::random;
+    Duration duration = Duration.parse("PT" + CHOICE.replace(SystemWalk.PREFIX, ""));
+    long endNs = System.nanoTime() + duration.toNanos();
     assertAll(
         Stream.iterate(SEED, next -> System.nanoTime() - endNs < 0, next -> next + 1)
-            .map(seed -> () -> Walk.random(seed).run(FreePorts.findBase())));
+            .map(draw::apply)
+            .map(walk -> () -> walk.run(FreePorts.findBase(walk.clusters()))));
   }
 
-  private static Stream<Walk> parse(String choice, long seed) {
-    return Stream.of(choice.split("/", -1)).map(names -> Walk.parse(seed, names));
+  private static Stream<Walkable> parse(String choice, long seed) {
+    return Stream.of(choice.split("/", -1))
+        .map(String::strip)
+        .map(
+            text ->
+                text.startsWith(SystemWalk.PREFIX)
+                    ? SystemWalk.parse(seed, text)
+                    : Walk.parse(seed, text));
+  }
+
+  @Test
+  void theFixedSystemWalkHasEveryScopeAndEveryStepOfTheLink() {
+    List<SystemStep> steps = SystemWalk.parse(1, FIXED_SYSTEM).steps();
+    assertEquals(
+        Set.of(SystemStep.Scope.values()),
+        steps.stream()
+            .filter(SystemStep.InCluster.class::isInstance)
+            .map(step -> ((SystemStep.InCluster) step).scope())
+            .collect(Collectors.toSet()));
+    assertTrue(steps.containsAll(List.of(SystemStep.OfLink.values())));
+  }
+
+  @Test
+  void drawnSystemWalksCanBeRepeated() {
+    for (long seed = 1; seed <= 20; seed++) {
+      SystemWalk walk = SystemWalk.random(seed);
+      assertEquals(walk, SystemWalk.parse(seed, walk.text()));
+    }
   }
 
   @Test
@@ -75,7 +119,8 @@ final class RecoveryWalkTest {
             Stream.of(Step.values())
                 .flatMap(step -> Variant.groups(step).stream())
                 .flatMap(List::stream)),
-        words(parse(FIXED, 1).flatMap(walk -> walk.steps().stream())));
+        words(
+            Stream.of(FIXED.split("/", -1)).flatMap(text -> Walk.parse(1, text).steps().stream())));
   }
 
   private static Set<Enum<?>> words(Stream<Variant> variants) {

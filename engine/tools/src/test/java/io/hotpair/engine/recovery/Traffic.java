@@ -24,6 +24,19 @@ final class Traffic implements AutoCloseable {
   private final Cluster cluster;
 
   private final Subscriber subscriber;
+  private Hooks hooks = new Hooks() {};
+
+  /** Lets a system keep its link in step with this cluster's traffic, inside any procedure. */
+  interface Hooks {
+    default void beforeRun() throws IOException {}
+
+    default void afterRun() throws IOException {}
+
+    /** The traffic that is about to be lost has been acknowledged. */
+    default void afterDoomedRun() throws IOException {}
+
+    default void onLossAfter(long sequence) {}
+  }
 
   Traffic(Cluster cluster) {
     this.cluster = cluster;
@@ -31,6 +44,15 @@ final class Traffic implements AutoCloseable {
     gateway = new Gateway(cluster, model);
     subscriber = new Subscriber(cluster);
     cluster.whileWaiting(subscriber::poll);
+  }
+
+  void hooks(Hooks value) {
+    hooks = value;
+  }
+
+  /** Returns the outputs of the acknowledged operations. */
+  List<Long> outputs() {
+    return model.outputs();
   }
 
   /** Restarts the client and the subscriber, as a new cluster id or new settings require. */
@@ -41,10 +63,11 @@ final class Traffic implements AutoCloseable {
 
   /** Has some operations acknowledged and their outputs received. Returns the last sequence. */
   long run() throws IOException {
-
+    hooks.beforeRun();
     gateway.submitBurst(BURST);
     gateway.awaitAnswers();
     subscriber.check(model.outputs());
+    hooks.afterRun();
     return model.lastSequence();
   }
 
@@ -83,12 +106,14 @@ final class Traffic implements AutoCloseable {
     run();
     gateway.restart();
     run();
+    hooks.afterDoomedRun();
   }
 
   /** Accepts a stated loss. Returns whether it includes acknowledged operations. */
   boolean loseAfter(long sequence) {
     boolean isLoss = model.loseAfter(sequence);
     subscriber.onLossAfter(model.outputs().size());
+    hooks.onLossAfter(sequence);
     return isLoss;
   }
 
@@ -149,7 +174,7 @@ final class Traffic implements AutoCloseable {
             + replica.id
             + " has the state that was acknowledged at record "
             + model.lastSequence(),
-        () -> replica.service().digest() == model.state());
+        () -> replica.service().state() == model.state());
   }
 
   @Override

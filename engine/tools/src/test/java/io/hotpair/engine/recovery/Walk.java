@@ -3,14 +3,11 @@ package io.hotpair.engine.recovery;
 import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.recovery.Variant.Age;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.agrona.IoUtil;
 
 /**
  * A series of steps on a new cluster. A first step {@code prune} makes it an aged cluster.
@@ -19,10 +16,10 @@ import org.agrona.IoUtil;
  *     repeatable.
  * @param threads the threading mode of the nodes and observers.
  */
-record Walk(long seed, ThreadingMode threads, List<Variant> steps) {
+record Walk(long seed, ThreadingMode threads, List<Variant> steps) implements Walkable {
   private static final int RANDOM_LENGTH = 40;
   private static final int DEDICATED_ONE_IN = 3;
-  private static final String DEDICATED = "dedicated,";
+  static final String DEDICATED = "dedicated,";
 
   /** Parses steps such as {@code skip,empty_node:quiet}, which may follow {@code dedicated}. */
   static Walk parse(long seed, String text) {
@@ -50,8 +47,11 @@ record Walk(long seed, ThreadingMode threads, List<Variant> steps) {
       }
     }
     steps.forEach(step -> variants.add(Variant.draw(step, random)));
-    boolean isDedicated = random.nextInt(DEDICATED_ONE_IN) == 0;
-    return new Walk(seed, isDedicated ? ThreadingMode.DEDICATED : ThreadingMode.SHARED, variants);
+    return new Walk(seed, drawThreads(random), variants);
+  }
+
+  static ThreadingMode drawThreads(Random random) {
+    return random.nextInt(DEDICATED_ONE_IN) == 0 ? ThreadingMode.DEDICATED : ThreadingMode.SHARED;
   }
 
   /** Returns walks in which every step directly follows every step: a a b a c a, b b c b, c c. */
@@ -68,46 +68,23 @@ record Walk(long seed, ThreadingMode threads, List<Variant> steps) {
             });
   }
 
-  /** Runs the steps, and checks the cluster after each. A failed walk keeps its files. */
-  void run(int portBase) throws IOException {
-    System.out.println("Walking " + this);
-    Path root = Files.createTempDirectory("hotpair-walk-");
-    int weekends = (int) steps.stream().filter(step -> step.has(Age.QUIET)).count();
-    try (Cluster cluster = new Cluster(root, portBase, new ClusterClock(weekends), threads);
-        Traffic traffic = new Traffic(cluster)) {
-      Procedures procedures = new Procedures(cluster, traffic, new Random(seed));
-      List<Variant> begun = new ArrayList<>();
-      try {
-        procedures.createCluster();
-        traffic.runUntilBatched();
-        traffic.check();
-        for (Variant variant : steps) {
-          long startNs = System.nanoTime();
-          begun.add(variant);
-          variant.step().run(procedures, variant);
-          traffic.check();
-          System.out.println(variant + ": " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
-        }
-      } catch (Exception | AssertionError e) {
-        Walk failed = new Walk(seed, threads, begun);
-        System.out.println("Failed: " + failed + " in " + root + ": " + e);
-        Files.writeString(root.resolve("threads.txt"), threadDump());
-        throw new AssertionError(
-            "%s%nRepeat with %s%nThe files are in %s%n%s".formatted(e, failed, root, cluster), e);
-      }
-    }
-    IoUtil.delete(root.toFile(), false);
+  @Override
+  public int clusters() {
+    return 1;
   }
 
-  private static String threadDump() {
-    StringBuilder text = new StringBuilder();
-    Thread.getAllStackTraces()
-        .forEach(
-            (thread, frames) -> {
-              text.append(thread.getName()).append('\n');
-              Stream.of(frames).forEach(frame -> text.append("    ").append(frame).append('\n'));
-            });
-    return text.toString();
+  @Override
+  public void run(int portBase) throws IOException {
+    WalkRun run = new WalkRun(this);
+    try (Site site = Site.open(run.root, portBase, weekends(steps.stream()), threads, seed)) {
+      run.take(
+          steps, site::create, site::take, begun -> new Walk(seed, threads, begun), site.cluster());
+    }
+    run.deleteFiles();
+  }
+
+  static int weekends(Stream<Variant> steps) {
+    return (int) steps.filter(step -> step.has(Age.QUIET)).count();
   }
 
   @Override

@@ -20,18 +20,18 @@ final class WatchdogHost {
   /** A tenth of the usual timeout, which no setting changes. A needless takeover loses nothing. */
   private static final long TAKEOVER_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final Path root;
+  final Path root;
   private final HostLog log;
   private Settings settings;
   private RunningWatchdog process;
   private volatile Throwable failure;
 
-  WatchdogHost(Path root, Settings cluster) {
+  WatchdogHost(Path root, Settings cluster, Layout layout) {
     this.root = root;
     log = new HostLog(root);
     settings =
         cluster
-            .with(Setting.DIR, root.resolve("data"))
+            .with(Setting.DIR, layout.watchdogDirectory(root))
             .with(Setting.WATCHDOG_ID, 0)
             // Every lost register in the walk is a chance to create a second cluster by mistake
             // (W9).
