@@ -53,7 +53,7 @@ final class Cluster implements AutoCloseable {
 
   private int build = 1;
   private int paths;
-  private Runnable duty = () -> {};
+  private final List<Runnable> duties = new ArrayList<>();
   private Layout layout = new Standalone();
 
   Cluster(Path root, int port, ClusterClock clock, ThreadingMode nodeThreads) {
@@ -224,7 +224,7 @@ final class Cluster implements AutoCloseable {
   }
 
   void whileWaiting(Runnable task) {
-    duty = task;
+    duties.add(task);
   }
 
   void await(String what, BooleanSupplier condition) throws IOException {
@@ -248,7 +248,7 @@ final class Cluster implements AutoCloseable {
       replica.supervise();
     }
     watchdogs.forEach(WatchdogHost::supervise);
-    duty.run();
+    duties.forEach(Runnable::run);
   }
 
   @Override

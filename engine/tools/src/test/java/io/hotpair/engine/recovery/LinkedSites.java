@@ -41,6 +41,8 @@ final class LinkedSites implements AutoCloseable {
             node -> node.link(SystemFile.SOURCE, ChainService.STREAM, from.settings())));
     link = new Link(source, to);
     resumption = new Resumption(source, to, link);
+    source.traffic().pollWhileWaitingFor(to);
+    target.traffic().pollWhileWaitingFor(from);
     source.traffic().hooks(new SourceHooks());
     target.traffic().hooks(new TargetHooks());
   }

@@ -46,6 +46,11 @@ final class Traffic implements AutoCloseable {
     cluster.whileWaiting(subscriber::poll);
   }
 
+  /** Keeps the subscriber alive while the walk waits for another cluster. */
+  void pollWhileWaitingFor(Cluster other) {
+    other.whileWaiting(subscriber::poll);
+  }
+
   void hooks(Hooks value) {
     hooks = value;
   }
