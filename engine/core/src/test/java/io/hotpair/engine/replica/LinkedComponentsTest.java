@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LinkedComponentsTest {
   private static final int OPERATIONS = 3_000;
+  private static final String NEW_CLUSTER = "is a new cluster that does not continue it";
 
   @TempDir private Path directory;
   private SystemSettings system;
@@ -163,10 +164,10 @@ class LinkedComponentsTest {
       try (Replica target = launchTarget();
           HotpairClient counter = connect("counter", counted)) {
         withSource("old", () -> awaitCount(counter, counted, OPERATIONS));
-        withSource("new", () -> awaitNotice(target, "has replaced the source's cluster"));
+        withSource("new", () -> awaitNotice(target, NEW_CLUSTER));
       }
       try (Replica target = launchTarget()) {
-        withSource("newer", () -> awaitNotice(target, "is a new cluster that does not continue"));
+        withSource("newer", () -> awaitNotice(target, NEW_CLUSTER));
       }
     }
   }
