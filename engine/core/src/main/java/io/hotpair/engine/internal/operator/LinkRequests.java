@@ -19,7 +19,7 @@ public final class LinkRequests extends OperatorRequests {
           + " without --yes on the primary's host. It refuses a link that is running";
 
   /** Longer than a plan waits for the link's source. */
-  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(12);
 
   /** A plan's text, and the id that confirms it. */
   public record Plan(long id, String text) {}

@@ -13,6 +13,10 @@ import org.agrona.collections.LongArrayList;
  */
 final class LaggingFeed {
   private static final int LIMIT = 256;
+
+  /** A search reads this many outputs in one turn. Each needs a seek, which may reach the disk. */
+  private static final int SEARCH_LIMIT = 32;
+
   private static final String CAUSES =
       "after a restore, a forced promotion or a power failure of all hosts";
 
@@ -21,6 +25,7 @@ final class LaggingFeed {
   private final long lastNumber;
   private final long lastEpoch;
   private final long lastPosition;
+  private final int rules;
   private final long end;
   private final long epoch;
   private final boolean isDiverged;
@@ -37,11 +42,19 @@ final class LaggingFeed {
   /** The output at the cursor. */
   private OutputRecord output = spare;
 
-  private boolean isFound;
+  private State state = State.NEW;
   private boolean isRecordWaiting;
 
-  /** A stream's last output. */
-  record Last(long number, long epoch, long position) {}
+  private enum State {
+    NEW,
+    SEARCHING,
+    SENDING,
+    /** The feed was given up or stopped, or needs no output. */
+    ENDED
+  }
+
+  /** A stream's last output, and the rules version to report with it. */
+  record Last(long number, long epoch, long position, int rules) {}
 
   /**
    * Creates a feed that catches a subscriber up to the stream's last output.
@@ -54,6 +67,7 @@ final class LaggingFeed {
     lastNumber = last.number();
     lastEpoch = last.epoch();
     lastPosition = last.position();
+    rules = last.rules();
     this.epoch = epoch;
     this.isDiverged = isDiverged;
     end = log.end();
@@ -73,19 +87,37 @@ final class LaggingFeed {
     if (feed.isGivenUp()) {
       return true;
     }
-    if (!isFound) {
-      isFound = true;
-      if (feed.next() > lastNumber) {
-        checkEnd();
-        return true;
-      }
-      if (!find()) {
-        return true;
-      }
+    if (state == State.NEW) {
+      state = begin();
+    }
+    if (state == State.SEARCHING) {
+      state = search();
+    }
+    if (state != State.SENDING) {
+      return state == State.ENDED;
     }
     boolean isOver = few.isEmpty() ? readOn() : readFew();
     feed.flush(); // after back pressure, the feed's next owner tries again
     return isOver;
+  }
+
+  /** Returns whether the search goes on in the next turn. */
+  boolean isSearching() {
+    return state == State.SEARCHING;
+  }
+
+  private State begin() {
+    if (feed.next() > lastNumber) {
+      checkEnd();
+      return State.ENDED;
+    }
+    if (lastPosition < log.first()) {
+      feed.stopAtGap(lastNumber + 1, lastEpoch); // the entire stream has been pruned
+      return State.ENDED;
+    }
+    cursor = log.cursor(lastPosition);
+    read(lastPosition);
+    return State.SEARCHING;
   }
 
   /**
@@ -140,19 +172,15 @@ final class LaggingFeed {
   }
 
   /**
-   * Searches the log backwards for the first output that the subscriber needs. Returns false if the
-   * feed was given up, or was stopped because that output was deleted or the histories differ.
+   * Searches the log backwards for the first output that the subscriber needs. Stops the feed if
+   * that output was deleted, or the histories differ.
    */
-  private boolean find() {
-    if (lastPosition < log.first()) {
-      feed.stopAtGap(lastNumber + 1, lastEpoch); // the entire stream has been pruned
-      return false;
-    }
-    cursor = log.cursor(lastPosition);
-    read(lastPosition);
-    while (output.number() > feed.next()) {
-      if (feed.isGivenUp()) {
-        return false; // its outputs would move the subscriber, and so outdate the next search too
+  private State search() {
+    for (int reads = 0; output.number() > feed.next(); reads++) {
+      if (reads == SEARCH_LIMIT) {
+        // A subscriber takes a silent node for dead, and would then believe another node's gap.
+        feed.sendStatus(lastNumber, rules);
+        return State.SEARCHING;
       }
       long markNumber =
           (output.number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
@@ -166,13 +194,17 @@ final class LaggingFeed {
       long back = isMarkBehind ? output.mark() : output.previous();
       if (back < log.first()) {
         feed.stopAtGap(output.number(), output.previousEpoch());
-        return false;
+        return State.ENDED;
       }
       read(back);
     }
     if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
       refuseBeforeOutput();
-      return false;
+      return State.ENDED;
+    }
+    if (feed.isGivenUp()) {
+      return State
+          .ENDED; // its outputs would move the subscriber, and so outdate the next search too
     }
     long wanted = output.position();
     few.addLong(wanted);
@@ -181,7 +213,7 @@ final class LaggingFeed {
       feed.position(wanted - 1);
       cursor.seek(wanted);
     }
-    return true;
+    return State.SENDING;
   }
 
   /** Refuses a subscriber whose last output has a different epoch in this node's log. */

@@ -59,7 +59,7 @@ public final class LaggingFeeds {
       long positionBefore = late.feed().position();
       boolean isOver = isOver(late);
       // Reading past other streams' outputs is progress, too. A sleep would let the log run away.
-      count += late.feed().position() == positionBefore ? 0 : 1;
+      count += late.feed().position() == positionBefore && (isOver || !late.isSearching()) ? 0 : 1;
       count += (int) Math.min(late.feed().next() - before, Short.MAX_VALUE);
       if (isOver) {
         each.remove();

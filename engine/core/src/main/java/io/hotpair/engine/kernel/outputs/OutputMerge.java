@@ -36,6 +36,11 @@ public final class OutputMerge {
     /** Called when the stream has stopped, and no more outputs will be delivered. */
     void onStopped(String reason);
 
+    /** Returns how long the other nodes get to send the outputs that one node has deleted. */
+    default long gapTimeoutNs() {
+      return 4 * MIN_TIMEOUT_NS;
+    }
+
     /**
      * Called when a node has refused the subscription.
      *
@@ -220,7 +225,7 @@ public final class OutputMerge {
     }
     earliest[nodeId] = first;
     known = Math.max(known, first - 1);
-    if (nowNs - goneSinceNs < 4 * MIN_TIMEOUT_NS) {
+    if (nowNs - goneSinceNs < taker.gapTimeoutNs()) {
       return; // give the other nodes time to send the outputs
     }
     long least = Long.MAX_VALUE;

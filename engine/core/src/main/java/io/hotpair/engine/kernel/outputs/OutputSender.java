@@ -234,7 +234,8 @@ public final class OutputSender {
             new LaggingFeed.Last(
                 streams.lastNumber(streamId),
                 streams.lastEpoch(streamId),
-                streams.lastPosition(streamId)),
+                streams.lastPosition(streamId),
+                rules),
             streams.epoch(),
             subscriber.ahead.isDiverged(subscriber.feed, streams)));
   }

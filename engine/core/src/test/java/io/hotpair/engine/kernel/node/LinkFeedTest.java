@@ -29,7 +29,7 @@ class LinkFeedTest extends LinkFixture {
   @Test
   void shouldStartAtTheFirstRetainedOutput() {
     source.publish(7, 2).first = 6;
-    run(3);
+    run(5);
 
     assertEquals(numbers(6, 7), applied);
     assertTrue(target.events.contains("onLinkSkipped"));
@@ -41,10 +41,24 @@ class LinkFeedTest extends LinkFixture {
     run(1);
     source.publish(5, 2).first = 6;
     restart();
-    run(3);
+    run(5);
 
     assertEquals(numbers(1, 2), applied);
     assertContains(target.linkStop, "outputs 3 to 5 are gone", "resume after output 5");
+  }
+
+  @Test
+  void shouldGiveABusyNodeTimeToSendWhatAnotherHasDeleted() {
+    source.publish(2, 2);
+    run(1);
+    source.publish(2, 2).first = 4;
+    restart();
+    run(1.8);
+    source.first = 1;
+    run(2);
+
+    assertEquals(numbers(1, 2, 3, 4), applied);
+    assertFalse(target.events.contains("onLinkStopped"));
   }
 
   @Test

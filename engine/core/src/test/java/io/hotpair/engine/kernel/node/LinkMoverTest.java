@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** An operator's move of a stopped link (K3). */
 class LinkMoverTest extends LinkFixture {
   private LinkResult await(LinkResult result) {
-    for (int i = 0; i < 100 && result.outcome() == LinkResult.Outcome.PENDING; i++) {
+    for (int i = 0; i < 120 && result.outcome() == LinkResult.Outcome.PENDING; i++) {
       run(0.1);
     }
     return result;
@@ -87,7 +87,7 @@ class LinkMoverTest extends LinkFixture {
     run(1);
     source.publish(5, 2).first = 5;
     restart();
-    run(3);
+    run(5);
     source.first = 6;
     assertRefused("deleted its outputs up to 5", tryPlan(4));
 
@@ -106,7 +106,7 @@ class LinkMoverTest extends LinkFixture {
     run(1);
     source.publish(3, 4).first = 6;
     restart();
-    run(3);
+    run(5);
 
     assertEquals(
         new LinkMove(2, 5, 4, ScriptedSource.CLUSTER_ID), plan(LinkFeeds.SUGGESTED).move());

@@ -53,6 +53,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   @TempDir private Path directory;
   private final LaggingFeeds late = new LaggingFeeds(() -> {}, this::fail);
   private final List<Long> sent = new ArrayList<>();
+  private final List<Long> reported = new ArrayList<>();
   private ChronicleJournal journal;
   private OutputLog log;
   private Outputs outputs;
@@ -111,7 +112,8 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
             new LaggingFeed.Last(
                 streams.lastNumber(streamId),
                 streams.lastEpoch(streamId),
-                streams.lastPosition(streamId)),
+                streams.lastPosition(streamId),
+                0),
             streams.epoch(),
             new AheadCheck().isDiverged(feed, streams)));
     Feed back = null;
@@ -144,6 +146,17 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   }
 
   @Test
+  void shouldReportToASubscriberWhileALongSearchLasts() {
+    OutputSender sender = newSender();
+    sender.onFollow(request(1, 2_345));
+    sender.poll(0, true, null);
+
+    assertTrue(late.work() > 0, "the thread must not sleep during a search");
+    assertEquals(List.of(streams.lastNumber(STREAM)), reported);
+    assertEquals(List.of(), sent);
+  }
+
+  @Test
   void shouldSelectTheFewOutputsOfAnOwner() {
     Feed feed = follow(OWNER, 40, 5);
     assertSent(41, 50);
@@ -155,7 +168,9 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     OutputSender sender = newSender();
     sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, ""));
     sender.poll(0, true, null);
-    late.work();
+    for (int turns = 0; sent.isEmpty() && turns < COUNT; turns++) {
+      late.work();
+    }
     assertEquals(1, sent.get(0));
     sender.onFollow(new FollowRequest(1, 1, 2, STREAM, "", 4_900, 0, 1, ""));
     for (int turns = 0; !sent.contains(4_901L) && turns < COUNT; turns++) {
@@ -345,7 +360,7 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
             reason.contains("from output " + number + " on"), "the frame has the number, too");
         sent.add(-Long.parseLong(reason.replaceAll(".*from output (\\d+) on.*", "$1")));
       }
-      case OUTPUTS_UP_TO -> {}
+      case OUTPUTS_UP_TO -> reported.add(number);
       default -> throw new AssertionError(status);
     }
     return AnswerChannel.Result.SENT;

@@ -249,6 +249,9 @@ class OutputDeliveryTest implements OutputMerge.Taker {
     }
     first.publish(100, Long.BYTES);
     follow(first);
+    while (received == 0) {
+      assertTrue(first.late.work() > 0, "it is still searching");
+    }
     assertEquals(1, received);
     assertTrue(first.late.work() > 0);
     assertEquals(1, received);

@@ -206,6 +206,11 @@ final class LinkFeed implements OutputMerge.Taker {
   }
 
   @Override
+  public long gapTimeoutNs() {
+    return LinkSubscriber.GAP_TIMEOUT_NS;
+  }
+
+  @Override
   public void onOutput(OutputRecord output) {
     heldLength = output.length() + LinkSession.EPOCH_LENGTH;
     if (heldLength > records.maxOperationLength()) {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * output's epoch, so the history can be checked there, too. Used on the sequencing thread.
  */
 final class LinkProbe implements OutputMerge.Taker {
-  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
   /** The time that the source's other nodes get to report a later output than the first one did. */
   private static final long LISTEN_NS = TimeUnit.SECONDS.toNanos(1);
@@ -61,6 +61,11 @@ final class LinkProbe implements OutputMerge.Taker {
 
   private boolean isOver() {
     return isAnswered || refusal != null;
+  }
+
+  @Override
+  public long gapTimeoutNs() {
+    return LinkSubscriber.GAP_TIMEOUT_NS;
   }
 
   @Override

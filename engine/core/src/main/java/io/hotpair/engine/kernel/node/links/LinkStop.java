@@ -8,7 +8,8 @@ import java.util.Locale;
  *
  * @param shared the last output that the target and the source seem to have in common, or {@link
  *     #UNKNOWN}.
- * @param resumeAfter the position from which the link would lose the least, or {@link #UNKNOWN}.
+ * @param resumeAfter the earliest position from which the link may be able to continue, or {@link
+ *     #UNKNOWN}.
  */
 record LinkStop(Cause cause, long shared, long resumeAfter, String reason) {
   static final long UNKNOWN = -1;
@@ -51,7 +52,8 @@ record LinkStop(Cause cause, long shared, long resumeAfter, String reason) {
             + " are gone: the source's nodes have deleted them. To continue"
             + " without them, resume after output "
             + to;
-    return new LinkStop(Cause.OUTPUTS_GONE, from - 1, to, reason);
+    return new LinkStop(
+        Cause.OUTPUTS_GONE, from - 1, from - 1, reason); // a plan looks for the gap again
   }
 
   static LinkStop tooLong(long number, int length) {

@@ -18,6 +18,9 @@ public final class LinkSubscriber {
   /** Several times the interval at which a source reports to an idle subscriber. */
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(3);
 
+  /** A gap stops a link and may cost outputs, so a busy node gets time to show that it has them. */
+  static final long GAP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
   private final String stream;
   private final Port wire;
 
