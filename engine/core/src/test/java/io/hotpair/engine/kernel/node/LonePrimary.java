@@ -17,7 +17,6 @@ import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.state.AnswerChannel;
-import io.hotpair.engine.kv.sbe.Status;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
