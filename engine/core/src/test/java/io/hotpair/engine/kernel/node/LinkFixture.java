@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node;
 
+import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.testing.EmptySnapshots;
@@ -67,6 +68,20 @@ abstract class LinkFixture {
     run(1);
     source.loseAfter(3).publish(3, 3);
     run(2);
+  }
+
+  /** Makes the target a hot standby. */
+  void becomeStandby() {
+    target.adoptWith(OTHER);
+    target.follow(OTHER);
+    target.hearEpochStart();
+  }
+
+  /** Delivers the records in which the other primary has sequenced outputs. */
+  void replicate(long from, long to, long epoch) {
+    for (long number = from; number <= to; number++) {
+      target.hearLinkOutput(LinkSession.idOf(ScriptedSource.NAME), number, epoch);
+    }
   }
 
   static List<Long> numbers(long... numbers) {

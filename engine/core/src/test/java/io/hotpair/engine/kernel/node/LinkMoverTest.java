@@ -90,6 +90,8 @@ class LinkMoverTest extends LinkFixture {
     run(5);
     source.first = 6;
     assertRefused("deleted its outputs up to 5", tryPlan(4));
+    assertRefused("deleted its outputs up to 5", tryPlan(0));
+    assertEquals(5, plan(5).move().number());
 
     LinkPlan plan = plan(LinkFeeds.SUGGESTED);
     confirm(plan.id());
@@ -110,6 +112,73 @@ class LinkMoverTest extends LinkFixture {
 
     assertEquals(
         new LinkMove(2, 5, 4, ScriptedSource.CLUSTER_ID), plan(LinkFeeds.SUGGESTED).move());
+  }
+
+  @Test
+  void shouldSkipOnlyAnOutputThatIsTooLong() {
+    source.publish(3, 2).longNumber = 2;
+    source.longLength = 505;
+    run(1);
+    assertContains(target.linkStop, "output 2 has 505 bytes", "length to 513");
+
+    LinkPlan plan = plan(LinkFeeds.SUGGESTED);
+    confirm(plan.id());
+    run(1);
+
+    assertContains(plan.describe(), "never apply the source's output 2.");
+    assertFalse(plan.describe().matches("(?s).*(LOST|UNVERIFIED).*"), plan.describe());
+    assertEquals(numbers(1, 3), applied);
+  }
+
+  @Test
+  void shouldSkipNothingThatANodeHasAgainByTheTimeOfThePlan() {
+    source.publish(2, 2);
+    run(1);
+    source.publish(5, 2).first = 6;
+    restart();
+    run(5);
+    LinkResult result = target.node.links().plan(ScriptedSource.NAME, LinkFeeds.SUGGESTED);
+    run(1.8);
+    source.first = 4;
+
+    assertEquals(3, done(await(result)).move().number());
+  }
+
+  @Test
+  void shouldEndTheStopOfDivergedNodesWithoutAMoveOfTheNumber() {
+    source.publish(2, 2);
+    run(1);
+    source.contradict(2, 2);
+    source.publish(1, 2);
+    run(1);
+
+    confirm(plan(LinkFeeds.SUGGESTED).id());
+    run(1);
+
+    assertEquals(numbers(1, 2, 3), applied);
+  }
+
+  @Test
+  void shouldProbeUnderAnIdThatReleasesNothing() {
+    loseHistory();
+    long linkId = source.subscriberId;
+    LinkResult result = target.node.links().plan(ScriptedSource.NAME, 7);
+    run(0.5);
+    assertEquals(1, linkId >>> 62);
+    assertEquals(0, source.subscriberId >>> 62);
+
+    target.leadAlone();
+    assertRefused("the primary has changed", await(result));
+  }
+
+  @Test
+  void shouldRefuseAPlanOnceTheLinkWorksAgain() {
+    loseHistory();
+    LinkPlan plan = plan(3);
+    source.loseAfter(3).publish(2, 2);
+    run(5);
+
+    assertRefused("is not stopped", tryConfirm(plan.id()));
   }
 
   @Test

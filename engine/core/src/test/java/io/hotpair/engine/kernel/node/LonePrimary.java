@@ -267,10 +267,21 @@ public final class LonePrimary implements AutoCloseable {
         .wrap(payload, 0)
         .version(view.version())
         .previousEpoch(journal.epochs().lastEpoch());
+    hearRecord(RecordKind.EPOCH_START, 0, 0, payload);
+  }
+
+  /** Delivers the other primary's record of a link's output, which contains its number. */
+  void hearLinkOutput(long sessionId, long number, long outputEpoch) {
+    UnsafeBuffer payload = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+    payload.putLong(0, number);
+    payload.putLong(Long.BYTES, outputEpoch);
+    hearRecord(RecordKind.OPERATION, sessionId, number, payload);
+  }
+
+  private void hearRecord(RecordKind kind, long sessionId, long number, DirectBuffer payload) {
     UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
     RecordWriter writer = new RecordWriter();
-    int length =
-        writer.encode(record, 0, RecordKind.EPOCH_START, 0, 0, payload, 0, payload.capacity());
+    int length = writer.encode(record, 0, kind, sessionId, number, payload, 0, payload.capacity());
     writer.stamp(view.epoch(), journal.lastSequence() + 1, hostNs).seal();
     node.onLiveRecord(record, 0, length);
     node.onDuty(nowNs);

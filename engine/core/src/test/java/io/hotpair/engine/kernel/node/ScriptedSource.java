@@ -5,6 +5,7 @@ import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.model.Lineage;
 import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.kernel.outputs.OutputRecords;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -31,6 +32,9 @@ final class ScriptedSource implements LinkSubscriber.Port {
   int rules = ReplicatedState.RULES;
   boolean namesTheDifference = true;
   long first = 1;
+  long longNumber;
+  int longLength;
+  long subscriberId;
 
   /** The last output that the link has read. */
   long read;
@@ -38,7 +42,7 @@ final class ScriptedSource implements LinkSubscriber.Port {
   private final List<Long> epochs = new ArrayList<>(List.of(0L));
   private final Deque<Runnable> replies = new ArrayDeque<>();
   private LinkSubscriber subscriber;
-  private long subscriberId;
+
   private long boundId;
   private long answeringId;
   private int ask;
@@ -47,7 +51,9 @@ final class ScriptedSource implements LinkSubscriber.Port {
   private long next;
 
   void feed(LonePrimary target) {
-    subscriber = new LinkSubscriber(100L * subscriptions.size(), "orders", this);
+    subscriber =
+        new LinkSubscriber(
+            LinkHolds.newFollowerId(NAME, (long) subscriptions.size() << 48), "orders", this);
     replies.clear();
     next = 0;
     target.node.links().add(NAME, subscriber);
@@ -67,8 +73,8 @@ final class ScriptedSource implements LinkSubscriber.Port {
   }
 
   /** Sends another copy of an output, as a diverged node would. */
-  void contradict(long number) {
-    OutputRecord other = OutputRecords.output(number, epochOf(number), 99);
+  void contradict(long number, long epoch) {
+    OutputRecord other = OutputRecords.output(number, epoch, 99);
     reply(
         boundId,
         Reply.Kind.OUTPUT,
@@ -137,7 +143,9 @@ final class ScriptedSource implements LinkSubscriber.Port {
   public int poll(int limit) {
     if (replies.isEmpty() && next > 0 && next <= last() && clusterIds.contains(boundId)) {
       read = next++;
-      OutputRecord output = OutputRecords.output(read, epochOf(read), epochOf(read - 1));
+      OutputRecord output =
+          OutputRecords.output(
+              read, epochOf(read), epochOf(read - 1), read == longNumber ? longLength : Long.BYTES);
       reply(
           boundId,
           Reply.Kind.OUTPUT,

@@ -81,6 +81,15 @@ class LinkHoldsTest {
   }
 
   @Test
+  void shouldIgnoreAnOlderNodesReportsAfterAConfirmation() {
+    publish(10, 1);
+    assertEquals(21, confirm(10, 1));
+    publish(10, 1);
+    assertEquals(21, confirm(10, 1));
+    assertEquals(21, report(0, 20));
+  }
+
+  @Test
   void shouldReleaseOtherStreamsWhileTheLinksStreamIsIdle() {
     publish(0, 1);
     state.at(1, 1, 0);

@@ -13,24 +13,27 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Creates the output records of one stream, with the epochs that a test specifies. */
 public final class OutputRecords {
   static final long STREAM = -1;
-  private static final int LENGTH =
-      RecordLayout.recordLength(OutputEncoder.BLOCK_LENGTH + Long.BYTES);
 
   private OutputRecords() {}
 
   /** Creates output number n, which contains n and has log position n. */
   static UnsafeBuffer record(long number, long epoch, long previousEpoch) {
-    UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
+    return record(number, epoch, previousEpoch, Long.BYTES);
+  }
+
+  private static UnsafeBuffer record(long number, long epoch, long previousEpoch, int length) {
+    UnsafeBuffer buffer =
+        new UnsafeBuffer(new byte[RecordLayout.recordLength(OutputEncoder.BLOCK_LENGTH + length)]);
     RecordWriter writer = new RecordWriter();
     writer.encode(
-        buffer, 0, RecordKind.OUTPUT, STREAM, number, OutputEncoder.BLOCK_LENGTH + Long.BYTES);
+        buffer, 0, RecordKind.OUTPUT, STREAM, number, OutputEncoder.BLOCK_LENGTH + length);
     new OutputEncoder()
         .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
         .madeBy(10 * number)
         .previousEpoch(previousEpoch)
         .previous(number - 1)
         .mark(0);
-    buffer.putLong(LENGTH - Long.BYTES, number);
+    buffer.putLong(RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH, number);
     writer.stamp(epoch, number, number).seal();
     return buffer;
   }
@@ -49,6 +52,11 @@ public final class OutputRecords {
 
   /** Like {@link #record}, but wrapped as a subscriber reads it. */
   public static OutputRecord output(long number, long epoch, long previousEpoch) {
-    return new OutputRecord().wrap(record(number, epoch, previousEpoch), 0, LENGTH);
+    return output(number, epoch, previousEpoch, Long.BYTES);
+  }
+
+  public static OutputRecord output(long number, long epoch, long previousEpoch, int length) {
+    UnsafeBuffer record = record(number, epoch, previousEpoch, length);
+    return new OutputRecord().wrap(record, 0, record.capacity());
   }
 }

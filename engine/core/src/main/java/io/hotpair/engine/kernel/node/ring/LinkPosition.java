@@ -37,7 +37,8 @@ public final class LinkPosition {
       }
       number = slot.clientSequence();
       epoch = outputEpoch;
-    } else if (slot.kind() == RecordKind.SESSION_NAME && !isBindingFinal()) {
+    } else if (slot.kind() == RecordKind.SESSION_NAME
+        && !LinkSession.isBindingFinal(clusterId, number)) {
       remember(slot);
       clusterId = NameRequest.decode(slot.buffer(), slot.offset(), slot.length()).holderId();
     } else if (slot.kind() == RecordKind.LINK_MOVE) {
@@ -88,11 +89,6 @@ public final class LinkPosition {
   /** Returns the id of the source's cluster, or 0 if the link is not bound yet. */
   public long clusterId() {
     return clusterId;
-  }
-
-  /** Returns whether only an operator can bind the link to another cluster. */
-  public boolean isBindingFinal() {
-    return LinkSession.isBindingFinal(clusterId, number);
   }
 
   /** Returns how often a truncation, a snapshot or an operator has set the position. */

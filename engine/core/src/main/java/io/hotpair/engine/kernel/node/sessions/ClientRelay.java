@@ -183,9 +183,7 @@ public final class ClientRelay {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (sessionId <= 0) {
-      return true; // the primary reads a link's stream itself
-    }
+
     if (position < overdueEnd) {
       start(sessionId);
     }

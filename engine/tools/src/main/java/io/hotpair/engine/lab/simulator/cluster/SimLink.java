@@ -28,6 +28,7 @@ public final class SimLink {
   /** The latest host at each of the target's endpoints in the source's network. */
   private final Map<Integer, LinkHost> hosts = new HashMap<>();
 
+  private final Map<SimNode, LinkHolds> holds = new HashMap<>();
   private long sourceId = RunParameters.CLUSTER_ID;
 
   SimLink(SimRun source, SimRun target, SimRandom random) {
@@ -48,8 +49,18 @@ public final class SimLink {
         source.parameters().has(Fault.LONG_ANSWER));
   }
 
-  LinkHolds newHolds() {
-    return new LinkHolds(List.of(HOLD_NAME));
+  /** Creates the holds of a starting process of the source. */
+  LinkHolds newHolds(SimNode node) {
+    LinkHolds created = new LinkHolds(List.of(HOLD_NAME));
+    holds.put(node, created);
+    return created;
+  }
+
+  /** Returns whether no member of the source holds an output for this link. */
+  boolean isHoldReleased() {
+    return source.watchdog().view().members().stream()
+        .map(source::processOf)
+        .allMatch(node -> holds.get(node).heldFrom() > node.pipeline().outputs().said());
   }
 
   /** Gives a starting process of the target its subscriber. */

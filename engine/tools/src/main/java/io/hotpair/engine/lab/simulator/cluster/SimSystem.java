@@ -83,6 +83,16 @@ public final class SimSystem {
     clusters.forEach(SimRun::requireRecovery);
   }
 
+  /** Waits until the sources may prune everything. A hold that stays would fill their disks. */
+  public void requireRelease() {
+    if (!clusters
+        .get(0)
+        .await(() -> isAtRest() && links.stream().allMatch(SimLink::isHoldReleased), DELIVERY_NS)) {
+      throw new Violation(
+          "links-release-their-outputs", "a source holds outputs that its target has");
+    }
+  }
+
   private boolean isAtRest() {
     return clusters.stream().allMatch(cluster -> cluster.checks().hasRecovered())
         && links.stream().allMatch(link -> link.checks().hasDeliveredAll());

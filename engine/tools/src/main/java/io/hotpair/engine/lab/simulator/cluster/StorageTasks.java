@@ -86,7 +86,7 @@ final class StorageTasks {
     LinkHolds holds =
         sim.outgoingLink()
             .filter(link -> !node.isObserver())
-            .map(SimLink::newHolds)
+            .map(link -> link.newHolds(node))
             .orElse(LinkHolds.NONE);
     return NodeOutputs.ports(files, holds, () -> {});
   }

@@ -51,6 +51,7 @@ public final class Systems {
       new LateIncidents(someCluster(), random.split()).run();
     }
     system.requireDelivery();
+    system.requireRelease();
   }
 
   /** Both clusters have their own random faults all the while. */
