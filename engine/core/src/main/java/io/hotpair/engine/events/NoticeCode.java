@@ -41,7 +41,7 @@ public enum NoticeCode {
           + " primary in that time, or needs a third snapshot.",
       "The primary keeps serving, but this node cannot take over or answer queries.",
       "Fix the cause that the notice names. If the node is only too slow, give it more CPU time or"
-          + " bandwidth, or reduce the clients' load until it has caught up."),
+          + " bandwidth, or reduce the clients' load until it has caught up. A link's backlog is load too, and may have to end first."),
   ROLE_PENDING(
       "The watchdog has not given this node a role.",
       "This node does not serve.",

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -78,6 +79,7 @@ public final class Upkeep {
     } catch (IOException e) {
       return; // the journal will hit the same error and report it
     }
+    node.sharedRole().hasSpaceForLinks(freeBytes >= linksLowBytes(lowBytes));
     boolean isLow = freeBytes < lowBytes;
     if (isLow == isDiskLow) {
       return;
@@ -108,6 +110,15 @@ public final class Upkeep {
     } else {
       log.notices().clear(NOTICE);
     }
+  }
+
+  /**
+   * Returns the free space below which links wait too. Both nodes write the same records, so links
+   * would otherwise drive both to the limit at which a journal stops its node.
+   */
+  static long linksLowBytes(long lowBytes) {
+    long stopBytes = ChronicleJournal.Context.DEFAULT_MIN_FREE_BYTES;
+    return lowBytes - Math.max(0, lowBytes - stopBytes) / 2;
   }
 
   /**

@@ -421,7 +421,7 @@ public final class Node implements AutoCloseable {
     boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
     boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
     // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
-    int work = links.poll(isFollowing, rulesInForce().hotpair());
+    int work = links.poll(isFollowing, sharedRole.hasSpaceForLinks(), rulesInForce().hotpair());
     return work + (isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0);
   }
 

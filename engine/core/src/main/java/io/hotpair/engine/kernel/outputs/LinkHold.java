@@ -12,8 +12,13 @@ import java.util.concurrent.TimeUnit;
  * thread unless a method states otherwise.
  */
 public final class LinkHold {
-  /** A link that lags for longer releases its outputs in larger steps. */
-  private static final int MAX_SAMPLES = 1024;
+  /**
+   * Samples are at least this fraction of the backlog apart. Their distances therefore grow
+   * geometrically, and even the longest log has fewer than 3,000 of them.
+   */
+  private static final int STEPS = 64;
+
+  private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * A target repeats its confirmation every second. After a forced promotion, its epochs can be
@@ -33,6 +38,7 @@ public final class LinkHold {
   private boolean isConfirming;
   private LinkConfirmation latest;
   private long latestNs;
+  private long sampledNs;
 
   /** The last output of this node's history that the target is known to have. */
   private long reached;
@@ -93,12 +99,26 @@ public final class LinkHold {
   private Sample sample(OutputStreams streams) {
     long id = streamId(streams);
     Sample now = new Sample(streams.lastNumber(id), streams.lastEpoch(id), streams.position());
-    if (!samples.isEmpty()
-        && (samples.size() == MAX_SAMPLES || samples.getLast().number() == now.number())) {
-      samples.removeLast();
+    Sample last = samples.pollLast();
+    if (last != null && last.number() != now.number() && isAStepFurther(last)) {
+      samples.addLast(last);
     }
     samples.addLast(now);
     return now;
+  }
+
+  private boolean isAStepFurther(Sample next) {
+    return samples.isEmpty()
+        || next.position() - samples.getLast().position()
+            > (next.position() - samples.getFirst().position()) / STEPS;
+  }
+
+  /** Samples the log while the target is silent, so that its catch-up frees space step by step. */
+  void onTime(OutputStreams streams, long nowNs) {
+    if (Math.abs(nowNs - sampledNs) >= SAMPLE_INTERVAL_NS) {
+      sampledNs = nowNs;
+      sample(streams);
+    }
   }
 
   private long streamId(OutputStreams streams) {

@@ -112,6 +112,7 @@ public final class LinkHolds {
     if (Math.abs(nowNs - measuredNs) >= MEASURE_INTERVAL_NS) {
       measuredNs = nowNs;
       for (int i = 0; i < links.size(); i++) {
+        links.get(i).onTime(streams, nowNs);
         links.get(i).measure(streams, log.first());
       }
     }

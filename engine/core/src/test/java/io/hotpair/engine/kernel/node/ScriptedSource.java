@@ -51,12 +51,16 @@ final class ScriptedSource implements LinkSubscriber.Port {
   private long next;
 
   void feed(LonePrimary target) {
+    feed(target, NAME);
+  }
+
+  void feed(LonePrimary target, String name) {
     subscriber =
         new LinkSubscriber(
-            LinkHolds.newFollowerId(NAME, (long) subscriptions.size() << 48), "orders", this);
+            LinkHolds.newFollowerId(name, (long) subscriptions.size() << 48), "orders", this);
     replies.clear();
     next = 0;
-    target.node.links().add(NAME, subscriber);
+    target.node.links().add(name, subscriber);
   }
 
   ScriptedSource publish(int count, long epoch) {

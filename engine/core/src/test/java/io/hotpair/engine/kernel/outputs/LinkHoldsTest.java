@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.outputs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.AnswerOutput;
@@ -156,14 +157,18 @@ class LinkHoldsTest {
   }
 
   @Test
-  void shouldKeepReleasingForALinkThatLagsForLong() {
+  void shouldReleaseInSmallStepsAfterALongOutage() {
     for (int i = 0; i < 3000; i++) {
       publish(1, 1);
-      confirm(0, 0);
+      nowNs += SECOND_NS;
+      hold.onTime(streams, nowNs);
     }
     publish(10, 2);
 
-    assertEquals(2 * 1023 + 1, confirm(3005, 2));
+    for (int number = 10; number <= 3000; number += 10) {
+      long unreleased = number - confirm(number, 1) / 2;
+      assertTrue(unreleased >= 0 && unreleased <= 1 + number / 63, number + ": " + unreleased);
+    }
     assertEquals(2 * 3010 + 1, confirm(3010, 2));
   }
 

@@ -45,8 +45,13 @@ final class Link {
     }
   }
 
-  /** Returns the amount of work done. */
-  int poll(int rules, long nowNs) {
+  /**
+   * Returns the amount of work done.
+   *
+   * @param slots how many slots of the ring the link's outputs may fill.
+   */
+  int poll(int rules, int slots, long nowNs) {
+    records.limitTo(slots);
     if (isPaused) {
       isPaused = false;
       records.awaitRing(); // the end of the replay

@@ -55,9 +55,10 @@ public final class LinkFeeds {
    * Polls all links. Call this on the sequencing thread.
    *
    * @param isFollowing whether the node is in or near the view, and has replayed its journal.
+   * @param hasSpace whether the disk has space for the links' outputs.
    * @param rules the version of Hotpair's rules at the end of the journal.
    */
-  public int poll(boolean isFollowing, int rules) {
+  public int poll(boolean isFollowing, boolean hasSpace, int rules) {
     if (links.isEmpty()) {
       return 0;
     }
@@ -66,10 +67,12 @@ public final class LinkFeeds {
     for (Request request = requests.poll(); request != null; request = requests.poll()) {
       start(request, rules, nowNs);
     }
+    // Links are polled first. Without a limit, one backlog would take every slot that is freed.
+    int slots = hasSpace ? Math.max(2, ring.clientSlots() / 2 / links.size()) : 0;
     int work = 0;
     for (int i = 0; i < links.size(); i++) {
       if (isActive) {
-        work += links.get(i).poll(rules, nowNs);
+        work += links.get(i).poll(rules, slots, nowNs);
       } else {
         links.get(i).pause();
       }

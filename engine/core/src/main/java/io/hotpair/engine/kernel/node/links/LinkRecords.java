@@ -21,6 +21,12 @@ final class LinkRecords {
   /** The last slot that may change the position. */
   private long awaitedSlot;
 
+  /** Half of the slots that the link may fill. At most two such batches are in the ring. */
+  private int batchSize;
+
+  private int batchCount;
+  private long earlierBatchEnd = -1;
+
   LinkRecords(String source, OperationRing ring, ReplicaProtocol protocol) {
     this.source = source;
     this.ring = ring;
@@ -66,10 +72,28 @@ final class LinkRecords {
     }
   }
 
+  /** Sets how many slots the link's outputs may fill. With 0, they wait at the source. */
+  void limitTo(int slots) {
+    batchSize = slots / 2;
+  }
+
   /** Returns false if this node is no primary, or has no room now. */
   boolean output(long number, DirectBuffer buffer, int length) {
-    return protocol.isSequencing()
-        && await(publisher.operation(sessionId, number, buffer, 0, length));
+    if (protocol.isSequencing()
+        && isWithinLimit()
+        && await(publisher.operation(sessionId, number, buffer, 0, length))) {
+      batchCount++;
+      return true;
+    }
+    return false;
+  }
+
+  private boolean isWithinLimit() {
+    if (batchCount >= batchSize && ring.applied().get() >= earlierBatchEnd) {
+      earlierBatchEnd = awaitedSlot;
+      batchCount = 0;
+    }
+    return batchCount < batchSize;
   }
 
   /** Returns false if this node is no primary, or has no room now. */

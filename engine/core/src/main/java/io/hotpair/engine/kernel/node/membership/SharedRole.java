@@ -26,6 +26,7 @@ public final class SharedRole {
   private volatile long committed;
   private volatile boolean isMemberSilent;
   private volatile boolean isWarm;
+  private volatile boolean hasSpaceForLinks = true;
 
   /** The number of sessions that this node answers at each address. */
   private final Map<String, Integer> sessionsAt = new ConcurrentHashMap<>();
@@ -95,6 +96,15 @@ public final class SharedRole {
   /** Returns whether intake is paused. */
   public boolean isIntakeStopped() {
     return whyIntakeIsStopped != null;
+  }
+
+  /** Sets whether links may add operations, which they do while intake is paused. Thread-safe. */
+  public void hasSpaceForLinks(boolean hasSpace) {
+    hasSpaceForLinks = hasSpace;
+  }
+
+  public boolean hasSpaceForLinks() {
+    return hasSpaceForLinks;
   }
 
   /**

@@ -185,7 +185,7 @@ public final class FaultPlan {
           idleUntilNs = sim.nowNs() + 3 * lasting();
         }
       }
-      case LOW_DISK -> restrict(node, SharedRole::stopIntake);
+      case LOW_DISK -> fillDisk(node);
       case CLIENT_LIMIT -> restrict(node, (role, why) -> role.limitClients(() -> why));
       case CLIENT_STALL -> random.oneOf(sim.clients()).stall(2 * lasting());
       case SLOW_RESTORE -> node.threads().pauseSnapshots(sim.nowNs(), lasting());
@@ -250,6 +250,13 @@ public final class FaultPlan {
       SharedRole role = node.pipeline().sharedRole();
       reason.accept(role, SHORTAGE);
       later(() -> reason.accept(role, null));
+    }
+  }
+
+  private void fillDisk(SimNode node) {
+    restrict(node, SharedRole::stopIntake);
+    if (sim.incomingLink().isPresent() && random.happens(0.5)) {
+      restrict(node, (role, why) -> role.hasSpaceForLinks(why == null));
     }
   }
 
