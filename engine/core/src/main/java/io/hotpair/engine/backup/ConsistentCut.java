@@ -45,7 +45,6 @@ final class ConsistentCut {
       Function<String, List<String>> streams,
       Consumer<String> onWarning) {
     ConsistentCut cut = new ConsistentCut(wanted, new LinkEnds(streams), onWarning);
-
     cut.moveReceiversBack(links.stream().filter(link -> !cut.hasDiverged(link)).toList());
     links.forEach(cut::keepUndeliveredOutputs);
     return cut.points;

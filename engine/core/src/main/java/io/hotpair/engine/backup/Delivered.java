@@ -47,7 +47,7 @@ record Delivered(long number, long epoch, long clusterId) {
   private Delivered afterBinding(RecordFlyweight record) {
     NameRequest request =
         NameRequest.decode(record.buffer(), record.payloadOffset(), record.payloadLength());
-    boolean isFinal = clusterId != 0 && number > 0;
+    boolean isFinal = LinkSession.isBindingFinal(clusterId, number);
     return request == null || isFinal ? this : new Delivered(number, epoch, request.holderId());
   }
 }

@@ -30,7 +30,6 @@ final class LinkEnds {
   private final Map<Path, SnapshotPositions> snapshots = new HashMap<>();
   private final Map<End, SentStream> sent = new HashMap<>();
   private final Map<End, Delivered> delivered = new HashMap<>();
-
   private final Map<Link, Long> unknownMoves = new HashMap<>();
 
   /** One end of a link, at a sequence number of that component. */

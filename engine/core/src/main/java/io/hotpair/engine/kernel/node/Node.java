@@ -296,7 +296,6 @@ public final class Node implements AutoCloseable {
   public int apply() {
     int work = applyStage.poll();
     if (applyStage.isStateAvailable()) {
-
       relayInbox.report(replicated());
       work += egress.poll() + timers.poll(applied(), applyStage.timestampNs());
     }

@@ -203,8 +203,8 @@ final class LaggingFeed {
       return State.ENDED;
     }
     if (feed.isGivenUp()) {
-      return State
-          .ENDED; // its outputs would move the subscriber, and so outdate the next search too
+      // Its outputs would move the subscriber, and so outdate the next search too.
+      return State.ENDED;
     }
     long wanted = output.position();
     few.addLong(wanted);

@@ -183,7 +183,6 @@ public final class ClientRelay {
       DirectBuffer buffer,
       int offset,
       int length) {
-
     if (position < overdueEnd) {
       start(sessionId);
     }
