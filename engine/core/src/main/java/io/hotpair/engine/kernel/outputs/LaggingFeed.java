@@ -13,6 +13,7 @@ import org.agrona.collections.LongArrayList;
  */
 final class LaggingFeed {
   private static final int LIMIT = 256;
+  private static final int MAX_FEW = OutputStreams.MARK_INTERVAL / 16;
 
   /** A search reads this many outputs in one turn. Each needs a seek, which may reach the disk. */
   private static final int SEARCH_LIMIT = 32;
@@ -185,7 +186,7 @@ final class LaggingFeed {
       long markNumber =
           (output.number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
       boolean isMarkBehind = output.mark() >= log.first() && markNumber >= feed.next();
-      if (isMarkBehind) {
+      if (isMarkBehind || few.size() == MAX_FEW) {
         few.clear();
         few.addLong(0); // marks the list as incomplete
       } else {
@@ -208,7 +209,7 @@ final class LaggingFeed {
     }
     long wanted = output.position();
     few.addLong(wanted);
-    if (few.getLong(0) == 0 || few.size() > OutputStreams.MARK_INTERVAL / 16) {
+    if (few.getLong(0) == 0 || few.size() > MAX_FEW) {
       few.clear();
       feed.position(wanted - 1);
       cursor.seek(wanted);
