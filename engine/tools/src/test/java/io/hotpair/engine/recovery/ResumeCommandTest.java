@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.process.FreePorts;
 import java.io.File;
@@ -37,6 +39,25 @@ final class ResumeCommandTest {
     CommandRun run = resumeIn(directory, "--after", "-1");
     assertEquals(2, run.exitCode(), run::toString);
     assertContains(run.err(), "--after -1");
+  }
+
+  @Test
+  void refusesTheLinksSource() throws IOException {
+    Path file = directory.resolve("system.properties");
+    SystemFile.write(
+        file,
+        "walk",
+        SystemFile.SOURCE,
+        Settings.defaults().with(Setting.DIR, directory.toString()));
+    CommandRun run =
+        CommandRun.of(
+            List.of("resume", SystemFile.LINK, "--system", file.toString()),
+            "--component",
+            SystemFile.SOURCE,
+            "--host",
+            "a");
+
+    assertRefused(1, run, "no link leads into the component 'source'");
   }
 
   private static CommandRun resumeIn(Path node, String... options) {
@@ -97,8 +118,16 @@ final class ResumeCommandTest {
         assertRefused(1, command.resume(primary, "--yes", id), id + " is not the current plan");
       }
 
+      assertRefused(
+          1,
+          command.resume(primary, "--after", shared, "--yes", planId(last)),
+          "resumes after output " + (shared + 1) + ", not " + shared);
       sites.link.check();
       assertTrue(sites.link.isStopped());
+      Operator operator = new Operator(sites.target.cluster());
+      CommandRun status = operator.attempt(primary.settings(), "status", "--check");
+      assertEquals(3, status.exitCode(), status::toString);
+      assertContains(status.out(), "DEGRADED: a link into this component has stopped");
       command.run();
       sites.link.check();
       assertFalse(sites.link.isStopped());

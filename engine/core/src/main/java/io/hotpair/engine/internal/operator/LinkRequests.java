@@ -11,8 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Passes the requests of {@code hotpair resume} to a primary on the same host. */
 public final class LinkRequests extends OperatorRequests {
-  private static final String PLAN = "plan";
-  private static final String CONFIRM = "confirm";
+  /** A request has a plan's id, a position and the link. With this id, it asks for a plan. */
+  private static final String NO_PLAN = "plan";
+
   private static final String RESUMED = "resumed";
   private static final String UNKNOWN =
       "not known whether the link was resumed, because the move was not committed in time. Run the command"
@@ -35,17 +36,18 @@ public final class LinkRequests extends OperatorRequests {
    * @throws NotDoneException if there is no plan; the message gives the reason.
    */
   public Plan plan(String source, long after, int seconds) {
-    String[] parts = ask(RESUMED, PLAN + " " + after + " " + source, seconds).split(" ", 2);
+    String[] parts = ask(RESUMED, NO_PLAN + " " + after + " " + source, seconds).split(" ", 2);
     return new Plan(Long.parseLong(parts[0]), parts[1]);
   }
 
   /**
    * Carries out a plan, and describes the outcome.
    *
+   * @param after the position that the plan must have, or {@link LinkFeeds#SUGGESTED} for any.
    * @throws NotDoneException if the link was not moved, or may not have been.
    */
-  public String confirm(String source, long planId, int seconds) {
-    return ask(RESUMED, CONFIRM + " " + planId + " " + source, seconds);
+  public String confirm(String source, long planId, long after, int seconds) {
+    return ask(RESUMED, planId + " " + after + " " + source, seconds);
   }
 
   /** Serves the pending request, if there is one. This can block for seconds. */
@@ -54,13 +56,16 @@ public final class LinkRequests extends OperatorRequests {
   }
 
   private static String answer(String text, LinkFeeds links, EventLog log) {
-    if (!text.matches("(plan|confirm) -?[0-9]{1,18} .+")) {
+    if (!text.matches("(plan|-?[0-9]{1,18}) -?[0-9]{1,18} .+")) {
       return "not resumed: the request cannot be read: " + text;
     }
     String[] parts = text.split(" ", 3);
-    long number = Long.parseLong(parts[1]);
-    boolean isPlan = parts[0].equals(PLAN);
-    LinkResult result = isPlan ? links.plan(parts[2], number) : links.confirm(parts[2], number);
+    long after = Long.parseLong(parts[1]);
+    boolean isPlan = parts[0].equals(NO_PLAN);
+    LinkResult result =
+        isPlan
+            ? links.plan(parts[2], after)
+            : links.confirm(parts[2], Long.parseLong(parts[0]), after);
     return switch (await(result)) {
       case DONE ->
           isPlan
@@ -87,7 +92,7 @@ public final class LinkRequests extends OperatorRequests {
     LinkMove move = plan.move();
     log.event(
         "linkMoved",
-        "source",
+        "link",
         plan.source(),
         "from",
         move.formerNumber(),

@@ -276,6 +276,9 @@ public record ProcessState(
     if (process.notices().containsKey(FAILED_PROOF_NOTICE)) {
       troubles.add("the service cannot restore its snapshots, so the journal will fill the disk");
     }
+    if (noticeCodes().containsValue(NoticeCode.LINK_STOPPED.name())) {
+      troubles.add("a link into this component has stopped");
+    }
     if (own.isServing()) {
       long members = own.value(CounterName.MEMBERS);
       long wanted = own.value(CounterName.CONFIGURED_NODES);

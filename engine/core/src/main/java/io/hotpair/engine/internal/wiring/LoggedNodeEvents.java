@@ -218,7 +218,8 @@ public final class LoggedNodeEvents implements NodeEvents {
 
   @Override
   public void onLinkStopped(String source, String reason) {
-    log.event("linkStopped", "source", source, "reason", reason);
+    // Every event has the key "source" already. The second one stays for its existing readers.
+    log.event("linkStopped", "link", source, "source", source, "reason", reason);
     log.notices()
         .raise(
             NoticeCode.LINK_STOPPED,
@@ -233,12 +234,12 @@ public final class LoggedNodeEvents implements NodeEvents {
 
   @Override
   public void onLinkSkipped(String source, long from, long to) {
-    log.event("linkSkipped", "source", source, "from", from, "to", to);
+    log.event("linkSkipped", "link", source, "from", from, "to", to);
   }
 
   @Override
   public void onLinkStopEnded(String source) {
-    log.event("linkStopEnded", "source", source);
+    log.event("linkStopEnded", "link", source);
     log.notices().clear("link." + source);
   }
 

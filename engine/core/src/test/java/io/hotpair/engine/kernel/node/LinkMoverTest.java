@@ -29,7 +29,7 @@ class LinkMoverTest extends LinkFixture {
   }
 
   private LinkResult tryConfirm(long id) {
-    return await(target.node.links().confirm(ScriptedSource.NAME, id));
+    return await(target.node.links().confirm(ScriptedSource.NAME, id, LinkFeeds.SUGGESTED));
   }
 
   private static LinkPlan done(LinkResult result) {
@@ -224,7 +224,8 @@ class LinkMoverTest extends LinkFixture {
     LinkPlan plan = plan(3);
     long shared = target.kinds().size();
     target.adoptWith(OTHER);
-    LinkResult result = target.node.links().confirm(ScriptedSource.NAME, plan.id());
+    LinkResult result =
+        target.node.links().confirm(ScriptedSource.NAME, plan.id(), plan.move().number());
     run(1);
     assertEquals(LinkResult.Outcome.PENDING, result.outcome(), "the move is not committed");
 
@@ -239,7 +240,7 @@ class LinkMoverTest extends LinkFixture {
   @Test
   void shouldNotCarryOutARequestWhoseOperatorHasGivenUp() {
     loseHistory();
-    target.node.links().confirm(ScriptedSource.NAME, plan(3).id()).abandon();
+    target.node.links().confirm(ScriptedSource.NAME, plan(3).id(), 3).abandon();
     run(1);
 
     assertFalse(target.kinds().contains(RecordKind.LINK_MOVE));

@@ -63,14 +63,28 @@ public final class ResumeCommand extends Subcommand {
         "--after " + after,
         "an output's number, or 0");
     LinkRequests requests = new LinkRequests(directory());
-    printLine(requests.confirm(source, planId == null ? plan(requests) : planId, seconds));
+    long id = planId == null ? plan(requests) : planId;
+    printLine(requests.confirm(source, id, position(), seconds));
     return 0;
+  }
+
+  private long position() {
+    return after == null ? LinkFeeds.SUGGESTED : after;
+  }
+
+  /** A node without links serves no requests, so it could not name this mistake. */
+  private void requireLinks(String component) {
+    if (options.system().linksTo(component).isEmpty()) {
+      throw new CommandException(
+          "no link leads into the component '"
+              + component
+              + "'. Give the link's target with --component");
+    }
   }
 
   /** Shows a plan, and returns its id if the operator confirms it. */
   private long plan(LinkRequests requests) {
-    LinkRequests.Plan plan =
-        requests.plan(source, after == null ? LinkFeeds.SUGGESTED : after, seconds);
+    LinkRequests.Plan plan = requests.plan(source, position(), seconds);
     printLine(plan.text());
     Confirmation.require(out(), "Type 'yes' to proceed: ", "--yes " + plan.id());
     return plan.id();
@@ -78,6 +92,9 @@ public final class ResumeCommand extends Subcommand {
 
   private Path directory() {
     Path directory = Path.of(options.nodeSettings().get(Setting.DIR));
+    if (options.isOfSystem()) {
+      options.component().ifPresent(this::requireLinks);
+    }
     if (!Files.isDirectory(directory)) {
       throw new CommandException(
           directory

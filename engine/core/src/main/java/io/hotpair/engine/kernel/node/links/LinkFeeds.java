@@ -124,9 +124,13 @@ public final class LinkFeeds {
     return submit(source, (mover, result, nowNs) -> mover.plan(after, result, nowNs));
   }
 
-  /** Carries out the last plan. The result is DONE once the move is committed. Thread-safe. */
-  public LinkResult confirm(String source, long planId) {
-    return submit(source, (mover, result, nowNs) -> mover.confirm(planId, result));
+  /**
+   * Carries out the last plan. The result is DONE once the move is committed. Thread-safe.
+   *
+   * @param after the position that the plan must have, or {@link #SUGGESTED} for any.
+   */
+  public LinkResult confirm(String source, long planId, long after) {
+    return submit(source, (mover, result, nowNs) -> mover.confirm(planId, after, result));
   }
 
   private LinkResult submit(String source, Action action) {

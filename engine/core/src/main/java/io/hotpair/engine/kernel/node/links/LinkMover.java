@@ -82,11 +82,22 @@ final class LinkMover {
     begin(State.PROBING, pending);
   }
 
-  void confirm(long planId, LinkResult pending) {
+  /** Carries out a plan. Unless {@code after} is negative, it must be the plan's position. */
+  void confirm(long planId, long after, LinkResult pending) {
     requireStopped();
     if (plan == null || plan.id() != planId || !isPlanCurrent()) {
       throw new IllegalStateException(
           planId + " is not the current plan. Run the command without --yes for a new one");
+    }
+    if (after >= 0 && after != plan.move().number()) {
+      throw new IllegalStateException(
+          "plan "
+              + planId
+              + " resumes after output "
+              + plan.move().number()
+              + ", not "
+              + after
+              + ". Run the command without --yes for a new plan");
     }
     begin(State.PUBLISHING, pending);
   }

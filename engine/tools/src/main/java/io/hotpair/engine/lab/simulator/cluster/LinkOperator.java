@@ -68,7 +68,7 @@ final class LinkOperator {
       isConfirming = spentId != 0 && random.happens(0.2);
       result =
           isConfirming
-              ? asked.links().confirm(SimLink.NAME, spentId)
+              ? asked.links().confirm(SimLink.NAME, spentId, LinkFeeds.SUGGESTED)
               : asked.links().plan(SimLink.NAME, LinkFeeds.SUGGESTED);
     }
   }
@@ -85,7 +85,7 @@ final class LinkOperator {
       target.line(NAME, plan.describe());
       link.checks().onPlan(plan);
       isConfirming = true;
-      result = asked.links().confirm(SimLink.NAME, plan.id());
+      result = asked.links().confirm(SimLink.NAME, plan.id(), LinkFeeds.SUGGESTED);
     } else if (plan.id() == spentId) {
       throw new Violation("decisions-count-once", "plan " + spentId + " moves the link again");
     } else {

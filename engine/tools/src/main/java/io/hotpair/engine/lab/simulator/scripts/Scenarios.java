@@ -247,7 +247,17 @@ public final class Scenarios {
     SimDisk disk = primary.disk();
     SimDisk old = disk.copy(disk.host());
     standby.end();
-    sim.require(() -> watchdog.register().lastSeen(primary.id()).ownVersion() > old.ownVersion());
+    BooleanSupplier isReplaced = () -> watchdog.view().primaryId() != primary.id();
+    sim.require(
+        () ->
+            isReplaced.getAsBoolean()
+                || watchdog.register().lastSeen(primary.id()).ownVersion() > old.ownVersion());
+    if (isReplaced.getAsBoolean()) {
+      // A false suspicion has promoted the standby just as it ended.
+      standby.revive();
+      new Scenarios(sim, random).restoreOldView();
+      return;
+    }
     primary.end();
     SimDisk newest = disk.copy(disk.host());
     sim.faults().mistakes().restore(primary, old);
