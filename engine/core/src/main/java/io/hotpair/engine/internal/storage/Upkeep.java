@@ -79,12 +79,13 @@ public final class Upkeep {
     } catch (IOException e) {
       return; // the journal will hit the same error and report it
     }
-    node.sharedRole().hasSpaceForLinks(freeBytes >= linksLowBytes(lowBytes));
     boolean isLow = freeBytes < lowBytes;
-    if (isLow == isDiskLow) {
+    boolean hasSpaceForLinks = node.links().isEmpty() || freeBytes >= linksLowBytes(lowBytes);
+    if (isLow == isDiskLow && hasSpaceForLinks == node.sharedRole().hasSpaceForLinks()) {
       return;
     }
     isDiskLow = isLow;
+    node.sharedRole().hasSpaceForLinks(hasSpaceForLinks);
     String why =
         "Only "
             + (freeBytes >> 20)
@@ -93,7 +94,8 @@ public final class Upkeep {
             + ", and "
             + (lowBytes >> 20)
             + " MiB are required (hotpair.disk.low.bytes). Intake is paused while this node is"
-            + " primary. Free disk space to resume it";
+            + (hasSpaceForLinks ? " primary" : " primary, and its links wait too")
+            + ". Free disk space to resume it";
     node.sharedRole().stopIntake(isLow ? why : null);
     log.event(
         isLow ? "diskLow" : "diskEnough",

@@ -15,9 +15,6 @@ final class LaggingFeed {
   private static final int LIMIT = 256;
   private static final int MAX_FEW = OutputStreams.MARK_INTERVAL / 16;
 
-  /** A search reads this many outputs in one turn. Each needs a seek, which may reach the disk. */
-  private static final int SEARCH_LIMIT = 32;
-
   private static final String CAUSES =
       "after a restore, a forced promotion or a power failure of all hosts";
 
@@ -178,14 +175,12 @@ final class LaggingFeed {
    */
   private State search() {
     for (int reads = 0; output.number() > feed.next(); reads++) {
-      if (reads == SEARCH_LIMIT) {
+      if (reads == OutputSearch.READS_PER_TURN) {
         // A subscriber takes a silent node for dead, and would then believe another node's gap.
         feed.sendStatus(lastNumber, rules);
         return State.SEARCHING;
       }
-      long markNumber =
-          (output.number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
-      boolean isMarkBehind = output.mark() >= log.first() && markNumber >= feed.next();
+      boolean isMarkBehind = OutputSearch.mayJump(output, feed.next(), log);
       if (isMarkBehind || few.size() == MAX_FEW) {
         few.clear();
         few.addLong(0); // marks the list as incomplete

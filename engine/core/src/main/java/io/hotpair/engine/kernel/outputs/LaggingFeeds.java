@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 public final class LaggingFeeds {
   private final Queue<LaggingFeed> arriving = new ConcurrentLinkedQueue<>();
   private final Queue<Feed> leaving = new ConcurrentLinkedQueue<>();
+  private final Queue<OutputSearch> searches = new ConcurrentLinkedQueue<>();
   private final List<LaggingFeed> feeds = new ArrayList<>();
   private final Runnable wake;
   private final Consumer<String> onReadError;
@@ -34,6 +35,11 @@ public final class LaggingFeeds {
   /** Takes over a lagging subscriber. Call this on the apply thread. */
   void take(LaggingFeed late) {
     arriving.add(late);
+  }
+
+  /** Runs a search between the feeds' turns. Call this on the apply thread. */
+  void take(OutputSearch search) {
+    searches.add(search);
   }
 
   /**
@@ -71,7 +77,15 @@ public final class LaggingFeeds {
       Collections.rotate(feeds, -1); // the first feed may have filled a stream that others share
       wake.run();
     }
-    return count;
+    return count + search();
+  }
+
+  private int search() {
+    OutputSearch search = searches.peek();
+    if (search != null && search.advance()) {
+      searches.remove();
+    }
+    return search == null ? 0 : 1;
   }
 
   private boolean isOver(LaggingFeed late) {

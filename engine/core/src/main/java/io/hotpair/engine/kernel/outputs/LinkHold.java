@@ -18,7 +18,8 @@ public final class LinkHold {
    */
   private static final int STEPS = 64;
 
-  private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+  /** A link that keeps up reaches a sample sooner than this, and so needs no search. */
+  private static final long SEARCH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
 
   /**
    * A target repeats its confirmation every second. After a forced promotion, its epochs can be
@@ -38,7 +39,10 @@ public final class LinkHold {
   private boolean isConfirming;
   private LinkConfirmation latest;
   private long latestNs;
-  private long sampledNs;
+  private OutputSearch search;
+
+  /** When the last sample was released, or the last search ended. */
+  private long progressNs;
 
   /** The last output of this node's history that the target is known to have. */
   private long reached;
@@ -84,16 +88,19 @@ public final class LinkHold {
       holdEverything();
     }
     Sample now = sample(streams);
+    long heldBefore = heldFrom;
     if (next.epoch() == 0) {
       release(next.number(), Long.MAX_VALUE);
     } else if (now.epoch() == next.epoch() || hasSampleOf(next.epoch())) {
       // Histories that share an epoch are equal up to it. A lost history's numbers release nothing.
       release(next.number(), next.epoch());
     }
+    progressNs = heldFrom == heldBefore ? progressNs : nowNs;
   }
 
   private boolean hasSampleOf(long epoch) {
-    return samples.stream().anyMatch(sample -> sample.epoch() == epoch);
+    return released.epoch() == epoch
+        || samples.stream().anyMatch(sample -> sample.epoch() == epoch);
   }
 
   private Sample sample(OutputStreams streams) {
@@ -113,12 +120,29 @@ public final class LinkHold {
             > (next.position() - samples.getFirst().position()) / STEPS;
   }
 
-  /** Samples the log while the target is silent, so that its catch-up frees space step by step. */
-  void onTime(OutputStreams streams, long nowNs) {
-    if (Math.abs(nowNs - sampledNs) >= SAMPLE_INTERVAL_NS) {
-      sampledNs = nowNs;
-      sample(streams);
+  /**
+   * Looks up the confirmed output in the log if it is before all samples, as after an outage of the
+   * target or a restart of this node. The link would otherwise free no space until it has caught
+   * up.
+   */
+  void locateConfirmed(OutputStreams streams, OutputLog log, LaggingFeeds background, long nowNs) {
+    if (search != null && search.isDone()) {
+      if (search.isFound() && isBeforeSamples(search.number())) {
+        samples.addFirst(new Sample(search.number(), search.epoch(), search.position()));
+      }
+      search = null;
+      progressNs = nowNs;
+    } else if (search == null
+        && latest != null
+        && isBeforeSamples(latest.number())
+        && Math.abs(nowNs - progressNs) >= SEARCH_INTERVAL_NS) {
+      search = new OutputSearch(log, streams.lastPosition(streamId(streams)), latest.number());
+      background.take(search);
     }
+  }
+
+  private boolean isBeforeSamples(long number) {
+    return number > released.number() && !samples.isEmpty() && number < samples.getFirst().number();
   }
 
   private long streamId(OutputStreams streams) {

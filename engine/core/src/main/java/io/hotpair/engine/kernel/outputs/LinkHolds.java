@@ -102,7 +102,7 @@ public final class LinkHolds {
   }
 
   /** Handles the queued confirmations. The log must have all outputs of the streams. */
-  void poll(OutputStreams streams, OutputLog log, long nowNs) {
+  void poll(OutputStreams streams, OutputLog log, LaggingFeeds background, long nowNs) {
     if (links.isEmpty()) {
       return;
     }
@@ -112,7 +112,7 @@ public final class LinkHolds {
     if (Math.abs(nowNs - measuredNs) >= MEASURE_INTERVAL_NS) {
       measuredNs = nowNs;
       for (int i = 0; i < links.size(); i++) {
-        links.get(i).onTime(streams, nowNs);
+        links.get(i).locateConfirmed(streams, log, background, nowNs);
         links.get(i).measure(streams, log.first());
       }
     }

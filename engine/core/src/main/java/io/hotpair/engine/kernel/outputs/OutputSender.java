@@ -171,7 +171,7 @@ public final class OutputSender {
     lack = clientRefusalReason;
     if (log != null) {
       log.flush(); // an output is logged before it is sent (O4)
-      holds.poll(streams, log, nowNs);
+      holds.poll(streams, log, late, nowNs);
     }
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {

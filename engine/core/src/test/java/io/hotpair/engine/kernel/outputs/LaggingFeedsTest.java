@@ -125,6 +125,46 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     return feed;
   }
 
+  /**
+   * Repeats a link's confirmation for ten seconds, and returns the first position that it holds.
+   */
+  private long confirm(LinkHold hold, long number, long epoch) {
+    for (int i = 0; i < 100; i++) {
+      nowNs += 100_000_000;
+      hold.onConfirmation(new LinkConfirmation(number, epoch, 1, nowNs), streams, nowNs);
+      hold.locateConfirmed(streams, log, late, nowNs);
+      late.work();
+    }
+    return hold.heldFrom();
+  }
+
+  private LinkHold newHold() {
+    return new LinkHold("link", streams.names().get(0));
+  }
+
+  @Test
+  void shouldReleaseTheOutputsThatALinkConfirmsBeforeAllSamples() {
+    LinkHold hold = newHold();
+
+    assertEquals(1002, confirm(hold, 990, 3));
+    assertEquals(3000, confirm(hold, 2969, 5));
+    assertEquals(1002, confirm(hold, 990, 3), "the target has lost history");
+    assertEquals(0, late.work(), "a link that stands still needs no further search");
+  }
+
+  @Test
+  void shouldReleaseNoOutputThatHasReplacedAConfirmedOne() {
+    assertEquals(1, confirm(newHold(), 2969, 3));
+    assertEquals(1, confirm(newHold(), 2969, 4));
+  }
+
+  @Test
+  void shouldReleaseNothingForAConfirmedOutputThatIsPruned() {
+    journal.prune(2 * SEGMENT_RECORDS);
+
+    assertEquals(1, confirm(newHold(), 990, 3));
+  }
+
   private void assertSent(long from, long to) {
     assertEquals(to - from + 1, sent.size());
     for (int i = 0; i < sent.size(); i++) {

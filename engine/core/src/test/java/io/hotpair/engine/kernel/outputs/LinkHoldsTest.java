@@ -157,11 +157,10 @@ class LinkHoldsTest {
   }
 
   @Test
-  void shouldReleaseInSmallStepsAfterALongOutage() {
+  void shouldReleaseInSmallStepsForALinkThatLagsForLong() {
     for (int i = 0; i < 3000; i++) {
       publish(1, 1);
-      nowNs += SECOND_NS;
-      hold.onTime(streams, nowNs);
+      confirm(0, 0);
     }
     publish(10, 2);
 
