@@ -403,7 +403,6 @@ public final class Checks {
               && node.pipeline().isIdle();
       boolean isGoingOn = node.pipeline().applied() >= endOfWaiting;
       if (!(isAtRest || isGoingOn) || !isCaughtUp(node, end) || !node.embedded().isIdle()) {
-
         return false;
       }
     }

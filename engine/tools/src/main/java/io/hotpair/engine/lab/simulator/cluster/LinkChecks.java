@@ -245,7 +245,6 @@ final class LinkChecks {
   }
 
   private boolean hasCause(Step position, String reason) {
-
     if (reason.contains("is a new cluster")) {
       return Lineage.of(link.sourceId()) != Lineage.of(RunParameters.CLUSTER_ID);
     }

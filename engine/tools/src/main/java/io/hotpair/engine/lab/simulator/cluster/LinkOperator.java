@@ -20,6 +20,7 @@ final class LinkOperator {
   private final SimRun target;
   private final SimRandom random;
   private long nextNs;
+  private long resumedNs;
 
   /** The process that has the current request, and that request's result. */
   private Node asked;
@@ -38,6 +39,11 @@ final class LinkOperator {
 
   long nextNs() {
     return nextNs;
+  }
+
+  /** Returns the time of the last move, or 0. */
+  long resumedNs() {
+    return resumedNs;
   }
 
   void step() {
@@ -90,6 +96,7 @@ final class LinkOperator {
       throw new Violation("decisions-count-once", "plan " + spentId + " moves the link again");
     } else {
       spentId = plan.id();
+      resumedNs = target.nowNs();
       target.event(NAME, "has resumed the link after output #", plan.move().number());
     }
   }

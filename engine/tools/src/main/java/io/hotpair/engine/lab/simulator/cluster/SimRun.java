@@ -263,12 +263,22 @@ public final class SimRun {
     processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
   }
 
-  /** Runs until a condition is true, and fails the run if that takes too long. */
+  /**
+   * Runs until a condition is true, and fails the run if that takes too long. A resumed link brings
+   * new operations, so the time counts from the last move of a link.
+   */
   public void require(BooleanSupplier condition) {
-    if (!await(condition, LIVENESS_NS)) {
-      checks.atEnd();
-      throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
+    for (long leftNs = LIVENESS_NS; !await(condition, leftNs); ) {
+      leftNs = Math.max(resumedNs(incomingLink), resumedNs(outgoingLink)) + LIVENESS_NS - nowNs();
+      if (leftNs <= 0) {
+        checks.atEnd();
+        throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
+      }
     }
+  }
+
+  private static long resumedNs(SimLink link) {
+    return link == null ? 0 : link.operator().resumedNs();
   }
 
   /** Runs until a condition is true. Returns false if the timeout passes first. */

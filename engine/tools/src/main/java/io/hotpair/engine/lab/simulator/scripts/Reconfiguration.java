@@ -42,6 +42,10 @@ final class Reconfiguration {
     restartAll(next);
     serve();
 
+    if (setting == 1) {
+      // A client keeps its session's window, and a smaller cache could not repeat all its answers.
+      List.of(sim.clients()).forEach(client -> client.crash(0));
+    }
     restartAll(old);
     if (setting == 0) {
       requireRefusal(members, "journals may contain operations of that length");
