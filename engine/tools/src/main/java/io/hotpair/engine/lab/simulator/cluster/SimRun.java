@@ -263,18 +263,25 @@ public final class SimRun {
     processes.stream().filter(SimNode::isUp).forEach(node -> StorageChecks.atEnd(this, node));
   }
 
-  /**
-   * Runs until a condition is true, and fails the run if that takes too long. A resumed link brings
-   * new operations, so the time counts from the last move of a link.
-   */
+  /** Runs until a condition is true, and fails the run if that takes too long. */
   public void require(BooleanSupplier condition) {
-    for (long leftNs = LIVENESS_NS; !await(condition, leftNs); ) {
-      leftNs = Math.max(resumedNs(incomingLink), resumedNs(outgoingLink)) + LIVENESS_NS - nowNs();
+    if (!awaitAfterMoves(condition, LIVENESS_NS)) {
+      checks.atEnd();
+      throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
+    }
+  }
+
+  /**
+   * Like {@link #await}, but each move of a link restarts the timeout: it brings new operations.
+   */
+  boolean awaitAfterMoves(BooleanSupplier condition, long timeoutNs) {
+    for (long leftNs = timeoutNs; !await(condition, leftNs); ) {
+      leftNs = Math.max(resumedNs(incomingLink), resumedNs(outgoingLink)) + timeoutNs - nowNs();
       if (leftNs <= 0) {
-        checks.atEnd();
-        throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
+        return false;
       }
     }
+    return true;
   }
 
   private static long resumedNs(SimLink link) {
