@@ -250,6 +250,20 @@ class LinkFeedTest extends LinkFixture {
   }
 
   @Test
+  void shouldTakeBackTheEpochOfATruncatedOutput() {
+    source.publish(3, 2);
+    run(1);
+    long shared = target.kinds().size();
+    target.adoptWith(OTHER);
+    source.publish(1, 3);
+    run(0.1);
+    target.follow(OTHER, shared);
+    run(1);
+
+    assertEquals(List.of("0@0", "3@2"), source.subscriptions);
+  }
+
+  @Test
   void shouldStayStoppedThroughARestartAndAFailover() {
     loseHistory();
     assertContains(target.linkStop, "history differs from output 4 on");

@@ -441,9 +441,13 @@ public final class SimDisk {
     return forced;
   }
 
-  /** Simulates the operating system writing some of the page cache to disk. */
+  /**
+   * Simulates the operating system writing some of the page cache to disk. The records after a
+   * truncation that is not fsynced can still be lost, so they do not count.
+   */
   public void writeBack() {
-    forced += random.below((int) (last() - forced) + 1);
+    int written = random.below((int) (last() - forced) + 1);
+    forced += cut == null ? written : 0;
   }
 
   /**
