@@ -9,18 +9,21 @@ import io.hotpair.engine.lab.simulator.base.Violation;
 import java.util.Comparator;
 
 /**
- * A simulated operator who resumes a stopped link as its plan suggests (K3). The operator is slow,
- * so that restarts and failovers meet the stop, the plan and the move.
+ * A simulated operator who resumes a stopped link as its plan suggests (K3). The first moves are
+ * slow, so that restarts and failovers meet the stop, the plan and the move. Later moves are
+ * prompt, so that the liveness limits measure the clusters and not the operator.
  */
 final class LinkOperator {
   private static final String NAME = "operator";
-  private static final long MEAN_PAUSE_NS = 150_000_000;
+  private static final long SLOW_PAUSE_NS = 150_000_000;
+  private static final long PROMPT_PAUSE_NS = 3_000_000;
+  private static final int SLOW_MOVES = 3;
 
   private final SimLink link;
   private final SimRun target;
   private final SimRandom random;
   private long nextNs;
-  private long resumedNs;
+  private int moves;
 
   /** The process that has the current request, and that request's result. */
   private Node asked;
@@ -41,13 +44,9 @@ final class LinkOperator {
     return nextNs;
   }
 
-  /** Returns the time of the last move, or 0. */
-  long resumedNs() {
-    return resumedNs;
-  }
-
   void step() {
-    nextNs = target.nowNs() + random.about(MEAN_PAUSE_NS);
+    boolean isSlow = moves < SLOW_MOVES && target.faults().isInjecting();
+    nextNs = target.nowNs() + random.about(isSlow ? SLOW_PAUSE_NS : PROMPT_PAUSE_NS);
     SimNode primary = findPrimary();
     if (primary == null || (result != null && primary.pipeline() != asked)) {
       result = null;
@@ -96,7 +95,7 @@ final class LinkOperator {
       throw new Violation("decisions-count-once", "plan " + spentId + " moves the link again");
     } else {
       spentId = plan.id();
-      resumedNs = target.nowNs();
+      moves++;
       target.event(NAME, "has resumed the link after output #", plan.move().number());
     }
   }

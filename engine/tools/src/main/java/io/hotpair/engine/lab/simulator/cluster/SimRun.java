@@ -265,27 +265,10 @@ public final class SimRun {
 
   /** Runs until a condition is true, and fails the run if that takes too long. */
   public void require(BooleanSupplier condition) {
-    if (!awaitAfterMoves(condition, LIVENESS_NS)) {
+    if (!await(condition, LIVENESS_NS)) {
       checks.atEnd();
       throw new Violation("all-is-well-again", prefix + checks.describeState() + builds);
     }
-  }
-
-  /**
-   * Like {@link #await}, but each move of a link restarts the timeout: it brings new operations.
-   */
-  boolean awaitAfterMoves(BooleanSupplier condition, long timeoutNs) {
-    for (long leftNs = timeoutNs; !await(condition, leftNs); ) {
-      leftNs = Math.max(resumedNs(incomingLink), resumedNs(outgoingLink)) + timeoutNs - nowNs();
-      if (leftNs <= 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static long resumedNs(SimLink link) {
-    return link == null ? 0 : link.operator().resumedNs();
   }
 
   /** Runs until a condition is true. Returns false if the timeout passes first. */

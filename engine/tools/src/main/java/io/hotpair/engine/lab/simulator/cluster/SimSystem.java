@@ -74,7 +74,7 @@ public final class SimSystem {
 
   /** Waits until both clusters are at rest, and each target has all outputs of its source. */
   public void requireDelivery() {
-    if (!clusters.get(0).awaitAfterMoves(this::isAtRest, DELIVERY_NS)) {
+    if (!clusters.get(0).await(this::isAtRest, DELIVERY_NS)) {
       clusters.forEach(SimRun::requireRecovery);
       throw new Violation(
           "links-deliver-everything", links.stream().map(SimLink::checks).toList().toString());

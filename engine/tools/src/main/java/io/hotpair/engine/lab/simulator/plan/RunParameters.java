@@ -132,12 +132,10 @@ public final class RunParameters {
             random.between(0, 0.02),
             random.scaled(MS, 20 * MS));
     // A higher focused load would outrun a joining replica, which has a ring of only 64 slots.
-    // In a cycle of links, each operation causes two more.
-    long leastScriptedNs = (isLinked ? 15 : 5) * MS;
     thinkNs =
         isFocused
             ? random.scaled(2 * MS, 4 * MS)
-            : random.scaled(isScripted ? leastScriptedNs : MS / 2, 20 * MS);
+            : random.scaled(isScripted ? 5 * MS : MS / 2, 20 * MS);
     meanDownNs = random.scaled(2 * MS, isScripted || isFocused ? 20 * MS : 150 * MS);
     meanFaultNs = random.scaled(5 * MS, 150 * MS);
     boolean isExpiring =
