@@ -13,11 +13,14 @@ import org.agrona.concurrent.EpochNanoClock;
  */
 public final class ReplicatedClock {
   private static final int SLOWER_SHIFT = 4;
+  private static final long NONE = Long.MIN_VALUE;
 
   private final EpochNanoClock hostClock;
   private long nowNs;
   private long latestNs;
-  private long latestAtNs;
+
+  /** Where the latest timestamp has advanced to by {@link #nowNs}, at the slower speed. */
+  private long continuedNs = NONE;
 
   /**
    * Creates a clock.
@@ -27,26 +30,32 @@ public final class ReplicatedClock {
   public ReplicatedClock(EpochNanoClock hostClock, long nowNs) {
     this.hostClock = hostClock;
     this.nowNs = nowNs;
-    latestAtNs = nowNs;
   }
 
-  /** Sets the current monotonic time. Call this in every duty cycle. */
+  /**
+   * Sets the monotonic time, which must have been read since the last call of any other method.
+   * Call this in every duty cycle.
+   *
+   * <p>A timestamp starts to advance only here. It may be newer than the previous reading, so
+   * counting from that reading would add a pause of the process to the time twice (E1).
+   */
   public void onTime(long timeNs) {
+    long elapsedNs = Math.max(0, timeNs - nowNs);
+    continuedNs = Math.max(latestNs, continuedNs + elapsedNs - (elapsedNs >> SLOWER_SHIFT));
     nowNs = timeNs;
   }
 
   /** Notes a record's timestamp, so that {@link #time} does not return an earlier time. */
   public void onRecord(long timestampNs) {
-    latestNs = timestampNs;
-    latestAtNs = nowNs;
+    if (timestampNs != latestNs) {
+      latestNs = timestampNs;
+      continuedNs = NONE;
+    }
   }
 
   /** Returns the current replicated time, in nanoseconds since 1970-01-01T00:00Z. */
   long time() {
-    long elapsedNs = Math.max(0, nowNs - latestAtNs);
-    long continuedNs = latestNs + elapsedNs - (elapsedNs >> SLOWER_SHIFT);
-    latestNs = Math.max(hostClock.nanoTime(), continuedNs);
-    latestAtNs = nowNs;
+    latestNs = Math.max(hostClock.nanoTime(), Math.max(latestNs, continuedNs));
     return latestNs;
   }
 }

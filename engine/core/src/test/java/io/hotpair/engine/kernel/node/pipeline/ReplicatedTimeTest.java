@@ -74,4 +74,16 @@ class ReplicatedTimeTest {
       assertEquals(1, service.count("timer"), service.told.toString());
     }
   }
+
+  @Test
+  void shouldNotRunAheadAfterAPauseInsideADutyCycle() {
+    long[] hostNs = {HOUR_NS};
+    ReplicatedClock clock = new ReplicatedClock(() -> hostNs[0], 0);
+    for (int cycle = 0; cycle < 4; cycle++) {
+      clock.onTime(hostNs[0] - HOUR_NS);
+      assertEquals(hostNs[0], clock.time());
+      hostNs[0] += 100 * MS;
+      clock.onRecord(cycle % 2 == 0 ? clock.time() : hostNs[0]); // its own, or another primary's
+    }
+  }
 }
