@@ -4,7 +4,6 @@ import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Numbers a service's outputs. The position of each stream is part of the replicated state, so
@@ -24,19 +23,20 @@ public final class OutputStreams implements Outputs {
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]{0,63}");
 
-  /** The position of one stream. */
-  static final class Stream {
-    long number;
-    long epoch;
-    long position;
-    long mark;
-  }
+  // The columns of a stream's row.
+  private static final int NUMBER = 0;
+  private static final int EPOCH = 1;
+  private static final int POSITION = 2;
+  private static final int MARK = 3;
+
+  /** A stream's last output, and the position of its last mark. */
+  record Stream(long number, long epoch, long position, long mark) {}
 
   private final List<String> names;
   private final AnswerOutput output;
   private final OutputDigest digest;
   private final HostFailure failure;
-  private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
+  private final LongTable streams = new LongTable(MARK + 1);
   private final ServiceBuffer payload = ServiceBuffer.forOutputs();
   private final byte[] bytes = payload.content().byteArray();
   private final OutputRecord record = new OutputRecord();
@@ -129,27 +129,31 @@ public final class OutputStreams implements Outputs {
   }
 
   private long add(long streamId, int length) {
-    Stream stream = streams.get(streamId);
-    if (stream == null) {
-      stream = new Stream();
-      streams.put(streamId, stream);
-    }
+    int row = rowOf(streamId);
     position++;
-    long number = stream.number + 1;
+    long number = streams.get(row, NUMBER) + 1;
+    long mark = streams.get(row, MARK);
     record
         .at(streamId, number, position)
         .causedBy(epoch, madeBy, timestampNs)
-        .after(stream.epoch, stream.position, stream.mark)
+        .after(streams.get(row, EPOCH), streams.get(row, POSITION), mark)
         .payload(bytes, 0, length);
-    stream.number = number;
-    stream.epoch = epoch;
-    stream.position = position;
-    if (number % MARK_INTERVAL == 0) {
-      stream.mark = position;
-    }
+    put(row, number, epoch, position, number % MARK_INTERVAL == 0 ? position : mark);
     digest.add(record);
     output.onOutput(record);
     return number;
+  }
+
+  private int rowOf(long streamId) {
+    int row = streams.find(streamId);
+    return row == LongTable.NONE ? streams.add(streamId) : row;
+  }
+
+  private void put(int row, long number, long outputEpoch, long outputPosition, long mark) {
+    streams.set(row, NUMBER, number);
+    streams.set(row, EPOCH, outputEpoch);
+    streams.set(row, POSITION, outputPosition);
+    streams.set(row, MARK, mark);
   }
 
   /** Returns the names of the public streams. */
@@ -172,29 +176,31 @@ public final class OutputStreams implements Outputs {
 
   /** Returns the epoch of a stream's last output, or 0 if there is none. */
   public long lastEpoch(long streamId) {
-    Stream stream = streams.get(streamId);
-    return stream == null ? 0 : stream.epoch;
+    return streams.get(streams.find(streamId), EPOCH);
   }
 
   /** Returns the number of a stream's last output, or 0 if there is none. */
   public long lastNumber(long streamId) {
-    Stream stream = streams.get(streamId);
-    return stream == null ? 0 : stream.number;
+    return streams.get(streams.find(streamId), NUMBER);
   }
 
   /** Returns the log position of a stream's last output, or 0 if there is none. */
   public long lastPosition(long streamId) {
-    Stream stream = streams.get(streamId);
-    return stream == null ? 0 : stream.position;
+    return streams.get(streams.find(streamId), POSITION);
   }
 
   /** Returns the ids of the streams that have outputs, in ascending order. */
   long[] idsSorted() {
-    return streams.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+    return streams.sortedKeys();
   }
 
   Stream stream(long streamId) {
-    return streams.get(streamId);
+    int row = streams.find(streamId);
+    return new Stream(
+        streams.get(row, NUMBER),
+        streams.get(row, EPOCH),
+        streams.get(row, POSITION),
+        streams.get(row, MARK));
   }
 
   void clear() {
@@ -204,7 +210,7 @@ public final class OutputStreams implements Outputs {
 
   /** Restores a stream from a snapshot. */
   void restore(long streamId, Stream stream) {
-    streams.put(streamId, stream);
-    position = Math.max(position, stream.position);
+    put(rowOf(streamId), stream.number(), stream.epoch(), stream.position(), stream.mark());
+    position = Math.max(position, stream.position());
   }
 }

@@ -238,11 +238,8 @@ final class StateSnapshotReader {
     }
     outputStreams.wrap(buffer, body, header.blockLength(), header.version());
     for (OutputStreamsDecoder.StreamsDecoder row : outputStreams.streams()) {
-      OutputStreams.Stream stream = new OutputStreams.Stream();
-      stream.number = row.number();
-      stream.epoch = row.outputEpoch();
-      stream.position = row.position();
-      stream.mark = row.mark();
+      OutputStreams.Stream stream =
+          new OutputStreams.Stream(row.number(), row.outputEpoch(), row.position(), row.mark());
       streams.restore(row.streamId(), stream);
     }
   }

@@ -200,10 +200,10 @@ final class StateSnapshotWriter {
         OutputStreams.Stream stream = streams.stream(ids[i]);
         rows.next()
             .streamId(ids[i])
-            .number(stream.number)
-            .outputEpoch(stream.epoch)
-            .position(stream.position)
-            .mark(stream.mark);
+            .number(stream.number())
+            .outputEpoch(stream.epoch())
+            .position(stream.position())
+            .mark(stream.mark());
       }
       output.frame(frame, 0, outputStreams.limit());
     }

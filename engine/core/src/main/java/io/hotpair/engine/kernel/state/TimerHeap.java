@@ -1,98 +1,102 @@
 package io.hotpair.engine.kernel.state;
 
-import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * A binary heap of timers, ordered by deadline and then by correlation id. The order is the same on
- * every node and after a restore. Each timer stores its index, so that removal stays cheap with
- * hundreds of thousands of timers. The heap allocates only when it grows.
+ * A binary heap of the rows of a table of timers, ordered by deadline and then by correlation id.
+ * The order is the same on every node and after a restore. Each row stores its index, so that
+ * removal stays cheap with millions of timers. A row is in at most one heap at a time.
  */
+@NullMarked
 final class TimerHeap {
-  private static final int INITIAL_CAPACITY = 64;
+  /** A column of the table. Remove a row from its heap before changing its deadline. */
+  static final int DEADLINE = 0;
 
-  /** A timer. Remove it from the heap before changing its fields. */
-  static final class Timer {
-    private static final int ABSENT = -1;
+  private static final int INDEX = 1;
+  static final int COLUMNS = 2;
 
-    long correlationId;
-    long deadlineNs;
-    private int index = ABSENT;
-
-    private boolean isBefore(Timer other) {
-      return deadlineNs == other.deadlineNs
-          ? correlationId < other.correlationId
-          : deadlineNs < other.deadlineNs;
-    }
-  }
-
-  private Timer[] timers = new Timer[INITIAL_CAPACITY];
+  private final LongTable timers;
+  private final PagedLongs rows = new PagedLongs();
   private int size;
 
-  /** Returns the earliest timer, or null if the heap is empty. */
-  Timer first() {
-    return timers[0];
+  TimerHeap(LongTable timers) {
+    this.timers = timers;
   }
 
-  boolean contains(Timer timer) {
-    return timer.index != Timer.ABSENT;
+  /** Returns the row of the earliest timer, or {@link LongTable#NONE} if the heap is empty. */
+  int first() {
+    return size == 0 ? LongTable.NONE : rowAt(0);
   }
 
-  /** Adds a timer, which must not be in the heap already. */
-  void add(Timer timer) {
-    if (size == timers.length) {
-      timers = Arrays.copyOf(timers, 2 * size);
+  int size() {
+    return size;
+  }
+
+  /** Adds a row, which must not be in a heap already. */
+  void add(int row) {
+    rows.ensureLength(size + 1L);
+    siftUp(size++, row);
+  }
+
+  /** Removes a row, and returns whether it was in this heap. */
+  boolean remove(int row) {
+    int index = indexOf(row);
+    if (index >= size || rowAt(index) != row) {
+      return false;
     }
-    siftUp(size++, timer);
-  }
-
-  /** Removes a timer if it is in the heap. */
-  void remove(Timer timer) {
-    int index = timer.index;
-    if (index == Timer.ABSENT) {
-      return;
-    }
-    timer.index = Timer.ABSENT;
-    Timer last = timers[--size];
-    timers[size] = null;
-    if (last != timer) {
+    int last = rowAt(--size);
+    if (last != row) {
       siftDown(index, last);
-      siftUp(last.index, last);
+      siftUp(indexOf(last), last);
     }
+    return true;
   }
 
-  private void siftUp(int from, Timer timer) {
+  private void siftUp(int from, int row) {
     int index = from;
-    while (index > 0 && timer.isBefore(timers[(index - 1) / 2])) {
-      put(index, timers[(index - 1) / 2]);
+    while (index > 0 && isBefore(row, rowAt((index - 1) / 2))) {
+      put(index, rowAt((index - 1) / 2));
       index = (index - 1) / 2;
     }
-    put(index, timer);
+    put(index, row);
   }
 
-  private void siftDown(int from, Timer timer) {
+  private void siftDown(int from, int row) {
     int index = from;
     int child = earlierChild(index);
-    while (child < size && timers[child].isBefore(timer)) {
-      put(index, timers[child]);
+    while (child < size && isBefore(rowAt(child), row)) {
+      put(index, rowAt(child));
       index = child;
       child = earlierChild(index);
     }
-    put(index, timer);
+    put(index, row);
   }
 
   private int earlierChild(int index) {
     int left = 2 * index + 1;
-    return left + 1 < size && timers[left + 1].isBefore(timers[left]) ? left + 1 : left;
+    return left + 1 < size && isBefore(rowAt(left + 1), rowAt(left)) ? left + 1 : left;
   }
 
-  private void put(int index, Timer timer) {
-    timers[index] = timer;
-    timer.index = index;
+  private boolean isBefore(int row, int other) {
+    long deadlineNs = timers.get(row, DEADLINE);
+    long otherNs = timers.get(other, DEADLINE);
+    return deadlineNs == otherNs ? timers.key(row) < timers.key(other) : deadlineNs < otherNs;
   }
 
-  /** Removes all timers. The removed {@link Timer} objects must not be reused. */
+  private int rowAt(int index) {
+    return (int) rows.get(index);
+  }
+
+  private int indexOf(int row) {
+    return (int) timers.get(row, INDEX);
+  }
+
+  private void put(int index, int row) {
+    rows.set(index, row);
+    timers.set(row, INDEX, index);
+  }
+
   void clear() {
-    Arrays.fill(timers, 0, size, null);
     size = 0;
   }
 }

@@ -1,9 +1,5 @@
 package io.hotpair.engine.kernel.state;
 
-import io.hotpair.engine.kernel.state.TimerHeap.Timer;
-import java.util.ArrayDeque;
-import java.util.Comparator;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongLongConsumer;
 
 /**
@@ -15,11 +11,13 @@ import org.agrona.collections.LongLongConsumer;
  * the apply thread.
  */
 public final class TimerTable {
-  private final Long2ObjectHashMap<Timer> pending = new Long2ObjectHashMap<>();
-  private final ArrayDeque<Timer> free = new ArrayDeque<>();
+  private final LongTable pending = new LongTable(TimerHeap.COLUMNS);
 
   /** The pending timers that {@link #pollDue} has not reported yet. */
-  private final TimerHeap armed = new TimerHeap();
+  private final TimerHeap armed = new TimerHeap(pending);
+
+  /** The other pending timers. A promotion visits only these. */
+  private final TimerHeap reported = new TimerHeap(pending);
 
   @FunctionalInterface
   public interface DueHandler {
@@ -32,26 +30,34 @@ public final class TimerTable {
 
   /** Schedules or reschedules a timer for a deadline in replicated time. */
   public void schedule(long correlationId, long deadlineNs) {
-    Timer timer = pending.get(correlationId);
-    if (timer == null) {
-      timer = free.isEmpty() ? new Timer() : free.pop();
-      timer.correlationId = correlationId;
-      pending.put(correlationId, timer);
+    int row = pending.find(correlationId);
+    if (row == LongTable.NONE) {
+      row = pending.add(correlationId);
     } else {
-      armed.remove(timer);
+      unlist(row);
     }
-    timer.deadlineNs = deadlineNs;
-    armed.add(timer);
+    pending.set(row, TimerHeap.DEADLINE, deadlineNs);
+    armed.add(row);
+  }
+
+  private void unlist(int row) {
+    if (!armed.remove(row)) {
+      reported.remove(row);
+    }
+  }
+
+  private long deadlineOf(int row) {
+    return pending.get(row, TimerHeap.DEADLINE);
   }
 
   /** Cancels a timer. Returns true if it was pending. */
   public boolean cancel(long correlationId) {
-    Timer timer = pending.remove(correlationId);
-    if (timer == null) {
+    int row = pending.find(correlationId);
+    if (row == LongTable.NONE) {
       return false;
     }
-    armed.remove(timer);
-    free.push(timer);
+    unlist(row);
+    pending.remove(row);
     return true;
   }
 
@@ -60,10 +66,10 @@ public final class TimerTable {
    * timer that was postponed while its TIMER record was in flight stays pending.
    */
   boolean fire(long correlationId, long nowNs) {
-    Timer timer = pending.get(correlationId);
-    if (timer != null && timer.deadlineNs > nowNs) {
-      if (!armed.contains(timer)) {
-        armed.add(timer);
+    int row = pending.find(correlationId);
+    if (row != LongTable.NONE && deadlineOf(row) > nowNs) {
+      if (reported.remove(row)) {
+        armed.add(row);
       }
       return false;
     }
@@ -76,12 +82,14 @@ public final class TimerTable {
    */
   public int pollDue(long nowNs, DueHandler handler, int limit) {
     int count = 0;
-    Timer first = armed.first();
+    int first = armed.first();
     while (count < limit
-        && first != null
-        && first.deadlineNs <= nowNs
-        && handler.onDue(first.correlationId, first.deadlineNs)) {
-      armed.remove(first);
+        && first != LongTable.NONE
+        && deadlineOf(first) <= nowNs
+        && handler.onDue(pending.key(first), deadlineOf(first))) {
+      if (armed.remove(first)) { // the handler may have cancelled the timer
+        reported.add(first);
+      }
       first = armed.first();
       count++;
     }
@@ -93,11 +101,15 @@ public final class TimerTable {
    * Call this after a promotion, because the previous primary's TIMER records may be lost.
    */
   public void rearm() {
-    for (Timer timer : pending.values()) {
-      if (!armed.contains(timer)) {
-        armed.add(timer);
-      }
+    for (int row = reported.first(); row != LongTable.NONE; row = reported.first()) {
+      reported.remove(row);
+      armed.add(row);
     }
+  }
+
+  /** Returns the number of timers that {@link #pollDue} has reported, and that have yet to fire. */
+  public int reported() {
+    return reported.size();
   }
 
   /** Returns the number of pending timers. */
@@ -107,13 +119,14 @@ public final class TimerTable {
 
   /** Visits the correlation id and deadline of each pending timer, in ascending order of id. */
   void forEachSorted(LongLongConsumer visitor) {
-    pending.values().stream()
-        .sorted(Comparator.comparingLong(timer -> timer.correlationId))
-        .forEach(timer -> visitor.accept(timer.correlationId, timer.deadlineNs));
+    for (long correlationId : pending.sortedKeys()) {
+      visitor.accept(correlationId, deadlineOf(pending.find(correlationId)));
+    }
   }
 
   void clear() {
     pending.clear();
     armed.clear();
+    reported.clear();
   }
 }

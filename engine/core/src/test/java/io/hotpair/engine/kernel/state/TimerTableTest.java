@@ -112,4 +112,21 @@ class TimerTableTest {
     assertTrue(timers.fire(1, START_NS + HOUR_NS));
     assertFalse(timers.fire(1, START_NS + HOUR_NS));
   }
+
+  @Test
+  void shouldCountOnlyTheReportedTimersThatHaveYetToFire() {
+    TimerTable timers = new TimerTable();
+    for (long id = 1; id <= 10; id++) {
+      timers.schedule(id, id);
+    }
+    assertEquals(5, timers.pollDue(5, (id, deadlineNs) -> true, 16));
+    timers.fire(1, 5);
+    timers.cancel(2);
+    timers.schedule(3, 100);
+    assertEquals(2, timers.reported());
+
+    timers.rearm();
+    assertEquals(0, timers.reported());
+    assertEquals(2, timers.pollDue(5, (id, deadlineNs) -> id == 4 || id == 5, 16));
+  }
 }

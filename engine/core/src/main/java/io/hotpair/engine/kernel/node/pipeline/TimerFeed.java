@@ -15,6 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class TimerFeed {
   private static final int LIMIT = 16;
 
+  /** If many timers expire together, an operation waits behind at most this many of them. */
+  private static final int MAX_IN_FLIGHT = 512;
+
   private final ReplicatedState state;
   private final SharedRole sharedRole;
   private final NodeClocks clocks;
@@ -51,11 +54,12 @@ public final class TimerFeed {
     if (state.timers().size() == 0) {
       return 0;
     }
-    clock.onTime(clocks.monotonic().nanoTime());
     if (sequence != applied) {
       applied = sequence;
       clock.onRecord(timestampNs);
     }
-    return state.timers().pollDue(clock.time(), due, LIMIT);
+    clock.onTime(clocks.monotonic().nanoTime());
+    int room = MAX_IN_FLIGHT - state.timers().reported();
+    return state.timers().pollDue(clock.time(), due, Math.min(LIMIT, room));
   }
 }
