@@ -159,7 +159,8 @@ public interface ReplicatedService {
    * Called when a session has opened its durable name, after {@link #onSessionOpen} and before its
    * first operation. An earlier session with that name may still be open, but none of its
    * operations is applied any more. Closing the new session does not undo that. The call needs
-   * Hotpair's rules version 8. The default implementation does nothing.
+   * Hotpair's rules version 8. If an upgrade goes from an earlier version straight to 9, it also
+   * reports the names that are open at that moment. The default implementation does nothing.
    *
    * @param name the same as {@link ServiceContext#sessionName}.
    * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.

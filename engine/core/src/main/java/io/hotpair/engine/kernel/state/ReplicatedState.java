@@ -31,6 +31,13 @@ public final class ReplicatedState implements ServiceContext {
   /** The first rules version in which every node reads a link's confirmations (K2). */
   public static final int LINKS_ARE_CONFIRMED = 9;
 
+  /**
+   * The first rules version whose start reports the sessions that were named before {@link
+   * #SENDERS_ARE_KNOWN}. Journals that step to that version itself must replay as they were
+   * answered.
+   */
+  private static final int EARLIER_NAMES_ARE_REPORTED = 9;
+
   /** The first rules version that tells the service of senders, and keeps checksums (G1, G2). */
   public static final int SENDERS_ARE_KNOWN = 8;
 
@@ -176,7 +183,7 @@ public final class ReplicatedState implements ServiceContext {
       case SESSION_NAME -> onSessionName(record);
       case LINK_MOVE -> onLinkMove(record);
       case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
-      case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
+      case RULES -> onRulesRecord(record);
       case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
         // These records do not affect the service.
       }
@@ -372,6 +379,14 @@ public final class ReplicatedState implements ServiceContext {
       senders.onClosed(session, timestampNs, reason);
       output.onClosed(session);
       senders.finishClosing(timestampNs);
+    }
+  }
+
+  private void onRulesRecord(Operation record) {
+    boolean wereSendersKnown = rules.hotpair() >= SENDERS_ARE_KNOWN;
+    onRules(RulesRecord.next(record.buffer(), record.offset()));
+    if (!wereSendersKnown && rules.hotpair() >= EARLIER_NAMES_ARE_REPORTED) {
+      senders.reportEarlierNames(record.timestampNs());
     }
   }
 

@@ -50,6 +50,18 @@ final class ServiceSessions {
     }
   }
 
+  /** Reports the sessions that got their names before the service could be told, ordered by id. */
+  void reportEarlierNames(long timestampNs) {
+    long[] ids = sessions.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+    for (long id : ids) {
+      Session session = sessions.get(id);
+      if (session.naming() == Session.Naming.NAMED && !session.isClosedByService()) {
+        onNamed(session, timestampNs);
+        finishClosing(timestampNs);
+      }
+    }
+  }
+
   /** Handles a SESSION_CLOSE record, after the session has left the table. */
   void onClosed(Session session, long timestampNs, CloseReason recorded) {
     if (!areSendersKnown) {

@@ -11,6 +11,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.testing.EmptySnapshots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -281,5 +282,39 @@ class SendersTest implements AnswerOutput {
     assertThrows(IllegalArgumentException.class, () -> send(1, 1, "throw"));
     assertTrue(state.isInDoubt());
     assertEquals("session 1, name 'alice', client key 'desk'", state.failedSender());
+  }
+
+  private void recordRules(int version) {
+    UnsafeBuffer payload = new UnsafeBuffer(new byte[RulesEncoder.BLOCK_LENGTH]);
+    new RulesEncoder().wrap(payload, 0).hotpair(version).service(1);
+    apply(RecordKind.RULES, 0, 0, payload);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldReportEarlierNamesOnceWhenTheRulesStepFromBelow8To9(boolean isRestored) {
+    rules(7);
+    open(4, "bob");
+    open(1, "alice");
+    open(3, "alice");
+    open(2, "stranger");
+    state.onSessionOpen(5, 1, DESK, 0);
+    restoreIf(isRestored);
+    expect();
+
+    recordRules(9);
+    expect("named stranger@desk", "SERVICE stranger@desk", "named alice@desk", "named bob@desk");
+    recordRules(9);
+    restoreIf(true);
+    expect();
+  }
+
+  @Test
+  void shouldReplayAStepToRules8AsItWasAnswered() {
+    rules(7);
+    open(1, "alice");
+    recordRules(8);
+    recordRules(9);
+    expect();
   }
 }
