@@ -46,6 +46,8 @@ public final class HostNames implements NameResolverAgent {
   /** Whether the sockets that send to hosts can send to IPv6 addresses. */
   private volatile boolean isV6;
 
+  private int workCount;
+
   private static final class Host {
     private final String name;
     private volatile InetAddress address;
@@ -154,6 +156,20 @@ public final class HostNames implements NameResolverAgent {
    */
   public static boolean isRepetition(Throwable error) {
     return String.valueOf(error.getMessage()).contains("could not re-resolve");
+  }
+
+  /**
+   * Makes every duty cycle report work. A driver without threads runs this agent in an invoker of
+   * its own, together with the tasks that open streams. That invoker stops for good if it finds no
+   * work on an interrupted thread. The driver ignores the count, so it still idles.
+   */
+  public void surviveInterrupts() {
+    workCount = 1;
+  }
+
+  @Override
+  public int doWork() {
+    return workCount;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.aeron.Counter;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.memory.ClientCapacity;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -63,6 +64,8 @@ final class AeronClient implements Agent, AutoCloseable {
   /** Null if the launcher's caller invokes the client. */
   private final AgentRunner runner;
 
+  private volatile boolean hasLostStream;
+
   AeronClient(
       MediaDriverContext context,
       Path directory,
@@ -73,7 +76,7 @@ final class AeronClient implements Agent, AutoCloseable {
     link = clock instanceof ExternalDriverLink external ? external : null;
     aeron = connect(context, directory.toString(), driverInvoker, clock);
     try {
-      invoker = aeron.conductorAgentInvoker();
+      invoker = new SteadyInvoker(aeron.conductorAgentInvoker(), aeron.context().errorHandler());
       livenessCounter = aeron.addCounter(TYPE_ID, "client of " + context.name);
       if (link != null) {
         link.open(aeron);
@@ -109,14 +112,14 @@ final class AeronClient implements Agent, AutoCloseable {
         context, directory, null, new ExternalDriverLink(context.systemClock), room);
   }
 
-  private static Aeron connect(
+  private Aeron connect(
       MediaDriverContext context, String directory, AgentInvoker driverInvoker, EpochClock clock) {
     Aeron.Context clientContext =
         DriverSettings.apply(new Aeron.Context(), context.externalDirectory == null)
             .aeronDirectoryName(directory)
             .clientName(context.name)
             .epochClock(clock)
-            .errorHandler(error -> StreamTrouble.report(context.errorHandler, error))
+            .errorHandler(error -> onError(context.errorHandler, error))
             .subscriberErrorHandler(context.errorHandler)
             .useConductorAgentInvoker(true)
             .driverAgentInvoker(driverInvoker);
@@ -131,6 +134,20 @@ final class AeronClient implements Agent, AutoCloseable {
               + "; start it, or use the embedded one",
           e);
     }
+  }
+
+  private void onError(ErrorHandler handler, Throwable error) {
+    // Aeron never maps the stream again, so a node's messages would stop arriving.
+    if (error instanceof ClosedByInterruptException
+        || error.getCause() instanceof ClosedByInterruptException) {
+      hasLostStream = true;
+    }
+    StreamTrouble.report(handler, error);
+  }
+
+  /** Returns whether an interrupt has arrived just while a stream was being mapped. Thread-safe. */
+  boolean hasLostStream() {
+    return hasLostStream;
   }
 
   /**

@@ -29,6 +29,7 @@ final class EmbeddedDriver implements AutoCloseable {
   private final StreamBudget budget;
   private final ClientCapacity room;
   private final MediaDriver driver;
+  private final AgentInvoker invoker;
 
   /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
   EmbeddedDriver(MediaDriverContext context, DriverKeys keys, ReadySockets sockets) {
@@ -47,6 +48,9 @@ final class EmbeddedDriver implements AutoCloseable {
       budget = reserves == null ? null : new StreamBudget(reserves, memory, System::nanoTime);
       room = context.newCapacity(clock, memory, budget);
       driver = launch(context, counters, keys, sockets);
+      AgentInvoker shared = driver.sharedAgentInvoker();
+      invoker =
+          shared == null ? null : new SteadyInvoker(shared, driver.context().countedErrorHandler());
       if (budget != null) {
         budget.sample();
       } else if (need != null) {
@@ -65,6 +69,11 @@ final class EmbeddedDriver implements AutoCloseable {
     PathWarnings warnings = new PathWarnings(context.errorHandler, System::nanoTime);
     var policy =
         new ReceiveEndpoint.Policy(keys.newGate(), keys.speakers(), room, images, warnings);
+    var names =
+        new HostNames(context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler);
+    if (context.threadingMode == ThreadingMode.INVOKER) {
+      names.surviveInterrupts();
+    }
     MediaDriver.Context driverContext =
         DriverSettings.apply(ApplicationProperties.shield(new MediaDriver.Context()))
             .aeronDirectoryName(directory.path().toString())
@@ -75,9 +84,7 @@ final class EmbeddedDriver implements AutoCloseable {
             .counterValuesBufferLength(countersLength)
             .congestControlSupplier(images)
             .errorHandler(error -> StreamTrouble.report(context.errorHandler, error))
-            .nameResolver(
-                new HostNames(
-                    context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler))
+            .nameResolver(names)
             .receiveChannelEndpointSupplier(
                 (channel, dispatcher, status, settings) ->
                     new ReceiveEndpoint(channel, dispatcher, status, settings, policy, sockets))
@@ -112,7 +119,7 @@ final class EmbeddedDriver implements AutoCloseable {
 
   /** Returns null if the driver has its own threads. */
   AgentInvoker invoker() {
-    return driver.sharedAgentInvoker();
+    return invoker;
   }
 
   StreamBudget budget() {

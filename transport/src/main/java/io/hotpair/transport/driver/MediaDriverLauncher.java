@@ -19,7 +19,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Owns a process's Aeron client and its embedded or external media driver. Any thread may open
- * publications and subscriptions. Only one thread may call {@link #invoke}.
+ * publications and subscriptions. Threads that invoke the driver take turns.
  */
 public final class MediaDriverLauncher implements AutoCloseable {
   private static final int ROW_LIMIT = 16;
@@ -38,6 +38,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
   private final AeronClient client;
   private final boolean isClientInvoked;
 
+  /** Aeron also runs the driver while it opens a stream, so the driver's invoker is the lock. */
+  private final Object lock;
+
   private MediaDriverLauncher(MediaDriverContext context) {
     boolean isEmbedded = context.externalDirectory == null;
     isClientInvoked = context.clientInvoker;
@@ -47,6 +50,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
           isEmbedded && context.threadingMode == ThreadingMode.INVOKER ? new ReadySockets() : null;
       embedded = isEmbedded ? new EmbeddedDriver(context, keys, sockets) : null;
       driverInvoker = isEmbedded ? embedded.invoker() : null;
+      lock = driverInvoker == null ? new Object() : driverInvoker;
       client = isEmbedded ? embedded.connect(context) : AeronClient.ofExternalDriver(context);
     } catch (RuntimeException e) {
       close();
@@ -105,10 +109,12 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @throws TransportException if the driver is gone (see {@link #isLost}).
    */
   public int invoke() {
-    if (sockets != null) {
-      sockets.look();
+    synchronized (lock) {
+      if (sockets != null) {
+        sockets.look();
+      }
+      return turn();
     }
-    return turn();
   }
 
   /** Returns whether the driver sends and receives only while it is being invoked. */
@@ -120,6 +126,11 @@ public final class MediaDriverLauncher implements AutoCloseable {
     int work = driverInvoker == null ? 0 : driverInvoker.invoke();
     if (isClientInvoked) {
       work += client.invoke();
+      if (client.hasLostStream()) {
+        throw new TransportException(
+            "an interrupt of the polling thread has closed a stream while it was being opened. The"
+                + " cluster is not affected. Close this client and its driver, and connect again");
+      }
     }
     if (client.isLost()) {
       throw new TransportException(
@@ -216,14 +227,16 @@ public final class MediaDriverLauncher implements AutoCloseable {
    */
   public int invokeInARow(int limit, long limitNs) {
     long beginNs = System.nanoTime();
-    if (sockets != null) {
-      sockets.pollIfStale(beginNs);
+    synchronized (lock) {
+      if (sockets != null) {
+        sockets.pollIfStale(beginNs);
+      }
+      int work = turn();
+      for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < limitNs; i++) {
+        work = turn();
+      }
+      return work;
     }
-    int work = turn();
-    for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < limitNs; i++) {
-      work = turn();
-    }
-    return work;
   }
 
   /**

@@ -46,10 +46,15 @@ final class AeronClientStreams implements ClientStreams {
     void carry(int length) {
       if (DriverSettings.termLength(length) > publication.termBufferLength()) {
         ExclusivePublication former = publication;
-        publication = opener.publication(spec.carrying(length));
-        former.close();
+        publication = Uninterrupted.call(() -> replace(former, spec.carrying(length)));
       }
     }
+  }
+
+  private ExclusivePublication replace(ExclusivePublication former, ChannelSpec spec) {
+    ExclusivePublication next = opener.publication(spec);
+    former.close();
+    return next;
   }
 
   /** Opens the streams, and blocks briefly. A subscriber's need less memory. */
@@ -88,7 +93,10 @@ final class AeronClientStreams implements ClientStreams {
   public FrameSink toObserver(int observerId, int length, ClusterId cluster) {
     Outbound observer =
         observers.computeIfAbsent(
-            observerId, id -> new Outbound(channels.observerPublication(id).carrying(length)));
+            observerId,
+            id ->
+                Uninterrupted.call(
+                    () -> new Outbound(channels.observerPublication(id).carrying(length))));
     observer.carry(length);
     return sink(observer, cluster);
   }

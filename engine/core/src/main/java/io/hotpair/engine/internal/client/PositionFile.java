@@ -2,14 +2,12 @@ package io.hotpair.engine.internal.client;
 
 import io.hotpair.journal.disk.DurableFiles;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +26,10 @@ public final class PositionFile implements AutoCloseable {
 
   private final Path path;
   private final String what;
-  private final FileChannel channel;
+
+  /** Not a channel, which an interrupt of the polling thread would close for good. */
+  private final RandomAccessFile file;
+
   private boolean hasPosition;
   private boolean isDurable;
   private long number;
@@ -50,7 +51,7 @@ public final class PositionFile implements AutoCloseable {
       if (!text.isBlank()) {
         read(text);
       }
-      channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      file = new RandomAccessFile(path.toFile(), "rw");
     } catch (IOException e) {
       throw new UncheckedIOException("position file " + path + " cannot be opened: " + e, e);
     }
@@ -116,10 +117,11 @@ public final class PositionFile implements AutoCloseable {
             what,
             newClusterId);
     try {
-      channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)), 0);
+      file.seek(0);
+      file.write(line.getBytes(StandardCharsets.UTF_8));
       if (!isDurable || newNumber < number) {
-        channel.force(true);
-        DurableFiles.forceDirectory(path.toRealPath().getParent());
+        file.getFD().sync();
+        forceDirectory();
         isDurable = true;
       }
     } catch (IOException e) {
@@ -131,10 +133,21 @@ public final class PositionFile implements AutoCloseable {
     epoch = newEpoch;
   }
 
+  private void forceDirectory() throws IOException {
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      DurableFiles.forceDirectory(path.toRealPath().getParent());
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   @Override
   public void close() {
     try {
-      channel.close();
+      file.close();
     } catch (IOException e) {
       throw new UncheckedIOException("position file " + path + " cannot be closed: " + e, e);
     }

@@ -1,0 +1,48 @@
+package io.hotpair.transport.driver;
+
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentTerminationException;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs an agent of Aeron on the application's threads. Agrona's invoker stops for good, without a
+ * word, once it meets an interrupt. This one carries on, and leaves the interrupt to the
+ * application. It also lets only one thread in at a time, because any thread may close a client.
+ */
+@NullMarked
+final class SteadyInvoker extends AgentInvoker {
+  private final AgentInvoker owner;
+  private final ErrorHandler errorHandler;
+
+  /** {@code owner} has started the agent, and closes it. */
+  SteadyInvoker(AgentInvoker owner, ErrorHandler errorHandler) {
+    super(errorHandler, null, owner.agent());
+    this.owner = owner;
+    this.errorHandler = errorHandler;
+  }
+
+  @Override
+  public synchronized int invoke() {
+    if (!owner.isRunning()) {
+      return 0;
+    }
+    boolean wasInterrupted = Thread.interrupted(); // it would close the files of new streams
+    try {
+      return agent().doWork();
+    } catch (AgentTerminationException e) {
+      errorHandler.onError(e);
+      owner.close();
+    } catch (Exception e) {
+      errorHandler.onError(e);
+    } catch (Error e) {
+      errorHandler.onError(e);
+      throw e;
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return 0;
+  }
+}
