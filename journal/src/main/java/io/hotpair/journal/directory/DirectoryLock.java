@@ -13,8 +13,9 @@ public final class DirectoryLock {
 
   public static LockFile acquire(Path directory) throws IOException {
     NodeFiles.requireStartable(directory);
-    return LockFile.acquire(
+    return LockFile.acquireFirmly(
         directory.resolve(FILE_NAME),
+        directory.resolve(NodeFiles.OUTPUTS).resolve(FILE_NAME),
         pid ->
             new JournalException(
                 directory

@@ -1,37 +1,38 @@
 package io.hotpair.journal.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * A dedicated lock file that gives one process exclusive use of the files next to it. No other code
- * may open the lock file. The file contains the holder's pid. The operating system releases the
+ * should open the lock file. The file contains the holder's pid. The operating system releases the
  * lock when the process exits or crashes, and the file stays in place.
  */
 public final class LockFile implements AutoCloseable {
-  /*
-   * A POSIX lock belongs to the process, and closing any of the process's descriptors for the file
-   * releases the lock. A second attempt from the same process must therefore be refused before it
-   * opens the file. That requires process-wide state.
-   */
-  private static final Set<Object> HELD_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
+  /** Unlike Hotpair's own classes, this monitor is the same in every class loader. */
+  private static final Object JVM_WIDE = FileLock.class;
 
-  private final Object key;
-  private FileChannel channel;
+  /** The POSIX lock covers the bytes before this one, and {@link #reinforce} locks this one. */
+  private static final long LAST_BYTE = 1L << 30;
 
-  private LockFile(Object key) {
-    this.key = key;
+  private final Path file;
+  private final FileChannel channel;
+  private NativeFile reinforcement;
+
+  private LockFile(Path file, FileChannel channel) {
+    this.file = file;
+    this.channel = channel;
   }
 
   /**
@@ -44,7 +45,7 @@ public final class LockFile implements AutoCloseable {
    */
   public static LockFile acquire(Path file, Function<String, RuntimeException> refusal)
       throws IOException {
-    return acquire(file, refusal, ProcessHandle.current().pid() + "\n");
+    return signed(take(file, refusal), ownPid() + "\n");
   }
 
   /**
@@ -57,56 +58,112 @@ public final class LockFile implements AutoCloseable {
    */
   public static LockFile acquireAnonymously(Path file, Supplier<RuntimeException> refusal)
       throws IOException {
-    return acquire(file, pid -> refusal.get(), "");
+    return signed(take(file, pid -> refusal.get()), "");
   }
 
-  private static LockFile acquire(
-      Path file, Function<String, RuntimeException> refusal, String text) throws IOException {
-    Object key = keyOf(file);
-    if (!HELD_BY_THIS_PROCESS.add(key)) {
-      throw refusal.apply(Long.toString(ProcessHandle.current().pid()));
-    }
-    LockFile lock = new LockFile(key);
+  /**
+   * Like {@link #acquire}, but the lock also survives if other code in this process reads the file,
+   * as a copy of the directory does.
+   *
+   * @param inner a lock file that this process takes later, and that no other process may hold now.
+   *     A process of an earlier release may have lost only its lock on {@code file}.
+   */
+  public static LockFile acquireFirmly(
+      Path file, Path inner, Function<String, RuntimeException> refusal) throws IOException {
+    LockFile lock = take(file, refusal);
     try {
-      lock.channel = FileChannel.open(file, StandardOpenOption.WRITE);
-      if (lock.channel.tryLock() == null) {
-        String pid = Files.readString(file).strip();
-        throw refusal.apply(pid.isEmpty() ? "(pid unknown)" : pid);
+      lock.reinforce();
+      if (Files.exists(inner) && !isOpenInThisProcess(inner)) {
+        take(inner, refusal).close();
       }
+    } catch (IOException | RuntimeException | LinkageError e) {
+      lock.close();
+      throw e;
+    }
+    return signed(lock, ownPid() + "\n");
+  }
+
+  private static LockFile take(Path file, Function<String, RuntimeException> refusal)
+      throws IOException {
+    synchronized (JVM_WIDE) {
+      if (isOpenInThisProcess(file)) {
+        throw refusal.apply(ownPid());
+      }
+      FileChannel channel =
+          FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      try {
+        FileLock last =
+            channel.tryLock(0, LAST_BYTE, false) == null
+                ? null
+                : channel.tryLock(LAST_BYTE, 1, false);
+        if (last == null) {
+          String pid = Files.readString(file).strip();
+          throw refusal.apply(pid.isEmpty() ? "(pid unknown)" : pid);
+        }
+        last.release();
+        return new LockFile(file, channel);
+      } catch (IOException | RuntimeException e) {
+        channel.close();
+        throw e;
+      }
+    }
+  }
+
+  /** Adds a lock that belongs to one descriptor, where the system has such locks. */
+  private void reinforce() throws IOException {
+    if (NativeFile.isSupported()) {
+      reinforcement = NativeFile.open(file);
+      reinforcement.setLocked(LAST_BYTE, true);
+    }
+  }
+
+  private static LockFile signed(LockFile lock, String text) throws IOException {
+    try {
       // Overwrite before truncating, so that no new block is needed on a full disk.
       lock.channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
       lock.channel.truncate(text.length());
       return lock;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       lock.close();
       throw e;
     }
   }
 
+  private static String ownPid() {
+    return Long.toString(ProcessHandle.current().pid());
+  }
+
   /**
-   * Returns an identity of the file that does not depend on its path. An existing file is not
-   * opened.
+   * Returns whether this process has a file open. Closing any descriptor of a file releases all of
+   * the process's POSIX locks on it, so a lock file must not be opened a second time. The kernel is
+   * asked, because another class loader's copy of Hotpair would not share a static field.
    */
-  private static Object keyOf(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      try {
-        Files.createFile(file);
-      } catch (FileAlreadyExistsException e) {
-        // Another thread or process created the file first, and may already hold the lock.
-      }
+  public static boolean isOpenInThisProcess(Path file) {
+    File[] descriptors = new File("/proc/self/fd").listFiles();
+    Object key = keyOf(file);
+    return key != null
+        && descriptors != null
+        && Arrays.stream(descriptors).anyMatch(each -> key.equals(keyOf(each.toPath())));
+  }
+
+  private static Object keyOf(Path file) {
+    try {
+      return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    } catch (IOException e) {
+      return null; // the file is missing, or the descriptor was just closed
     }
-    Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-    return key == null ? file.toRealPath() : key;
   }
 
   @Override
   public void close() throws IOException {
-    try {
-      if (channel != null) {
-        channel.close();
+    synchronized (JVM_WIDE) {
+      if (reinforcement != null) {
+        // A child process that is just starting may still share the descriptor.
+        reinforcement.setLocked(LAST_BYTE, false);
+        reinforcement.close();
+        reinforcement = null;
       }
-    } finally {
-      HELD_BY_THIS_PROCESS.remove(key);
+      channel.close();
     }
   }
 }

@@ -9,6 +9,10 @@ import net.openhft.chronicle.core.OS;
  * Thread-safe.
  */
 public final class MemoryAdvice {
+  static {
+    ChronicleStart.ensure();
+  }
+
   /**
    * The page size, to which addresses must be aligned. It is 4 KiB on x86, and up to 64 KiB on ARM
    * and POWER.
@@ -28,6 +32,7 @@ public final class MemoryAdvice {
   static {
     if (IS_LINUX) {
       Native.register("c");
+      JnaThread.release();
     }
   }
 

@@ -5,14 +5,16 @@ import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import java.io.IOException;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * A native file descriptor that supports fdatasync(2), sync_file_range(2) and posix_fadvise(2).
- * Java does not expose the last two calls, and closes a channel if the fsyncing thread is
- * interrupted.
+ * A native file descriptor that supports fdatasync(2), sync_file_range(2), posix_fadvise(2) and
+ * open file description locks. Java exposes only the first, and closes a channel if the fsyncing
+ * thread is interrupted.
  *
  * <p>Writing a range is much cheaper than an fsync, but does not guarantee durability. It neither
  * commits the file system's journal nor flushes the disk's cache. This class requires 64-bit Linux
@@ -28,6 +30,12 @@ public final class NativeFile implements AutoCloseable {
 
   private static final int DONT_NEED = 4;
 
+  // F_OFD_SETLK, F_WRLCK, F_UNLCK and the length of a struct flock.
+  private static final int SET_LOCK = 37;
+  private static final short LOCKED = 1;
+  private static final short UNLOCKED = 2;
+  private static final int LOCK_LENGTH = 32;
+
   /**
    * EPERM, EINVAL, ESPIPE and ENOSYS. Sandboxes and some file systems return these errors, and none
    * of them indicates a disk failure.
@@ -37,6 +45,7 @@ public final class NativeFile implements AutoCloseable {
   static {
     if (IS_SUPPORTED) {
       Native.register("c");
+      JnaThread.release();
     }
   }
 
@@ -55,6 +64,8 @@ public final class NativeFile implements AutoCloseable {
 
   private static native int posix_fadvise(int file, long offset, long bytes, int advice);
 
+  private static native int fcntl(int file, int command, byte[] lock);
+
   private static native int close(int file);
 
   /** Returns whether this platform supports the native calls. */
@@ -67,7 +78,7 @@ public final class NativeFile implements AutoCloseable {
     try {
       return new NativeFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
     } catch (LastErrorException e) {
-      throw new IOException("cannot open " + path + " for background writeback", e);
+      throw new IOException("cannot open " + path + ": " + e.getMessage(), e);
     }
   }
 
@@ -118,6 +129,18 @@ public final class NativeFile implements AutoCloseable {
    */
   public void forget(long offset, long bytes) {
     posix_fadvise(descriptor, offset, bytes, DONT_NEED);
+  }
+
+  /**
+   * Locks or unlocks one byte for this descriptor, if that is possible. Unlike a POSIX lock, this
+   * lock stays when the process closes another descriptor of the file.
+   */
+  void setLocked(long offset, boolean isLocked) {
+    ByteBuffer lock = ByteBuffer.allocate(LOCK_LENGTH).order(ByteOrder.nativeOrder());
+    lock.putShort(0, isLocked ? LOCKED : UNLOCKED)
+        .putLong(Long.BYTES, offset)
+        .putLong(2 * Long.BYTES, 1);
+    fcntl(descriptor, SET_LOCK, lock.array());
   }
 
   @Override

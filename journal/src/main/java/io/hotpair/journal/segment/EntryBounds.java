@@ -3,6 +3,7 @@ package io.hotpair.journal.segment;
 import static io.hotpair.journal.segment.SegmentQueues.INDEX_SLOTS;
 import static io.hotpair.journal.segment.SegmentQueues.INDEX_SPACING;
 
+import io.hotpair.journal.disk.ChronicleStart;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.ExcerptContext;
@@ -20,6 +21,10 @@ import org.agrona.BitUtil;
  * follows the file's header and points to the leaves, which point to every 1024th entry.
  */
 final class EntryBounds {
+  static {
+    ChronicleStart.ensure();
+  }
+
   private static final long NONE = -1;
   private static final long ENTRIES_PER_LEAF = (long) INDEX_SLOTS * INDEX_SPACING;
 

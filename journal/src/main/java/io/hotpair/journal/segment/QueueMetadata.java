@@ -1,6 +1,7 @@
 package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.ChronicleStart;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -18,6 +19,10 @@ import net.openhft.chronicle.wire.Wires;
  * open, and then blames the lock.
  */
 final class QueueMetadata {
+  static {
+    ChronicleStart.ensure();
+  }
+
   /** The field name "header" in Chronicle's binary wire format. */
   private static final byte[] FIRST_FIELD = {(byte) 0xB9, 6, 'h', 'e', 'a', 'd', 'e', 'r'};
 

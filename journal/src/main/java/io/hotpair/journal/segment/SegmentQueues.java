@@ -1,6 +1,7 @@
 package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.ChronicleStart;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,10 @@ import net.openhft.chronicle.queue.rollcycles.SparseRollCycles;
  * first record plus i, unless the segment has packs ({@link PackedEntries}).
  */
 public final class SegmentQueues {
+  static {
+    ChronicleStart.ensure();
+  }
+
   /**
    * Allows 2^34 entries and indexes every 1024th. Writes are cheap, and a seek scans at most 1023
    * entries.
@@ -37,22 +42,7 @@ public final class SegmentQueues {
 
   private static final TimeProvider NO_TIME = () -> 0L;
 
-  static {
-    // Chronicle reads these properties once. Without them, it starts one thread that polls the
-    // disk, and another that unmaps files some time after they are closed.
-    setDefault("chronicle.disk.monitor.disable", "true");
-    setDefault("background.releaser", "false");
-    setDefault("chronicle.analytics.disable", "true");
-    setDefault("chronicle.announcer.disable", "true");
-  }
-
   private SegmentQueues() {}
-
-  private static void setDefault(String key, String value) {
-    if (System.getProperty(key) == null) {
-      System.setProperty(key, value);
-    }
-  }
 
   static ChronicleQueue writable(Path segment, int blockBytes) {
     QueueMetadata.check(segment, true);

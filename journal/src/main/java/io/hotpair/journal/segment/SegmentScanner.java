@@ -1,6 +1,7 @@
 package io.hotpair.journal.segment;
 
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.disk.ChronicleStart;
 import io.hotpair.journal.record.EpochTable;
 import io.hotpair.journal.record.PackLayout;
 import io.hotpair.journal.record.RecordCheck;
@@ -25,6 +26,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * word that is 0 or marked incomplete ends the data. An entry holds a record, or a pack of records.
  */
 public final class SegmentScanner implements AutoCloseable {
+  static {
+    ChronicleStart.ensure();
+  }
+
   private static final int WINDOW_BYTES = 1 << 20;
   private static final int HEADER_BYTES = Integer.BYTES;
   private static final byte[] ZEROS = new byte[4096];

@@ -1,13 +1,14 @@
 package io.hotpair.transport.driver;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import org.agrona.CloseHelper;
 
 /**
@@ -15,12 +16,8 @@ import org.agrona.CloseHelper;
  * process is alive to every process that can see the file, including processes in other containers.
  */
 final class ProcessLock implements AutoCloseable {
-  /*
-   * A POSIX lock belongs to the process, and closing any of the process's descriptors for the file
-   * releases the lock. A process must therefore never probe its own lock files. Tracking those
-   * files requires process-wide state.
-   */
-  private static final Set<Path> HELD_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
+  /** Unlike Hotpair's own classes, this monitor is the same in every class loader. */
+  private static final Object JVM_WIDE = FileLock.class;
 
   private final Path file;
   private final FileChannel channel;
@@ -38,7 +35,12 @@ final class ProcessLock implements AutoCloseable {
    * @throws IOException if the file cannot be created.
    */
   static ProcessLock hold(Path file) throws IOException {
-    HELD_BY_THIS_PROCESS.add(file);
+    synchronized (JVM_WIDE) {
+      return createAndLock(file);
+    }
+  }
+
+  private static ProcessLock createAndLock(Path file) throws IOException {
     FileChannel channel = null;
     try {
       do { // retry if another process is removing the file as stale
@@ -47,7 +49,6 @@ final class ProcessLock implements AutoCloseable {
       } while (channel.tryLock() == null || !Files.exists(file));
       return new ProcessLock(file, channel);
     } catch (IOException e) {
-      HELD_BY_THIS_PROCESS.remove(file);
       CloseHelper.quietClose(channel);
       if (channel == null) {
         throw e;
@@ -61,37 +62,59 @@ final class ProcessLock implements AutoCloseable {
    * Runs a cleanup action and then deletes the lock file, if no process holds the lock. Does
    * nothing if the state of the lock cannot be determined.
    *
-   * <p>The method is synchronized because a process cannot lock a file twice, and several clients
-   * in one process may find the same stale file at once.
-   *
    * @param file the lock file, which may no longer exist.
    * @param removal deletes the resource that the lock protects.
    */
-  static synchronized void removeIfFree(Path file, Runnable removal) {
-    if (HELD_BY_THIS_PROCESS.contains(file)) {
-      return;
-    }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock()) {
-      if (lock != null) {
-        removal.run();
-        Files.deleteIfExists(file);
+  static void removeIfFree(Path file, Runnable removal) {
+    synchronized (JVM_WIDE) {
+      if (isOpenInThisProcess(file)) {
+        return;
       }
-    } catch (IOException e) {
-      // Another process has removed the file, or the file belongs to another user.
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+          FileLock lock = channel.tryLock()) {
+        if (lock != null) {
+          removal.run();
+          Files.deleteIfExists(file);
+        }
+      } catch (IOException e) {
+        // Another process has removed the file, or the file belongs to another user.
+      }
     }
   }
 
   /** Returns whether a process holds the lock, or false if that cannot be determined. */
-  static synchronized boolean isHeld(Path file) {
-    if (HELD_BY_THIS_PROCESS.contains(file)) {
-      return true;
+  static boolean isHeld(Path file) {
+    synchronized (JVM_WIDE) {
+      if (isOpenInThisProcess(file)) {
+        return true;
+      }
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
+          FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
+        return lock == null;
+      } catch (IOException e) {
+        return false;
+      }
     }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-        FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
-      return lock == null;
+  }
+
+  /**
+   * Returns whether this process has a file open. Closing any descriptor of a file releases all of
+   * the process's POSIX locks on it, so a lock file must not be opened a second time. The kernel is
+   * asked, because another class loader's copy of Hotpair would not share a static field.
+   */
+  private static boolean isOpenInThisProcess(Path file) {
+    File[] descriptors = new File("/proc/self/fd").listFiles();
+    Object key = keyOf(file);
+    return key != null
+        && descriptors != null
+        && Arrays.stream(descriptors).anyMatch(each -> key.equals(keyOf(each.toPath())));
+  }
+
+  private static Object keyOf(Path file) {
+    try {
+      return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
     } catch (IOException e) {
-      return false;
+      return null; // the file is missing, or the descriptor was just closed
     }
   }
 
@@ -104,7 +127,6 @@ final class ProcessLock implements AutoCloseable {
         // The next process with the same name removes the file.
       }
       CloseHelper.quietClose(channel);
-      HELD_BY_THIS_PROCESS.remove(file);
     }
   }
 }

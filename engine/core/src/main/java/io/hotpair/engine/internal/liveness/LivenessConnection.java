@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.liveness;
 
-import com.sun.jna.Memory;
 import io.hotpair.transport.keys.WireKey;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -47,16 +46,16 @@ final class LivenessConnection implements Runnable {
 
   private static final long CONNECT_US = 1_000_000;
 
-  private final Memory address;
-  private final Memory hello = new Memory(Hello.SIGNED_LENGTH);
-  private final Memory isOn = number(1);
-  private final Memory keepIdle = number(KeepAlive.IDLE_S);
-  private final Memory keepInterval = number(KeepAlive.INTERVAL_S);
-  private final Memory keepCount = number(KeepAlive.COUNT);
-  private final Memory unconfirmed = number(KeepAlive.UNCONFIRMED_MS);
-  private final Memory lookTime = time(LOOK_US);
-  private final Memory connectTime = time(CONNECT_US);
-  private final Memory number = new Memory(Hello.NONCE_LENGTH);
+  private final NativeBytes address;
+  private final NativeBytes hello = new NativeBytes(Hello.SIGNED_LENGTH);
+  private final NativeBytes isOn = number(1);
+  private final NativeBytes keepIdle = number(KeepAlive.IDLE_S);
+  private final NativeBytes keepInterval = number(KeepAlive.INTERVAL_S);
+  private final NativeBytes keepCount = number(KeepAlive.COUNT);
+  private final NativeBytes unconfirmed = number(KeepAlive.UNCONFIRMED_MS);
+  private final NativeBytes lookTime = time(LOOK_US);
+  private final NativeBytes connectTime = time(CONNECT_US);
+  private final NativeBytes number = new NativeBytes(Hello.NONCE_LENGTH);
   private final ByteBuffer helloBytes = bytes(hello);
   private final ByteBuffer numberBytes = bytes(number);
   private final int family;
@@ -77,18 +76,18 @@ final class LivenessConnection implements Runnable {
     keyId = key == null ? 0 : key.id();
   }
 
-  private static ByteBuffer bytes(Memory memory) {
+  private static ByteBuffer bytes(NativeBytes memory) {
     return memory.getByteBuffer(0, memory.size()).order(ByteOrder.BIG_ENDIAN);
   }
 
-  private static Memory number(int value) {
-    Memory number = new Memory(Integer.BYTES);
+  private static NativeBytes number(int value) {
+    NativeBytes number = new NativeBytes(Integer.BYTES);
     number.setInt(0, value);
     return number;
   }
 
-  private static Memory time(long micros) {
-    Memory time = new Memory(2L * Long.BYTES);
+  private static NativeBytes time(long micros) {
+    NativeBytes time = new NativeBytes(2L * Long.BYTES);
     time.setLong(0, micros / 1_000_000);
     time.setLong(Long.BYTES, micros % 1_000_000);
     return time;
@@ -98,10 +97,9 @@ final class LivenessConnection implements Runnable {
    * Encodes an address as {@code struct sockaddr_in} (see ip(7)) or {@code sockaddr_in6} (see
    * ipv6(7)).
    */
-  private static Memory addressOf(InetAddress host, int port) {
+  private static NativeBytes addressOf(InetAddress host, int port) {
     boolean isV6 = host instanceof Inet6Address;
-    Memory memory = new Memory(isV6 ? 28 : 16);
-    memory.clear();
+    NativeBytes memory = new NativeBytes(isV6 ? 28 : 16);
     memory.setShort(0, (short) (isV6 ? FAMILY_6 : FAMILY_4));
     ByteBuffer bytes = bytes(memory);
     bytes.putShort(2, (short) port);
@@ -170,7 +168,7 @@ final class LivenessConnection implements Runnable {
     return read == Hello.NONCE_LENGTH;
   }
 
-  private static boolean set(int socket, int level, int option, Memory value) {
+  private static boolean set(int socket, int level, int option, NativeBytes value) {
     return SocketCalls.setsockopt(socket, level, option, value, (int) value.size()) == 0;
   }
 

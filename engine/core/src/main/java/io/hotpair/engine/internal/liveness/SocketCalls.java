@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.liveness;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
+import io.hotpair.journal.disk.JnaThread;
 
 /**
  * The system calls used by {@link LivenessConnection}, for 64-bit Linux only. Java's sockets cannot
@@ -41,6 +42,7 @@ final class SocketCalls {
   static {
     if (IS_SUPPORTED) {
       Native.register("c");
+      JnaThread.release();
     }
   }
 

@@ -114,6 +114,9 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   private static boolean isEmpty(Path file) throws IOException {
+    if (LockFile.isOpenInThisProcess(file)) {
+      return false;
+    }
     try (RegisterFile stored = RegisterFile.open(file)) {
       SlotMetadata kept = stored.newest().kept();
       return kept != null && kept.registerId() == 0;
