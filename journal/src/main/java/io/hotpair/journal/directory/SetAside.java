@@ -8,16 +8,21 @@ import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Moves aside a journal that the node must no longer use. The files are kept in {@code given-up/1},
  * {@code given-up/2} and so on, and the journal tools can read each of these like a node's
  * directory.
+ *
+ * <p>A subdirectory on another disk stays where it is. Its files move into its own {@code
+ * given-up-1}, to which a symbolic link in {@code given-up/1} leads.
  *
  * <p>A running node only schedules the move, by writing the SET-ASIDE file. The move happens the
  * next time that the journal is opened, before any record is read.
@@ -27,6 +32,7 @@ public final class SetAside {
   public static final String DIRECTORY_NAME = "given-up";
 
   static final String ORDER_NAME = "SET-ASIDE";
+  private static final String INNER_PREFIX = DIRECTORY_NAME + "-";
   private static final int KEPT = 3;
   private static final String NUMBER = "number";
   private static final String NAMES = "names";
@@ -44,7 +50,8 @@ public final class SetAside {
    */
   public static Path order(Path directory, List<String> besides) {
     try {
-      long number = 1 + numbers(directory).stream().mapToLong(Long::longValue).max().orElse(0);
+      long number =
+          1 + kept(directory, besides).stream().mapToLong(SetAside::numberOf).max().orElse(0);
       Map<String, String> values = new LinkedHashMap<>();
       values.put(NUMBER, Long.toString(number));
       values.put(NAMES, String.join("/", besides));
@@ -87,16 +94,34 @@ public final class SetAside {
     return directory.resolve(DIRECTORY_NAME).resolve(Long.toString(number));
   }
 
-  private static List<Long> numbers(Path directory) throws IOException {
-    Path all = directory.resolve(DIRECTORY_NAME);
-    return !Files.isDirectory(all)
+  /** Returns the directories with the files of earlier moves, on all disks. */
+  private static List<Path> kept(Path directory, List<String> besides) throws IOException {
+    List<Path> kept = new ArrayList<>();
+    for (Path moved : moved(directory, besides)) {
+      kept.addAll(numbered(moved, INNER_PREFIX));
+      kept.addAll(numbered(moved.resolve(SegmentStore.DIRECTORY_NAME), INNER_PREFIX));
+    }
+    kept.addAll(numbered(directory.resolve(DIRECTORY_NAME), ""));
+    return kept;
+  }
+
+  private static List<Path> moved(Path directory, List<String> besides) {
+    return Stream.concat(besides.stream(), Stream.of(SegmentStore.DIRECTORY_NAME))
+        .filter(name -> !name.isEmpty())
+        .map(directory::resolve)
+        .toList();
+  }
+
+  private static List<Path> numbered(Path parent, String prefix) throws IOException {
+    return !Files.isDirectory(parent)
         ? List.of()
-        : DurableFiles.list(all).stream()
-            .map(path -> path.getFileName().toString())
-            .filter(name -> name.matches("[0-9]{1,18}"))
-            .map(Long::parseLong)
-            .sorted()
+        : DurableFiles.list(parent).stream()
+            .filter(path -> path.getFileName().toString().matches(prefix + "[0-9]{1,18}"))
             .toList();
+  }
+
+  private static long numberOf(Path kept) {
+    return Long.parseLong(kept.getFileName().toString().replace(INNER_PREFIX, ""));
   }
 
   /** Performs a scheduled move, or finishes a move that a crash interrupted. */
@@ -106,28 +131,57 @@ public final class SetAside {
       return;
     }
     KeyValueFile values = KeyValueFile.read(order);
-    Path target = target(directory, values.number(NUMBER));
+    long number = values.number(NUMBER);
+    List<String> besides = List.of(values.text(NAMES).split("/", -1));
+    Path target = target(directory, number);
     DurableFiles.createDirectories(target);
     NodeIdentity.copy(directory, target);
-    for (String name : values.text(NAMES).split("/")) {
-      move(directory, target, name);
+    boolean isTargetSeparate = DiskLayout.isSeparate(target.getParent());
+    for (Path from : moved(directory, besides)) {
+      if (Files.exists(from)) {
+        forceAll(from);
+        move(from, target.resolve(from.getFileName()), number, isTargetSeparate);
+      }
     }
-    move(directory, target, SegmentStore.DIRECTORY_NAME);
     DurableFiles.forceDirectory(target);
     DurableFiles.forceDirectory(directory);
     Files.delete(order);
     DurableFiles.forceDirectory(directory);
-    List<Long> numbers = numbers(directory);
-    for (long old : numbers.subList(0, Math.max(0, numbers.size() - KEPT))) {
-      DurableFiles.deleteTree(target(directory, old));
+    List<Path> kept = kept(directory, besides);
+    List<Long> numbers = kept.stream().map(SetAside::numberOf).distinct().sorted().toList();
+    for (Path old : kept) {
+      if (numbers.indexOf(numberOf(old)) < numbers.size() - KEPT) {
+        DurableFiles.deleteTree(old);
+      }
     }
   }
 
-  private static void move(Path directory, Path target, String name) throws IOException {
-    Path from = directory.resolve(name);
-    if (!name.isEmpty() && Files.exists(from)) {
-      forceAll(from);
-      Files.move(from, target.resolve(name));
+  /** Every step can be repeated, so the next start finishes a move that a crash has interrupted. */
+  private static void move(Path from, Path to, long number, boolean isTargetSeparate)
+      throws IOException {
+    boolean staysInPlace =
+        isTargetSeparate
+            || DiskLayout.isSeparate(from)
+            || DiskLayout.isSeparate(from.resolve(SegmentStore.DIRECTORY_NAME))
+            || !numbered(from, INNER_PREFIX).isEmpty();
+    if (!staysInPlace || !Files.isDirectory(from)) {
+      Files.move(from, to);
+      return;
+    }
+    Path inner = from.resolve(INNER_PREFIX + number);
+    DurableFiles.createDirectories(inner);
+    for (Path entry : DurableFiles.list(from)) {
+      String name = entry.getFileName().toString();
+      if (name.equals(SegmentStore.DIRECTORY_NAME)) {
+        move(entry, inner.resolve(name), number, false);
+      } else if (!name.startsWith(INNER_PREFIX) && !name.equals("lost+found")) {
+        Files.move(entry, inner.resolve(name));
+      }
+    }
+    DurableFiles.forceDirectory(inner);
+    DurableFiles.forceDirectory(from);
+    if (!Files.isSymbolicLink(to)) {
+      Files.createSymbolicLink(to, inner.toRealPath());
     }
   }
 

@@ -49,7 +49,7 @@ public final class SegmentArchive {
     Path target = archive.path(segment);
     DurableFiles.createDirectories(target.getParent());
     boolean isSameDisk =
-        Files.getFileStore(store.journalDirectory()).equals(Files.getFileStore(target.getParent()));
+        Files.getFileStore(store.path(segment)).equals(Files.getFileStore(target.getParent()));
     if (!isSameDisk && Files.exists(target) && isCopied(segment, target)) {
       return;
     }

@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SetAsideTest {
   @TempDir private Path directory;
@@ -83,5 +85,43 @@ class SetAsideTest {
             .map(p -> p.getFileName().toString())
             .sorted()
             .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"segments", "snapshots", SetAside.DIRECTORY_NAME})
+  void shouldLeaveASubdirectoryOnItsDisk(String name, @TempDir Path disk) throws IOException {
+    Files.createSymbolicLink(directory.resolve(name), disk);
+    assertEquals(List.of(directory.resolve(name)), DiskLayout.separate(directory));
+    for (int round = 1; round <= 4; round++) {
+      try (ChronicleJournal journal = open()) {
+        records.append(journal, 1, 8, round);
+      }
+      Path kept = giveUp();
+      byte[] order = Files.readAllBytes(directory.resolve(SetAside.ORDER_NAME));
+      SetAside.carryOut(directory);
+      Files.write(
+          directory.resolve(SetAside.ORDER_NAME), order); // as after a crash at the last step
+
+      try (ChronicleJournal journal = open()) {
+        assertEquals(0, journal.lastSequence());
+      }
+      assertEquals(disk, Files.readSymbolicLink(directory.resolve(name)));
+      assertEquals(round, JournalReader.open(kept).lastSequence());
+      assertEquals("state", Files.readString(kept.resolve("snapshots/s1-e1")));
+      assertFalse(Files.exists(directory.resolve("snapshots/s1-e1")));
+    }
+    assertEquals(
+        List.of("2", "3", "4"),
+        TestFiles.list(disk)
+            .map(path -> path.getFileName().toString().replace("given-up-", ""))
+            .filter(number -> number.length() == 1)
+            .sorted()
+            .toList());
+  }
+
+  @Test
+  void shouldRecognizeAMountPoint() {
+    assertTrue(DiskLayout.isSeparate(Path.of("/proc")));
+    assertFalse(DiskLayout.isSeparate(directory));
   }
 }

@@ -297,6 +297,10 @@ public enum NoticeCode {
       "Committed operations can be LOST: file locks, memory-mapped files and fsync are"
           + " not reliable there.",
       "Stop this process, and move `hotpair.dir` to a local disk or a block volume."),
+  SEVERAL_DISKS(
+      "At its start, the node found that a subdirectory of `hotpair.dir` is a symbolic link or a mount point.",
+      "The node works, and watches each disk. It needs all of them, and a copy of `hotpair.dir` may lack those files.",
+      "Mount all disks before the node starts, or move all of `hotpair.dir` to one disk."),
   FINAL_FSYNC_FAILED(
       "The fsync of the journal failed while the node was shutting down.",
       "This node's last records may not be on its disk.",

@@ -90,7 +90,13 @@ public final class SnapshotStore {
   }
 
   public SnapshotStore(Disk disk, Path nodeDirectory) {
-    this(disk, nodeDirectory, () -> disk.freeBytes(nodeDirectory));
+    this(disk, nodeDirectory, () -> freeBytes(disk, nodeDirectory));
+  }
+
+  /** The snapshots may have a disk of their own. */
+  private static long freeBytes(Disk disk, Path nodeDirectory) {
+    Path own = nodeDirectory.resolve(DIRECTORY_NAME);
+    return disk.freeBytes(disk.exists(own) ? own : nodeDirectory);
   }
 
   SnapshotStore(Disk disk, Path nodeDirectory, LongSupplier freeBytes) {

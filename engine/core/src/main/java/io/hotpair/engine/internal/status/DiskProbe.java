@@ -2,11 +2,14 @@ package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.journal.directory.DiskLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -24,7 +27,9 @@ public final class DiskProbe implements Agent {
   private static final String NOTICE = "disk.hangs";
   private static final String FILE = "disk.probe";
 
-  private final Path directory;
+  /** The process's directory, and the subdirectories that are on other disks. */
+  private final List<Path> directories = new ArrayList<>();
+
   private final AtomicCounter waitsSinceNs;
   private final Notices notices;
   private final ByteBuffer written = ByteBuffer.allocate(Long.BYTES);
@@ -37,10 +42,12 @@ public final class DiskProbe implements Agent {
    * @param notices the process's notices, which are published without using the disk
    */
   public DiskProbe(Path directory, AtomicCounter waitsSinceNs, Notices notices) {
-    this.directory = directory.toAbsolutePath().normalize();
+    Path absolute = directory.toAbsolutePath().normalize();
+    directories.add(absolute);
+    directories.addAll(DiskLayout.separate(absolute));
     this.waitsSinceNs = waitsSinceNs;
     this.notices = notices;
-    NetworkFileSystems.warn(this.directory, notices);
+    directories.forEach(each -> NetworkFileSystems.warn(each, notices));
   }
 
   @Override
@@ -50,7 +57,14 @@ public final class DiskProbe implements Agent {
       return 0;
     }
     nextNs = nowNs + INTERVAL_NS;
-    waitsSinceNs.setRelease(nowNs);
+    for (int i = 0; i < directories.size() && !waitsSinceNs.isClosed(); i++) {
+      probe(directories.get(i));
+    }
+    return 0;
+  }
+
+  private void probe(Path directory) {
+    waitsSinceNs.setRelease(System.nanoTime());
     notices.raise(
         NoticeCode.DISK_STALLED,
         NOTICE,
@@ -59,15 +73,14 @@ public final class DiskProbe implements Agent {
             + " has not returned for several seconds. This process can store nothing"
             + " until it does. Check the disk and the kernel log (dmesg).",
         Notices.SETTLING_NS);
-    write();
+    write(directory);
     if (!waitsSinceNs.isClosed()) {
       waitsSinceNs.setRelease(0);
     }
     notices.clear(NOTICE);
-    return 0;
   }
 
-  private void write() {
+  private void write(Path directory) {
     try (FileChannel channel =
         FileChannel.open(
             directory.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -9,12 +9,16 @@ import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.journal.writer.SegmentedJournal;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Periodic maintenance that must run every 100 ms, even during a snapshot that takes minutes. It
@@ -24,8 +28,9 @@ import java.nio.file.Path;
 public final class Upkeep {
   private static final String NOTICE = "disk";
 
-  private final Path directory;
-  private final FileStore disk;
+  /** The disks of the journal and the output log, by a directory on each. */
+  private final Map<Path, FileStore> disks = new LinkedHashMap<>();
+
   private final long lowBytes;
   private final RulesRequests rulesRequests;
   private final SegmentedJournal journal;
@@ -39,14 +44,18 @@ public final class Upkeep {
   public Upkeep(ReplicaSettings settings, NodeStorage files, Node node, EventLog log) {
     health = files.health;
     snapshots = files.snapshots();
-    directory = settings.directory;
+    Path directory = settings.directory;
     lowBytes = settings.snapshots.diskLowBytes();
     rulesRequests = new RulesRequests(directory);
     journal = files.journal();
     this.node = node;
     this.log = log;
     try {
-      disk = Files.getFileStore(directory);
+      for (Path each : DiskLayout.ofLogs(directory)) {
+        if (Files.exists(each)) {
+          disks.put(each, Files.getFileStore(each));
+        }
+      }
     } catch (IOException e) {
       throw new IllegalStateException("cannot find the disk of " + directory + ": " + e, e);
     }
@@ -54,6 +63,10 @@ public final class Upkeep {
       rulesRequests.withdraw();
     } catch (IOException e) {
       log.event("requestNotTakenBack", "why", e.toString());
+    }
+    List<Path> separate = DiskLayout.separate(directory);
+    if (!separate.isEmpty()) {
+      log.notices().report(NoticeCode.SEVERAL_DISKS, "layout", DiskLayout.describe(separate));
     }
     checkDiskSpace();
   }
@@ -74,8 +87,17 @@ public final class Upkeep {
    * committed.
    */
   private void checkDiskSpace() {
+    Path directory = null;
     try {
-      freeBytes = disk.getUsableSpace();
+      long least = Long.MAX_VALUE;
+      for (Map.Entry<Path, FileStore> disk : disks.entrySet()) {
+        long free = disk.getValue().getUsableSpace();
+        if (free <= least) {
+          least = free;
+          directory = disk.getKey();
+        }
+      }
+      freeBytes = least;
     } catch (IOException e) {
       return; // the journal will hit the same error and report it
     }
@@ -100,7 +122,7 @@ public final class Upkeep {
     log.event(
         isLow ? "diskLow" : "diskEnough",
         "directory",
-        directory.toString(),
+        String.valueOf(directory),
         "freeBytes",
         freeBytes,
         "lowBytes",

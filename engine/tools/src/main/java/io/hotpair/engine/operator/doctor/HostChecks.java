@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.NativeAccess;
 import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.status.NetworkFileSystems;
+import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.DriverSettings;
@@ -47,7 +48,13 @@ record HostChecks(Setup setup, Kernel kernel) {
     findings.add(sharedMemory());
     if (setup.role() != Setup.Role.CLIENT) {
       Path disk = existing(setup.directory());
-      findings.addAll(List.of(nativeAccess(), fileSystem(disk), fsync(disk), cpuQuota()));
+      findings.addAll(
+          List.of(
+              nativeAccess(),
+              fileSystem("file system", disk, setup.role() == Setup.Role.REPLICA),
+              fsync(disk),
+              cpuQuota()));
+      findings.addAll(layout());
     }
     return findings;
   }
@@ -136,8 +143,27 @@ record HostChecks(Setup setup, Kernel kernel) {
     }
   }
 
-  private Finding fileSystem(Path disk) {
-    String check = "file system";
+  /** Reports the subdirectories that are elsewhere, and checks their disks too. */
+  private List<Finding> layout() {
+    List<Path> separate = DiskLayout.separate(setup.directory());
+    if (separate.isEmpty()) {
+      return List.of(Finding.ok("layout", "No subdirectory of hotpair.dir is on another disk."));
+    }
+    List<Finding> findings =
+        new ArrayList<>(List.of(Finding.warn("layout", DiskLayout.describe(separate))));
+    List<Path> logs = DiskLayout.ofLogs(setup.directory());
+    for (Path each : separate) {
+      String check = "disk of " + setup.directory().relativize(each);
+      findings.add(
+          Files.exists(each)
+              ? fileSystem(check, each, logs.contains(each))
+              : Finding.fail(check, "The link leads nowhere. Mount its disk."));
+    }
+    return findings;
+  }
+
+  /** Intake pauses only for the disks that hold a node's logs. */
+  private Finding fileSystem(String check, Path disk, boolean hasLogs) {
     String type;
     try {
       type = Files.getFileStore(disk).type();
@@ -153,7 +179,7 @@ record HostChecks(Setup setup, Kernel kernel) {
         Math.max(
             setup.settings().getLong(Setting.DISK_LOW_BYTES),
             ChronicleJournal.Context.DEFAULT_MIN_FREE_BYTES);
-    if (setup.role() == Setup.Role.REPLICA && disk.toFile().getUsableSpace() < needed) {
+    if (hasLogs && disk.toFile().getUsableSpace() < needed) {
       return Finding.fail(
           check, text + " A node needs " + (needed >> 20) + " MiB to serve. Free disk space.");
     }
