@@ -4,6 +4,7 @@ import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.journal.record.OutputPackWriter;
 import io.hotpair.journal.record.OutputRecord;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -38,7 +39,8 @@ final class Feed {
   private long stoppedNumber;
   private long stoppedEpoch;
   private DirectBuffer stoppedText = NOTHING;
-  private volatile boolean hasSent;
+  private int ask;
+  private final AtomicReference<FollowRequest> posted = new AtomicReference<>();
   private volatile boolean isGivenUp;
 
   Feed(FollowRequest request, long streamId, AnswerChannel channel) {
@@ -47,6 +49,7 @@ final class Feed {
     this.channel = channel;
     next = request.number() + 1;
     epoch = request.epoch();
+    ask = request.ask();
   }
 
   /** Returns a new feed on the same channel that starts at the position in the given request. */
@@ -58,12 +61,29 @@ final class Feed {
     return request;
   }
 
-  /** Returns whether a restart for this request would only repeat this feed's work. Thread-safe. */
-  boolean isAboutToServe(FollowRequest again) {
-    return !hasSent
-        && !isGivenUp
-        && again.number() == request.number()
-        && again.epoch() == request.epoch();
+  /** Passes a subscriber's request to the thread that owns this lagging feed. Thread-safe. */
+  void post(FollowRequest again) {
+    posted.set(again);
+  }
+
+  /** Returns the latest request since the last call, or null. */
+  FollowRequest takePosted() {
+    return posted.get() == null ? null : posted.getAndSet(null);
+  }
+
+  /** Continues after the position in a later request. */
+  void moveTo(FollowRequest again) {
+    ask = again.ask();
+    if (again.number() + 1 != next || again.epoch() != epoch) {
+      pack.clear();
+      next = again.number() + 1;
+      epoch = again.epoch();
+    }
+  }
+
+  /** Returns the newest {@link FollowRequest#ask} that this feed serves. */
+  int ask() {
+    return ask;
   }
 
   long streamId() {
@@ -160,9 +180,6 @@ final class Feed {
     if (isSent && answers == null) {
       lastOnOwnChannel = last;
     }
-    if (isSent && !hasSent) {
-      hasSent = true;
-    }
     return isSent;
   }
 
@@ -196,7 +213,7 @@ final class Feed {
    * makes a new request.
    */
   boolean isStopped() {
-    return stopped != null || request.ask() == 0;
+    return stopped != null || ask == 0;
   }
 
   /**
@@ -204,22 +221,17 @@ final class Feed {
    * the reason for the stop instead.
    *
    * @param rules the rules version, which tells the subscriber what the nodes can read.
+   * @return false on back pressure, in which case the caller should retry.
    */
-  void sendStatus(long last, int rules) {
-    if (stopped == null) {
-      channel.send(
-          AnswerChannel.Status.OUTPUTS_UP_TO, request.followerId(), last, rules, NOTHING, 0, 0);
-    } else {
-      long number = request.isProbe() ? last : stoppedNumber;
-      channel.send(
-          stopped,
-          request.followerId(),
-          number,
-          stoppedEpoch,
-          stoppedText,
-          0,
-          stoppedText.capacity());
-    }
+  boolean sendStatus(long last, int rules) {
+    long id = request.followerId();
+    long number = request.isProbe() ? last : stoppedNumber;
+    AnswerChannel.Result result =
+        stopped == null
+            ? channel.send(AnswerChannel.Status.OUTPUTS_UP_TO, id, last, rules, NOTHING, 0, 0)
+            : channel.send(
+                stopped, id, number, stoppedEpoch, stoppedText, 0, stoppedText.capacity());
+    return result != AnswerChannel.Result.BACK_PRESSURED;
   }
 
   /** Marks the feed as abandoned. Thread-safe. */

@@ -15,6 +15,11 @@ final class LaggingFeed {
   private static final int LIMIT = 256;
   private static final int MAX_FEW = OutputStreams.MARK_INTERVAL / 16;
 
+  /**
+   * How many outputs a feed reads past for a subscriber that is ahead. A search is faster beyond.
+   */
+  private static final int MAX_SKIPPED = 64 * OutputStreams.MARK_INTERVAL;
+
   private static final String CAUSES =
       "after a restore, a forced promotion or a power failure of all hosts";
 
@@ -42,6 +47,13 @@ final class LaggingFeed {
 
   private State state = State.NEW;
   private boolean isRecordWaiting;
+  private boolean isStatusDue;
+
+  // The furthest output of the stream that a sequential read has passed. The number is 0 before
+  // that.
+  private long passedNumber;
+  private long passedEpoch;
+  private long passedPosition;
 
   private enum State {
     NEW,
@@ -85,6 +97,14 @@ final class LaggingFeed {
     if (feed.isGivenUp()) {
       return true;
     }
+    FollowRequest again = feed.takePosted();
+    if (again != null && again.ask() > feed.ask()) {
+      state = follow(again);
+    }
+    // A subscriber takes a silent node for dead, and would then believe another node's gap.
+    if (state != State.ENDED && (again != null || isStatusDue)) {
+      isStatusDue = !feed.sendStatus(lastNumber, rules);
+    }
     if (state == State.NEW) {
       state = begin();
     }
@@ -97,6 +117,40 @@ final class LaggingFeed {
     boolean isOver = few.isEmpty() ? readOn() : readFew();
     feed.flush(); // after back pressure, the feed's next owner tries again
     return isOver;
+  }
+
+  /**
+   * Moves to the position that the subscriber has requested again, from the nearest known output. A
+   * subscriber asks again after any short delay, and a search from the stream's end takes far
+   * longer (L5). The result is ENDED only if that search is needed, and the feed's next owner then
+   * starts it.
+   */
+  private State follow(FollowRequest again) {
+    long wanted = again.number() + 1;
+    boolean isUnchanged = wanted == feed.next() && again.epoch() == feed.epoch();
+    if (isUnchanged || (state == State.SEARCHING && wanted <= output.number())) {
+      feed.moveTo(again);
+      return state;
+    }
+    // A subscriber notices a different history by itself only if an output follows its position.
+    boolean isChecked =
+        again.number() < lastNumber
+            || (again.number() == passedNumber && again.epoch() == passedEpoch);
+    if (passedNumber == 0
+        || (wanted > passedNumber && !isChecked)
+        || wanted - passedNumber > MAX_SKIPPED) {
+      return State.ENDED;
+    }
+    feed.moveTo(again);
+    isRecordWaiting = false;
+    few.clear();
+    read(passedPosition);
+    if (wanted <= passedNumber) {
+      few.addLong(0); // marks the list as incomplete
+      return State.SEARCHING;
+    }
+    feed.position(passedPosition);
+    return State.SENDING;
   }
 
   /** Returns whether the search goes on in the next turn. */
@@ -176,8 +230,7 @@ final class LaggingFeed {
   private State search() {
     for (int reads = 0; output.number() > feed.next(); reads++) {
       if (reads == OutputSearch.READS_PER_TURN) {
-        // A subscriber takes a silent node for dead, and would then believe another node's gap.
-        feed.sendStatus(lastNumber, rules);
+        isStatusDue = !feed.sendStatus(lastNumber, rules);
         return State.SEARCHING;
       }
       boolean isMarkBehind = OutputSearch.mayJump(output, feed.next(), log);
@@ -196,10 +249,6 @@ final class LaggingFeed {
     }
     if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
       refuseBeforeOutput();
-      return State.ENDED;
-    }
-    if (feed.isGivenUp()) {
-      // Its outputs would move the subscriber, and so outdate the next search too.
       return State.ENDED;
     }
     long wanted = output.position();
@@ -272,6 +321,11 @@ final class LaggingFeed {
       }
       isRecordWaiting = false;
       feed.position(output.position());
+      if (output.stream() == feed.streamId() && output.number() > passedNumber) {
+        passedNumber = output.number();
+        passedEpoch = output.epoch();
+        passedPosition = output.position();
+      }
     }
     return log.end() - feed.position() < RecentOutputs.CAPACITY / 32;
   }

@@ -261,12 +261,8 @@ public final class OutputSender {
     }
     known.heardNs = nowNs;
     known.latest = request;
-    if (known.isLagging() && request.ask() > known.servedAsk) {
-      if (known.feed.isAboutToServe(request)) {
-        known.servedAsk = request.ask(); // a search of the log can outlast the subscriber's timeout
-      } else {
-        known.feed.giveUp(); // the feed returns at once, and restarts at the new position
-      }
+    if (known.isLagging()) {
+      known.feed.post(request);
     }
     settle(known);
   }
@@ -303,8 +299,7 @@ public final class OutputSender {
     subscriber.reportAgain();
     if (subscriber.refusal != null) {
       subscriber.feed.refuse(subscriber.refusal);
-    } else if (subscriber.latest.ask() > subscriber.servedAsk) {
-      subscriber.servedAsk = subscriber.latest.ask();
+    } else if (subscriber.latest.ask() > subscriber.feed.ask()) {
       subscriber.feed = subscriber.feed.restarted(subscriber.latest);
       subscriber.ahead.reset();
       begin(subscriber);
@@ -393,6 +388,7 @@ public final class OutputSender {
         giveUp(subscriber);
       } else if (isAnswering && !subscriber.isLagging()) {
         subscriber.report(statusFor(subscriber.feed), rules, nowNs);
+        queue.retryStatus(subscriber);
         checkHistory(subscriber, currentEpoch);
       }
     }

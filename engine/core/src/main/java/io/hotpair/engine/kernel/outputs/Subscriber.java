@@ -28,9 +28,6 @@ final class Subscriber extends SendQueue.Sender {
   Feed feed;
   FollowRequest latest;
 
-  /** The newest {@link FollowRequest#ask} that the feed serves. */
-  int servedAsk;
-
   @Nullable String refusal;
   long heardNs;
 
@@ -38,12 +35,15 @@ final class Subscriber extends SendQueue.Sender {
   private long reportedNumber = -1;
   private int statusRepeats;
   private long reportedAtNs;
+  private int reportedRules;
+
+  /** Whether the stream, which busy subscribers may share, has refused the last report. */
+  private boolean isStatusDue;
 
   Subscriber(Feed feed, ToIntFunction<Subscriber> send, long nowNs) {
     this.feed = feed;
     this.send = send;
     latest = feed.request();
-    servedAsk = latest.ask();
     heardNs = nowNs;
   }
 
@@ -67,7 +67,8 @@ final class Subscriber extends SendQueue.Sender {
     reportedNumber = last;
     if (statusRepeats < MAX_STATUS_REPEATS || nowNs - reportedAtNs >= IDLE_STATUS_INTERVAL_NS) {
       reportedAtNs = nowNs;
-      feed.sendStatus(last, rules);
+      reportedRules = rules;
+      isStatusDue = !feed.sendStatus(last, rules);
     }
   }
 
@@ -78,11 +79,22 @@ final class Subscriber extends SendQueue.Sender {
 
   @Override
   protected int takeTurn() {
-    return hasUnsent() ? send.applyAsInt(this) : 0;
+    if (isStatusDue()) {
+      isStatusDue = !feed.sendStatus(reportedNumber, reportedRules);
+    }
+    return hasOutputs() ? send.applyAsInt(this) : 0;
   }
 
   @Override
   protected boolean hasUnsent() {
+    return hasOutputs() || isStatusDue();
+  }
+
+  private boolean hasOutputs() {
     return state == State.SENDING && !feed.isStopped();
+  }
+
+  boolean isStatusDue() {
+    return isStatusDue && state != State.LAGGING && state != State.REMOVED;
   }
 }

@@ -52,6 +52,13 @@ final class SubscriberQueue {
     caughtUp.clear(); // the list stays, so that the steady state allocates nothing
   }
 
+  /** Has a subscriber's report retried in every duty cycle, if the stream has refused it. */
+  void retryStatus(Subscriber subscriber) {
+    if (subscriber.isStatusDue()) {
+      sending.add(subscriber);
+    }
+  }
+
   /** Lets the subscribers send, until they have examined about {@code limit} outputs. */
   void poll(int limit) {
     sending.poll(limit);

@@ -245,6 +245,39 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
     assertSent(1, streams.lastNumber(STREAM));
   }
 
+  /** The subscriber has lost some of the 256 outputs, has all, or has more from another node. */
+  @ParameterizedTest
+  @ValueSource(longs = {200, 254, 400})
+  void shouldContinueWithoutASearchFromTheEndWhenASubscriberAsksAgain(long received) {
+    AtomicInteger searches = new AtomicInteger();
+    log = new OutputLog(onEachCursor(searches::incrementAndGet), 0, Assertions::fail);
+    log.start(COUNT);
+    OutputSender sender = newSender();
+    sender.onFollow(request(1, 0));
+    while (sent.isEmpty()) {
+      turn(sender, 1);
+    }
+    sent.clear();
+    sender.onFollow(request(2, received));
+    turn(sender, 5);
+
+    assertEquals(1, searches.get());
+    assertSent(received + 1, sent.get(sent.size() - 1));
+  }
+
+  private Journal onEachCursor(Runnable action) {
+    InvocationHandler observed =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("cursor")) {
+            action.run();
+          }
+          return method.invoke(journal, arguments);
+        };
+    return (Journal)
+        Proxy.newProxyInstance(
+            Journal.class.getClassLoader(), new Class<?>[] {Journal.class}, observed);
+  }
+
   private static FollowRequest request(int ask, long number) {
     return new FollowRequest(1, 1, ask, STREAM, "", number, 0, 1, "");
   }
@@ -252,18 +285,12 @@ class LaggingFeedsTest implements AnswerOutput, AnswerChannel, EmptySnapshots {
   /** Serves a subscriber from the start. Another request arrives during each search of the log. */
   private void catchUp(Supplier<FollowRequest> duringSearch) {
     AtomicReference<OutputSender> sender = new AtomicReference<>();
-    InvocationHandler interrupted =
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("cursor")) {
-            sender.get().onFollow(duringSearch.get());
-            sender.get().poll(0, true, null);
-          }
-          return method.invoke(journal, arguments);
+    Runnable interruption =
+        () -> {
+          sender.get().onFollow(duringSearch.get());
+          sender.get().poll(0, true, null);
         };
-    Object observed =
-        Proxy.newProxyInstance(
-            Journal.class.getClassLoader(), new Class<?>[] {Journal.class}, interrupted);
-    log = new OutputLog((Journal) observed, 0, Assertions::fail);
+    log = new OutputLog(onEachCursor(interruption), 0, Assertions::fail);
     log.start(COUNT);
     sender.set(newSender());
     sender.get().onFollow(request(1, 0));
