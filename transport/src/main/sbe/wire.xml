@@ -49,12 +49,12 @@
     <enum name="AnswerStatus" encodingType="uint8">
       <validValue name="OK" description="The service's response to an operation.">1</validValue>
       <validValue name="REPEAT" description="The original response, sent again for a retried operation.">2</validValue>
-      <validValue name="SESSION_OPENED" description="The session exists on this node.">3</validValue>
+      <validValue name="SESSION_OPENED" description="The session exists on this node. With sequence 1, the primary reports that it is working off a backlog.">3</validValue>
       <validValue name="SESSION_CLOSED" description="The session was closed or has timed out. If the service has closed it, the payload says so in UTF-8.">4</validValue>
       <validValue name="SESSION_UNKNOWN" description="The primary has no such session.">5</validValue>
       <validValue name="SESSION_REFUSED" description="There are too many sessions, or the id is in use with another channel.">6</validValue>
       <validValue name="NO_ANSWER" description="The operation was applied, but its response is not available. The payload is the reason in UTF-8.">7</validValue>
-      <validValue name="TAKES_NOTHING" description="The primary has paused intake. Sent for an open or a requested session. The payload is the reason in UTF-8.">8</validValue>
+      <validValue name="TAKES_NOTHING" description="The primary has paused intake. Sent for an open or a requested session. The payload is the reason in UTF-8. With sequence 1, the requested session only waits behind a backlog.">8</validValue>
       <validValue name="OUTPUT" description="An output for a subscriber. The payload is a record of the output log, and sessionId is the subscriber's id.">9</validValue>
       <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output. From version 7, sequence is the rules version.">10</validValue>
       <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains. From version 8, sequence is the epoch of the output before it.">11</validValue>

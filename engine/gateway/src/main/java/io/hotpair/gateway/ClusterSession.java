@@ -39,6 +39,8 @@ interface ClusterSession extends AutoCloseable {
 
   @Nullable String standstill();
 
+  long silenceNs();
+
   @Override
   void close();
 
@@ -71,6 +73,11 @@ interface ClusterSession extends AutoCloseable {
     @Override
     public boolean isClosedByService() {
       return client.isClosedByService();
+    }
+
+    @Override
+    public long silenceNs() {
+      return client.silenceNs();
     }
 
     @Override

@@ -149,6 +149,9 @@ final class Connection implements AutoCloseable {
       if (isInputInconclusive && !downstream.isAccepted()) {
         upstream.onInconclusiveInput();
       }
+      if (!downstream.isAccepted() && upstream.problem() == null) {
+        upstream.silenceNs().ifPresent(silenceNs -> liveness.onClusterHeard(nowNs - silenceNs));
+      }
       liveness.onTick(downstream, problem(), nowNs);
       downstream.onWritable(); // the selector reports room only once there is much of it
     }

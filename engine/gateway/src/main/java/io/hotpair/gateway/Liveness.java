@@ -33,6 +33,13 @@ final class Liveness {
   }
 
   /**
+   * Notes a sign of life from the cluster. A login that waits behind a backlog must not time out.
+   */
+  void onClusterHeard(long atNs) {
+    servedNs = atNs - servedNs > 0 ? atNs : servedNs;
+  }
+
+  /**
    * Sends a heartbeat if one is due, and ends the downstream after a timeout.
    *
    * @param problem why the cluster does not serve the connection, or null.

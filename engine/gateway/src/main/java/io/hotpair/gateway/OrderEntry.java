@@ -4,6 +4,7 @@ import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
+import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -214,6 +215,11 @@ final class OrderEntry implements Upstream, AnswerListener {
   @Override
   public boolean isSettled() {
     return downstream.next() >= nextOperation;
+  }
+
+  @Override
+  public OptionalLong silenceNs() {
+    return OptionalLong.of(client.silenceNs());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotpair.gateway;
 
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's client of the cluster. It passes what it receives to a {@link Downstream}. */
@@ -26,6 +27,11 @@ interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
 
   /** Returns whether every operation's answer has reached the downstream. */
   boolean isSettled();
+
+  /** Returns the time since the last sign of a working primary, if this has a session. */
+  default OptionalLong silenceNs() {
+    return OptionalLong.empty();
+  }
 
   /** Returns why the cluster does not serve this client, or null if no cause is known. */
   @Nullable String problem();

@@ -218,6 +218,11 @@ final class SimulatedCluster implements AnswerOutput {
     }
 
     @Override
+    public long silenceNs() {
+      return session.silenceNs();
+    }
+
+    @Override
     public @Nullable String standstill() {
       return null;
     }

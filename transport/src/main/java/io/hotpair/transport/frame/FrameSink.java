@@ -19,6 +19,14 @@ public interface FrameSink extends AutoCloseable {
   SendResult offer(
       DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length);
 
+  /**
+   * Sends a short message whose sender does not retry at once. A stream that several clients share
+   * keeps the message if it is full, and sends it before anything else.
+   */
+  default SendResult offerOrKeep(DirectBuffer frame, int offset, int length) {
+    return offer(frame, offset, length);
+  }
+
   /** Returns the length in bytes of the longest frame that fits in one datagram. */
   int maxPayloadLength();
 

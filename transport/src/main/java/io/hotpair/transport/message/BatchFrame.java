@@ -111,6 +111,11 @@ final class BatchFrame {
 
   /** Sends the waiting entries, if there are any. They keep waiting unless the result is SENT. */
   SendResult flush() {
+    return flush(false);
+  }
+
+  /** The last batch of a session has no later attempt, so a full stream must keep it. */
+  SendResult flush(boolean isLast) {
     if (length == 0) {
       return SendResult.SENT;
     }
@@ -118,7 +123,8 @@ final class BatchFrame {
       FrameCheck.markCompatible(buffer);
     }
     FrameCheck.putDataLength(buffer, prefixLength, length - prefixLength);
-    SendResult result = sink.offer(buffer, 0, length);
+    SendResult result =
+        isLast ? sink.offerOrKeep(buffer, 0, length) : sink.offer(buffer, 0, length);
     if (result == SendResult.SENT) {
       length = 0;
     }

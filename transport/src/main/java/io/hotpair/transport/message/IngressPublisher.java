@@ -86,7 +86,7 @@ public final class IngressPublisher implements AutoCloseable {
         .responseStreamId(responseStreamId)
         .responseChannel(responseChannel)
         .clusterName(clusterName);
-    return send(sessionOpen.encodedLength());
+    return sendOrKeep(sessionOpen.encodedLength());
   }
 
   /**
@@ -99,7 +99,7 @@ public final class IngressPublisher implements AutoCloseable {
         .wrapAndApplyHeader(scratch, 0, header)
         .sessionId(sessionId)
         .putRequest(request, 0, request.capacity());
-    return send(sessionName.encodedLength());
+    return sendOrKeep(sessionName.encodedLength());
   }
 
   /**
@@ -117,6 +117,16 @@ public final class IngressPublisher implements AutoCloseable {
     FrameCheck.markCompatible(prefix);
     FrameCheck.putDataLength(prefix, OFFER_PREFIX_LENGTH, length);
     return send(prefix, operation, offset, length);
+  }
+
+  /** Sends a request that has the form of an operation, such as {@link IngressHandler#PROBE}. */
+  public SendResult request(long sessionId, long code, DirectBuffer payload, int length) {
+    offer
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .clientSequence(code)
+        .putOperation(payload, 0, length);
+    return sendOrKeep(offer.encodedLength());
   }
 
   /**
@@ -200,7 +210,7 @@ public final class IngressPublisher implements AutoCloseable {
   /** Sends a session's keep-alive message to all nodes. */
   public SendResult keepAlive(long sessionId) {
     keepAlive.wrapAndApplyHeader(scratch, 0, header).sessionId(sessionId);
-    return send(keepAlive.encodedLength());
+    return sendOrKeep(keepAlive.encodedLength());
   }
 
   /**
@@ -225,7 +235,7 @@ public final class IngressPublisher implements AutoCloseable {
         .sessionId(sessionId)
         .responseStreamId(responseStreamId)
         .responseChannel(responseChannel);
-    return send(sessionCheck.encodedLength());
+    return sendOrKeep(sessionCheck.encodedLength());
   }
 
   /**
@@ -259,10 +269,11 @@ public final class IngressPublisher implements AutoCloseable {
     return send(confirm.encodedLength());
   }
 
-  /** Asks all nodes to close a session. */
+  /** Asks all nodes to close a session, after the operations that wait in a batch. */
   public SendResult sessionClose(long sessionId) {
     sessionClose.wrapAndApplyHeader(scratch, 0, header).sessionId(sessionId);
-    return send(sessionClose.encodedLength());
+    batch.flush(true);
+    return sendOrKeep(sessionClose.encodedLength());
   }
 
   /**
@@ -294,6 +305,13 @@ public final class IngressPublisher implements AutoCloseable {
     return result == SendResult.SENT
         ? sink.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength)
         : result;
+  }
+
+  /** The message overtakes a batch that the stream refuses. */
+  private SendResult sendOrKeep(int bodyLength) {
+    FrameCheck.markCompatible(scratch);
+    flush();
+    return sink.offerOrKeep(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength);
   }
 
   private SendResult send(DirectBuffer head, DirectBuffer payload, int offset, int length) {

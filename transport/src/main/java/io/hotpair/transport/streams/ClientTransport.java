@@ -177,6 +177,11 @@ public final class ClientTransport implements AutoCloseable {
     }
   }
 
+  /** Returns whether closing this client would drop frames that wait for room in the stream. */
+  public boolean wouldDropFrames() {
+    return streams.wouldDropFrames();
+  }
+
   /** Returns whether a node receives this client, but no node reaches the response address. */
   public boolean isOneWay() {
     return streams.isOneWay();

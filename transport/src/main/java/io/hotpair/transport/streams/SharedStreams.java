@@ -53,6 +53,7 @@ public final class SharedStreams {
   private final NanoClock clock;
   private final Reassembly reassembly;
   private final FramePool pool = new FramePool();
+  private final RefusedFrames refused = new RefusedFrames();
   private final Long2ObjectHashMap<Inbox> byRecipient = new Long2ObjectHashMap<>();
   private final ArrayList<Inbox> regulated = new ArrayList<>();
 
@@ -94,7 +95,10 @@ public final class SharedStreams {
       FrameRejections rejections,
       boolean isOffering) {
     return new SharedStreams(
-        reassembly -> new AeronClientStreams(aeron, topology, responseHost, reassembly, isOffering),
+        reassembly ->
+            Uninterrupted.call(
+                () ->
+                    new AeronClientStreams(aeron, topology, responseHost, reassembly, isOffering)),
         rejections,
         Limits.DEFAULT,
         SystemNanoClock.INSTANCE);
@@ -156,6 +160,7 @@ public final class SharedStreams {
     if (isClosed) {
       return 0;
     }
+    refused.send();
     // Before new frames arrive, so that a client that keeps up is never paused.
     for (int i = regulated.size() - 1; i >= 0; i--) {
       if (!regulated.get(i).regulate(mayPause, clock.nanoTime())) {
@@ -194,11 +199,19 @@ public final class SharedStreams {
   }
 
   synchronized FrameSink ingress(ClusterId cluster) {
-    return new LockedSink(streams.ingress(cluster), this);
+    return new LockedSink(streams.ingress(cluster), refused, this);
   }
 
   synchronized FrameSink toObserver(int observerId, int length, ClusterId cluster) {
-    return new LockedSink(streams.toObserver(observerId, length, cluster), this);
+    return new LockedSink(
+        streams.toObserver(observerId, length, cluster), new RefusedFrames(), this);
+  }
+
+  /**
+   * Sends the refused frames. Returns whether some remain, and only one client is left for them.
+   */
+  synchronized boolean wouldDropFrames() {
+    return !isClosed && !refused.send() && clients == 1;
   }
 
   synchronized void carryOperations(int length) {
@@ -222,11 +235,22 @@ public final class SharedStreams {
   }
 
   /** One client's use of a shared stream. */
-  private record LockedSink(FrameSink sink, SharedStreams lock) implements FrameSink {
+  private record LockedSink(FrameSink sink, RefusedFrames refused, SharedStreams lock)
+      implements FrameSink {
     @Override
     public SendResult offer(DirectBuffer frame, int offset, int length) {
       synchronized (lock) {
-        return sink.offer(frame, offset, length);
+        return refused.send() ? sink.offer(frame, offset, length) : SendResult.BACK_PRESSURED;
+      }
+    }
+
+    @Override
+    public SendResult offerOrKeep(DirectBuffer frame, int offset, int length) {
+      synchronized (lock) {
+        SendResult result = offer(frame, offset, length);
+        boolean isKept =
+            result == SendResult.BACK_PRESSURED && refused.add(sink, frame, offset, length);
+        return isKept ? SendResult.SENT : result;
       }
     }
 
@@ -234,7 +258,9 @@ public final class SharedStreams {
     public SendResult offer(
         DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
       synchronized (lock) {
-        return sink.offer(prefix, prefixLength, payload, offset, length);
+        return refused.send()
+            ? sink.offer(prefix, prefixLength, payload, offset, length)
+            : SendResult.BACK_PRESSURED;
       }
     }
 

@@ -14,10 +14,15 @@ import io.hotpair.transport.message.FrameReceiver;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.Recipients;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.KeepAliveDecoder;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.OfferBatchDecoder;
+import io.hotpair.transport.sbe.SessionCloseDecoder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
@@ -47,9 +52,15 @@ class SharedStreamsTest {
   private long nowNs;
   private boolean isClosed;
 
+  /** How many more frames the stream to the nodes takes. */
+  private int room = Integer.MAX_VALUE;
+
+  private Consumer<UnsafeBuffer> toNodes = frame -> node.receive(cluster.get(), frame);
+
   private final class Client {
     final List<Long> received = new ArrayList<>();
-    final AnswerWriter fromNode = new AnswerWriter(0, new Sink(toClients::add), recipients);
+    final AnswerWriter fromNode =
+        new AnswerWriter(0, new Sink(toClients::add, () -> true), recipients);
     final ClientTransport transport;
     final long id;
     Runnable onAnswer = () -> {};
@@ -145,10 +156,35 @@ class SharedStreamsTest {
     assertTrue(isClosed);
   }
 
+  @Test
+  void shouldSendRefusedSessionMessagesFirstEvenAfterTheirClientHasLeft() {
+    List<Integer> templates = new ArrayList<>();
+    toNodes = frame -> templates.add(new MessageHeaderDecoder().wrap(frame, 0).templateId());
+    room = 0;
+    slow.transport.ingress().keepAlive(1);
+    slow.transport.ingress().offerInBatch(1, 1, EMPTY, 0, 0);
+    slow.transport.ingress().keepAlive(1);
+    slow.transport.ingress().sessionClose(1);
+    assertFalse(slow.transport.wouldDropFrames());
+    slow.transport.close();
+    assertTrue(fast.transport.wouldDropFrames());
+
+    room = 1;
+    assertEquals(SendResult.BACK_PRESSURED, fast.transport.ingress().offer(2, 1, EMPTY, 0, 0));
+    room = 10;
+    streams.poll(1);
+    assertEquals(
+        List.of(
+            KeepAliveDecoder.TEMPLATE_ID,
+            OfferBatchDecoder.TEMPLATE_ID,
+            SessionCloseDecoder.TEMPLATE_ID),
+        templates);
+  }
+
   private final class Network implements ClientStreams {
     @Override
     public FrameSink ingress(ClusterId id) {
-      return new Sink(frame -> node.receive(id.get(), frame));
+      return new Sink(frame -> toNodes.accept(frame), () -> room > 0 && room-- > 0);
     }
 
     @Override
@@ -194,7 +230,8 @@ class SharedStreamsTest {
     }
   }
 
-  private record Sink(Consumer<UnsafeBuffer> receiver) implements FrameSink {
+  private record Sink(Consumer<UnsafeBuffer> receiver, BooleanSupplier hasRoom)
+      implements FrameSink {
     @Override
     public SendResult offer(DirectBuffer frame, int offset, int length) {
       return offer(frame, 0, frame, offset, length);
@@ -203,6 +240,9 @@ class SharedStreamsTest {
     @Override
     public SendResult offer(
         DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length) {
+      if (!hasRoom.getAsBoolean()) {
+        return SendResult.BACK_PRESSURED;
+      }
       UnsafeBuffer frame = new UnsafeBuffer(new byte[prefixLength + length]);
       frame.putBytes(0, prefix, 0, prefixLength);
       frame.putBytes(prefixLength, payload, offset, length);

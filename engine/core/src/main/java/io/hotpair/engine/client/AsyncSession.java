@@ -199,7 +199,7 @@ final class AsyncSession {
   void expire(long nowNs) {
     if (deadlines.beginScan(nowNs)) {
       operations.expire(deadlines);
-      queries.expire(deadlines);
+      queries.expire(deadlines, connection);
       ids.expire(deadlines);
       history.expire(deadlines);
     }

@@ -18,6 +18,7 @@ import io.hotpair.engine.session.NamedSession;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -61,6 +62,11 @@ public final class HotpairClient implements AutoCloseable {
   private static final String WHAT_TO_CHECK =
       "check that the watchdog and the nodes are running, and that they use the same cluster,"
           + " channel, group, ports and interface as this client";
+
+  /** How long a closing client waits for room in a full stream that no other client uses. */
+  private static final long LAST_MESSAGES_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final String BACKLOG = "the primary is working off a backlog. Allow more time";
 
   private final UseGuard guard = new UseGuard();
   private final CloseOnce closer = new CloseOnce(this::release);
@@ -126,7 +132,8 @@ public final class HotpairClient implements AutoCloseable {
     while (!isOpen()) {
       idle.idle(usedDriver.poll() + poll());
       if (clock.nanoTime() - deadlineNs > 0) {
-        String why = standstill() == null ? WHAT_TO_CHECK : standstill();
+        String advice = session.hasMetBacklog() ? BACKLOG : WHAT_TO_CHECK;
+        String why = standstill() == null ? advice : standstill();
         throw new IllegalStateException(
             "no primary opened a session within " + timeoutMs + " ms: " + why);
       }
@@ -208,6 +215,18 @@ public final class HotpairClient implements AutoCloseable {
     } finally {
       guard.exit();
     }
+  }
+
+  /**
+   * Gives up a query. The client stops resending it, and does not deliver its answer. A node that
+   * already has the query may still run it. Cancel a query that takes too long, because the client
+   * otherwise sends it to each node that restarts.
+   *
+   * @param query the result of {@link #query} or {@link #queryLinearizable}.
+   * @return false if the query is unknown, or its response has already arrived.
+   */
+  public boolean cancelQuery(long query) {
+    return session.requests().cancelQuery(query);
   }
 
   /** Returns the number of unanswered queries. */
@@ -314,7 +333,8 @@ public final class HotpairClient implements AutoCloseable {
   /**
    * Returns the time since the last sign of a working primary. A client without operations in
    * flight probes the cluster every second, so up to two seconds are normal. After five seconds,
-   * {@link #standstill} reports {@code NO_PRIMARY}.
+   * {@link #standstill} reports {@code NO_PRIMARY}. A primary that works off a backlog is not
+   * silent.
    *
    * @return the time in nanoseconds. A pause between two polls counts as at most one second.
    */
@@ -433,12 +453,21 @@ public final class HotpairClient implements AutoCloseable {
   private void release() {
     guard.awaitIdle();
     try {
-      if (session.close()) {
-        invokeDriver();
-      }
+      session.close();
+      sendLastMessages();
     } finally {
       CloseHelper.quietClose(wire);
       usedDriver.remove(this);
     }
+  }
+
+  /** Without the request to close, the service would learn of the end only at the timeout. */
+  private void sendLastMessages() {
+    long deadlineNs = clock.nanoTime() + LAST_MESSAGES_NS;
+    while (!driver().isLost() && wire.wouldDropMessages() && clock.nanoTime() - deadlineNs < 0) {
+      invokeDriver();
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+    invokeDriver();
   }
 }

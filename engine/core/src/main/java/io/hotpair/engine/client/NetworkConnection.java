@@ -47,6 +47,11 @@ final class NetworkConnection implements Connection {
   }
 
   @Override
+  public void cancelQuery(long number) {
+    client.cancelQuery(number);
+  }
+
+  @Override
   public SessionConfig config() {
     return client.config();
   }

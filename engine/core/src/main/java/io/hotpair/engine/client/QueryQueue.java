@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -15,10 +15,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * them.
  */
 final class QueryQueue {
+  /** How often to look for futures that their callers have cancelled. */
+  private static final long SCAN_INTERVAL_NS = 10_000_000;
+
   private final Completer completer;
   private final Deque<Request> waiting = new ArrayDeque<>();
   private final Map<Long, Request> sent = new HashMap<>();
   private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
+  private long scannedNs;
 
   QueryQueue(Completer completer) {
     this.completer = completer;
@@ -34,6 +38,10 @@ final class QueryQueue {
 
   /** Sends as many queries as the session accepts, and returns their number. */
   int send(Connection connection, long nowNs) {
+    if (!sent.isEmpty() && Math.abs(nowNs - scannedNs) >= SCAN_INTERVAL_NS) {
+      scannedNs = nowNs;
+      giveUp(query -> query.future.isDone(), connection);
+    }
     int count = 0;
     while (!waiting.isEmpty() && trySend(waiting.getFirst(), connection, nowNs)) {
       waiting.removeFirst();
@@ -79,10 +87,24 @@ final class QueryQueue {
     sent.clear();
   }
 
-  void expire(Deadlines deadlines) {
-    Consumer<Request> timeOut = late -> late.fail(completer, timeout());
-    deadlines.removeDue(waiting, timeOut);
-    deadlines.removeDue(sent.values(), timeOut);
+  /** The connection is null between two sessions, when no query counts as sent. */
+  void expire(Deadlines deadlines, Connection connection) {
+    deadlines.removeDue(waiting, late -> late.fail(completer, timeout()));
+    giveUp(deadlines::isDue, connection);
+  }
+
+  /** A query that is resent although nobody waits for it could hang every node that restarts. */
+  private void giveUp(Predicate<Request> isAbandoned, Connection connection) {
+    sent.entrySet()
+        .removeIf(
+            query -> {
+              boolean isGivenUp = isAbandoned.test(query.getValue());
+              if (isGivenUp) {
+                connection.cancelQuery(query.getKey());
+                query.getValue().fail(completer, timeout());
+              }
+              return isGivenUp;
+            });
   }
 
   void failAll(Reason reason, String detail) {

@@ -367,6 +367,22 @@ class AsyncSessionTest {
     assertTrue(session.problem(nowNs).startsWith("HISTORY_LOST"));
   }
 
+  @Test
+  void shouldCancelAQueryThatNobodyWaitsFor() {
+    startAnonymous();
+    CompletableFuture<Response> late = add(new Request(Kind.QUERY, bytes("late"), in(SHORT_S)));
+    CompletableFuture<Response> cancelled = add(new Request(Kind.QUERY, bytes("c"), in(LONG_S)));
+    var unused = add(new Request(Kind.LINEARIZABLE_QUERY, bytes("kept"), in(LONG_S)));
+    run();
+    pass(SHORT_S);
+    assertNotApplied(Reason.TIMEOUT, late);
+    assertEquals(List.of(1L), connection.cancelled);
+
+    cancelled.cancel(false);
+    pass(1);
+    assertEquals(List.of(1L, 2L), connection.cancelled);
+  }
+
   private void start(SessionName name) {
     AsyncSession.Parts parts =
         new AsyncSession.Parts(

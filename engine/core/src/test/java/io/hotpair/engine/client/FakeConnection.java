@@ -25,6 +25,7 @@ final class FakeConnection implements Connection {
   final List<String> offered = new CopyOnWriteArrayList<>();
 
   final List<String> queried = new CopyOnWriteArrayList<>();
+  final List<Long> cancelled = new CopyOnWriteArrayList<>();
   volatile boolean isEchoing;
   volatile long silenceNs;
   volatile boolean isClosed;
@@ -104,6 +105,11 @@ final class FakeConnection implements Connection {
   public long query(DirectBuffer query, boolean isLinearizable) {
     queried.add(query.getStringWithoutLengthUtf8(0, query.capacity()));
     return queried.size();
+  }
+
+  @Override
+  public void cancelQuery(long number) {
+    cancelled.add(number);
   }
 
   @Override

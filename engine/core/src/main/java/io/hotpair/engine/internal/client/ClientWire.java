@@ -10,6 +10,7 @@ import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
+import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.OperationChecksums;
 import io.hotpair.engine.kernel.state.ReplicatedState;
@@ -70,7 +71,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
           if (status == AnswerStatus.OUTPUTS_UP_TO) {
             onRules(sequence);
           }
-          reply.header(kindOf(status), nodeId, recipientId, number, sequence);
+          reply.header(kindOf(status, sequence), nodeId, recipientId, number, sequence);
           receiver.accept(reply.payload(buffer, offset, length));
         };
     streams = opener.apply(decoder, cluster);
@@ -80,14 +81,15 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
     streams.allowPauses(rules >= ReplicatedState.STREAMS_ARE_SHARED);
   }
 
-  private static Reply.Kind kindOf(AnswerStatus status) {
+  private static Reply.Kind kindOf(AnswerStatus status, long sequence) {
+    boolean isBacklog = sequence == AnswerChannel.BACKLOG;
     return switch (status) {
       case OK, REPEAT -> Reply.Kind.ANSWER;
       case NO_ANSWER -> Reply.Kind.NO_ANSWER;
       case QUERY_ANSWERED -> Reply.Kind.QUERY_ANSWER;
       case QUERY_REFUSED -> Reply.Kind.QUERY_REFUSED;
-      case TAKES_NOTHING -> Reply.Kind.STALLED;
-      case SESSION_OPENED -> Reply.Kind.SESSION_OPENED;
+      case TAKES_NOTHING -> isBacklog ? Reply.Kind.BACKLOG : Reply.Kind.STALLED;
+      case SESSION_OPENED -> isBacklog ? Reply.Kind.BACKLOG : Reply.Kind.SESSION_OPENED;
       case SESSION_NAME -> Reply.Kind.SESSION_NAME;
       case CHECKSUMS -> Reply.Kind.CHECKSUMS;
       case SESSION_REFUSED -> Reply.Kind.SESSION_REFUSED;
@@ -109,6 +111,11 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   /** Sends the operations that wait in a batch, unless there is back pressure. */
   public void flush() {
     streams.ingress().flush();
+  }
+
+  /** Returns whether closing this port would drop messages that a full stream has refused. */
+  public boolean wouldDropMessages() {
+    return streams.wouldDropFrames();
   }
 
   /** Explains why a client has had no response at all, or returns null if no cause is known. */
@@ -215,12 +222,12 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   @Override
   public void probe(long id, long answered) {
     probePayload.putLong(0, answered, ByteOrder.LITTLE_ENDIAN);
-    streams.ingress().offer(id, IngressHandler.PROBE, probePayload, 0, Long.BYTES);
+    streams.ingress().request(id, IngressHandler.PROBE, probePayload, Long.BYTES);
   }
 
   @Override
   public void requestChecksums(long id) {
-    streams.ingress().offer(id, OperationChecksums.REQUEST, probePayload, 0, 0);
+    streams.ingress().request(id, OperationChecksums.REQUEST, probePayload, 0);
   }
 
   @Override
@@ -249,15 +256,15 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
   }
 
   @Override
-  public void query(
+  public boolean query(
       long id, long number, long atLeast, boolean isAgain, DirectBuffer buffer, int length) {
-    streams.ingress().query(id, number, atLeast, isAgain, buffer, length);
+    return streams.ingress().query(id, number, atLeast, isAgain, buffer, length) == SendResult.SENT;
   }
 
   @Override
-  public void queryLinearizable(
+  public boolean queryLinearizable(
       long id, long number, boolean isAgain, DirectBuffer buffer, int length) {
-    query(id, number, IngressHandler.SEQUENCED, isAgain, buffer, length);
+    return query(id, number, IngressHandler.SEQUENCED, isAgain, buffer, length);
   }
 
   @Override

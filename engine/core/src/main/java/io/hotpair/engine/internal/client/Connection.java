@@ -19,6 +19,8 @@ public interface Connection extends AutoCloseable {
   /** See {@link io.hotpair.engine.client.HotpairClient#query}. */
   long query(DirectBuffer query, boolean isLinearizable);
 
+  void cancelQuery(long number);
+
   /** Returns the cluster's limits, which are known once the session is open. */
   SessionConfig config();
 

@@ -70,6 +70,7 @@ public final class ClientSession {
   private long activeNs;
 
   private long firstGeneration;
+  private boolean hasMetBacklog;
   private String stall;
   private long stallReportedNs;
 
@@ -324,6 +325,11 @@ public final class ClientSession {
         stall = reply.text();
         stallReportedNs = nowNs;
       }
+      case BACKLOG -> {
+        silence.reset();
+        openUntilNs = nowNs + options.timeoutNs(); // a new id would wait at the backlog's end
+        hasMetBacklog = true;
+      }
       case SESSION_OPENED -> {
         if (reply.length >= 2 * Integer.BYTES) {
           onOpened(reply.buffer, reply.offset, reply.length);
@@ -434,6 +440,11 @@ public final class ClientSession {
       return stall;
     }
     return state == State.NAMING ? naming.obstacle() : null;
+  }
+
+  /** Returns whether a primary has ever reported a backlog to this session. */
+  public boolean hasMetBacklog() {
+    return hasMetBacklog;
   }
 
   /** Returns whether the session is still looking for its cluster. */

@@ -5,8 +5,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Holds a client's unanswered queries, and resends each query to all nodes until a node answers it.
- * Allocates only while its buffers grow. Not thread-safe.
+ * Holds a client's unanswered queries, and resends each query to all nodes until a node answers it
+ * or it is cancelled. Allocates only while its buffers grow. Not thread-safe.
  */
 final class Queries {
   /** The maximum number of unanswered queries. Must be a power of two. */
@@ -24,9 +24,9 @@ final class Queries {
   interface Sender {
     /**
      * Sends a query. If {@code isAgain} is true, the query is a resend, which a node may already
-     * have answered.
+     * have answered. Returns false if the stream has refused the query.
      */
-    void ask(long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length);
+    boolean ask(long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length);
   }
 
   private static final class PendingQuery {
@@ -35,6 +35,12 @@ final class Queries {
     private int length;
     private long sentNs;
     private boolean isSequenced;
+
+    /** Whether the next copy is a resend. */
+    private boolean isAgain;
+
+    /** Whether the stream has yet to accept the next copy. */
+    private boolean isDue;
   }
 
   Queries(long resendAfterNs, Sender sender) {
@@ -60,16 +66,17 @@ final class Queries {
     query.isSequenced = isSequenced;
     query.buffer = buffers.exchange(query.buffer, length);
     query.buffer.putBytes(0, buffer, offset, length);
-    ask(query, false);
+    query.isAgain = false;
+    query.isDue = !send(query);
     return last;
   }
 
-  private void ask(PendingQuery query, boolean isAgain) {
-    sender.ask(query.number, query.isSequenced, isAgain, query.buffer, query.length);
+  private boolean send(PendingQuery query) {
+    return sender.ask(query.number, query.isSequenced, query.isAgain, query.buffer, query.length);
   }
 
-  /** Handles an answer, and returns whether it is the first answer to the query. */
-  boolean onAnswer(long number) {
+  /** Forgets a query that is answered or cancelled. Returns whether it was still unanswered. */
+  boolean remove(long number) {
     PendingQuery query = pending[(int) number & (WINDOW - 1)];
     if (number == 0 || query.number != number) {
       return false;
@@ -81,15 +88,26 @@ final class Queries {
     return true;
   }
 
-  /** Resends overdue queries. */
+  /** Sends the overdue and the refused queries, oldest first, as far as the stream has room. */
   void onTime(long nowNs) {
     if (open == 0) {
       return;
     }
-    for (PendingQuery query : pending) {
-      if (query.number != 0 && nowNs - query.sentNs > resendAfterNs) {
+    for (int i = 1; i <= WINDOW; i++) {
+      PendingQuery query = pending[(int) (last + i) & (WINDOW - 1)];
+      if (query.number == 0) {
+        continue;
+      }
+      if (nowNs - query.sentNs > resendAfterNs) {
+        query.isAgain = true;
+        query.isDue = true;
+      }
+      if (query.isDue) {
+        if (!send(query)) {
+          return;
+        }
+        query.isDue = false;
         query.sentNs = nowNs;
-        ask(query, true);
       }
     }
   }

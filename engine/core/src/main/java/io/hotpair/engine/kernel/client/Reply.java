@@ -14,6 +14,8 @@ public final class Reply {
     QUERY_ANSWER,
     QUERY_REFUSED,
     STALLED,
+    /** The primary is working, but requests wait behind a backlog (L5). */
+    BACKLOG,
     SESSION_OPENED,
     SESSION_NAME,
     CHECKSUMS,

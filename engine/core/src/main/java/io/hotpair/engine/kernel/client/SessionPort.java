@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * The network, as a {@link ClientSession} needs it. Messages go to all nodes. A method returns
- * false if it has sent nothing.
+ * false if it has sent nothing. The messages of the other methods wait for room in a full stream.
  */
 public interface SessionPort extends ClusterPort {
   /**
@@ -40,10 +40,10 @@ public interface SessionPort extends ClusterPort {
   boolean acknowledge(long sessionId, long clientSequence, int nodeId);
 
   /** Sends a query that needs a state of at least the given sequence number. */
-  void query(
+  boolean query(
       long sessionId, long number, long atLeast, boolean isAgain, DirectBuffer buffer, int length);
 
-  void queryLinearizable(
+  boolean queryLinearizable(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int length);
 
   /** Sends a query to the observer only. */

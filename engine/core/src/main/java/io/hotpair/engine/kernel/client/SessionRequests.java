@@ -124,14 +124,19 @@ public final class SessionRequests {
     return number == 0 ? ClientSession.BACK_PRESSURED : number;
   }
 
-  private void ask(
+  private boolean ask(
       long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length) {
     if (isSequenced) {
-      port.queryLinearizable(sessionId, number, isAgain, buffer, length);
-    } else if (observer == null
-        || !observer.ask(sessionId, number, seen, isAgain, buffer, length, clock.nanoTime())) {
-      port.query(sessionId, number, seen, isAgain, buffer, length);
+      return port.queryLinearizable(sessionId, number, isAgain, buffer, length);
     }
+    return (observer != null
+            && observer.ask(sessionId, number, seen, isAgain, buffer, length, clock.nanoTime()))
+        || port.query(sessionId, number, seen, isAgain, buffer, length);
+  }
+
+  /** Stops resending a query, and ignores its answer. Returns whether it was unanswered. */
+  public boolean cancelQuery(long number) {
+    return queries.remove(number);
   }
 
   /** Acknowledges the answers received so far, so that a second node need not send them. */
@@ -191,7 +196,7 @@ public final class SessionRequests {
     if (observer != null) {
       observer.onAnswer(reply.nodeId, nowNs);
     }
-    if (!isOutdated(reply) && queries.onAnswer(reply.number)) {
+    if (!isOutdated(reply) && queries.remove(reply.number)) {
       answeredFrom = reply.sequence;
       onSeen(reply.sequence);
       listener.onQueryAnswer(
@@ -205,7 +210,7 @@ public final class SessionRequests {
   }
 
   void onQueryRefused(Reply reply) {
-    if (queries.onAnswer(reply.number)) {
+    if (queries.remove(reply.number)) {
       listener.onQueryRefused(reply.number, reply.text());
     }
   }

@@ -116,6 +116,8 @@ public final class Node implements AutoCloseable {
     ring = new OperationRing(settings.ringSize(), settings.configuration().operationMaxLength());
     producers = new ProducerQueues(ring);
 
+    NanoClock clock = ports.clocks().monotonic();
+    egress = new Egress(ports.network()::openAnswers, sharedRole, inProcess, settings, clock);
     ingress =
         new IngressFeed(
             ring,
@@ -123,13 +125,12 @@ public final class Node implements AutoCloseable {
             inProcess::isLive,
             () -> rulesInForce().hotpair(),
             sharedRole,
+            egress.notifier(),
             settings,
             ports);
     links = new LinkFeeds(ring, protocol, ports, this::applied);
     relayInbox =
         new RelayInbox(ring, protocol, ingress, sharedRole, settings.sessionTimeoutNs(), ports);
-    NanoClock clock = ports.clocks().monotonic();
-    egress = new Egress(ports.network()::openAnswers, sharedRole, inProcess, settings, clock);
 
     ReplicatedState state =
         new ReplicatedState(service, egress, settings.configuration().sessionWindow());
@@ -416,12 +417,14 @@ public final class Node implements AutoCloseable {
    */
   public int pollIngress(IntUnaryOperator clients, int limit) {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
-    ingress.pauseIntake(isStopped ? egress.pauseNotifier() : null);
+    ingress.pauseIntake(isStopped ? egress.notifier() : null);
     boolean isTaking = pipeline.isReplayed() && (isStopped || ingress.onDuty());
     boolean isFollowing = pipeline.isReplayed() && sharedRole.isConnected();
     // Links continue while intake is paused, because a cycle of links would otherwise deadlock.
     int work = links.poll(isFollowing, sharedRole.hasSpaceForLinks(), rulesInForce().hotpair());
-    return work + (isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0);
+    work += isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0;
+    ingress.watchBacklog();
+    return work;
   }
 
   /** Returns the handler for client messages. Use it only within {@link #pollIngress}. */

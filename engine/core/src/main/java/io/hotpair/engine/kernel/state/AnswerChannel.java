@@ -7,6 +7,13 @@ import org.agrona.DirectBuffer;
  * blocks. Channels to the same address may share a stream.
  */
 public interface AnswerChannel extends AutoCloseable {
+  /**
+   * As the sequence of SESSION_OPENED or TAKES_NOTHING, reports that the primary is working off a
+   * backlog (L5). Earlier clients ignore the mark, and take the first message for a probe's
+   * response.
+   */
+  long BACKLOG = 1;
+
   @FunctionalInterface
   interface Opener {
     /** Starts to open a channel to a client's response address. */

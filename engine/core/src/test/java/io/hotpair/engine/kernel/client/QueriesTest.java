@@ -14,15 +14,17 @@ class QueriesTest {
   private static final int SEQUENCED = 8;
 
   private final List<String> asked = new ArrayList<>();
+  private boolean isFull;
   private final Queries queries =
       new Queries(
           PATIENCE_NS,
           (number, isSequenced, isAgain, buffer, length) ->
-              asked.add(
-                  number
-                      + (isSequenced ? " sequenced" : "")
-                      + (isAgain ? " again " : " ")
-                      + buffer.getByte(length - 1)));
+              !isFull
+                  && asked.add(
+                      number
+                          + (isSequenced ? " sequenced" : "")
+                          + (isAgain ? " again " : " ")
+                          + buffer.getByte(length - 1)));
 
   private long ask(int value, long nowNs) {
     boolean isSequenced = value == SEQUENCED;
@@ -33,8 +35,8 @@ class QueriesTest {
   void shouldResendOnlyOverdueQueries() {
     assertEquals(1, ask(7, 0));
     assertEquals(2, ask(SEQUENCED, 50));
-    assertTrue(queries.onAnswer(1));
-    assertFalse(queries.onAnswer(1), "the second node's answer is of no interest");
+    assertTrue(queries.remove(1));
+    assertFalse(queries.remove(1), "the second node's answer is of no interest");
     queries.onTime(PATIENCE_NS + 50);
     assertEquals(List.of("1 7", "2 sequenced 8"), asked);
     queries.onTime(PATIENCE_NS + 51);
@@ -48,10 +50,23 @@ class QueriesTest {
       assertEquals(i, ask(i, 0));
     }
     assertEquals(0, ask(1, 0));
-    assertTrue(queries.onAnswer(2));
+    assertTrue(queries.remove(2));
     assertEquals(0, ask(1, 0), "the next place is that of the first question");
-    assertTrue(queries.onAnswer(1));
+    assertTrue(queries.remove(1));
     assertEquals(Queries.WINDOW + 1, ask(1, 0));
-    assertFalse(queries.onAnswer(0));
+    assertFalse(queries.remove(0));
+  }
+
+  @Test
+  void shouldSendARefusedQueryAsSoonAsThereIsRoom() {
+    isFull = true;
+    assertEquals(1, ask(7, 0));
+    assertEquals(2, ask(9, 0));
+    queries.onTime(1);
+    isFull = false;
+    queries.onTime(2);
+    queries.onTime(3);
+
+    assertEquals(List.of("1 7", "2 9"), asked);
   }
 }

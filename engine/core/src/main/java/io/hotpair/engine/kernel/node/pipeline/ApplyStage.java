@@ -38,7 +38,6 @@ public final class ApplyStage {
   private final CycleBudget turn;
   private final SnapshotTransfers transfers;
   private final QueryHandler queries;
-  private final AnsweredQueries answered = new AnsweredQueries();
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private final Sequence appliedRecord = new Sequence(0);
   private volatile StateSnapshot installing;
@@ -140,7 +139,7 @@ public final class ApplyStage {
         if (slot.kind() == RecordKind.SESSION_OPEN) {
           refuse(slot);
         } else if (slot.kind() == RecordKind.QUERY) {
-          answerQuery(slot, lastApplied);
+          queries.onQuery(slot, lastApplied);
         } else {
           egress.onRepeatRequest(state.session(slot.sessionId()), slot.clientSequence());
         }
@@ -209,7 +208,7 @@ public final class ApplyStage {
       observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
     } else if (slot.kind() == RecordKind.QUERY && !slot.possibleRepeat()) {
       // A replayed query could hang the service at every start. A waiting client asks again.
-      answerQuery(slot, sequence);
+      queries.onQuery(slot, sequence);
     } else if (slot.kind() == RecordKind.EPOCH_START) {
       egress.onEpochCommitted(slot.epoch());
     }
@@ -220,20 +219,6 @@ public final class ApplyStage {
     lastApplied = sequence;
     if (egress.areOutputsLogged()) {
       appliedRecord.set(sequence);
-    }
-  }
-
-  private void answerQuery(RingSlot slot, long applied) {
-    long startNs = turn.clock().nanoTime();
-    if (!answered.covers(slot.sessionId(), slot.clientSequence(), position + 1, startNs)
-        && queries.onQuery(slot, applied)) {
-      answered.add(
-          slot.sessionId(),
-          slot.clientSequence(),
-          position + 1,
-          ring.lastPublished(),
-          startNs,
-          turn.clock().nanoTime());
     }
   }
 

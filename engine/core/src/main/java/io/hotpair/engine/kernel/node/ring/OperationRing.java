@@ -44,8 +44,8 @@ public final class OperationRing {
   private final int maxRecordLength;
   private final int clientSlots;
   private final int keptFree;
-  private final int keptFreeOfRequests;
   private final int keptFreeOfRecords;
+  private final RequestShare requests;
 
   /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
@@ -53,7 +53,7 @@ public final class OperationRing {
     this.maxPayloadLength = maxPayloadLength;
     keptFree = size / 4;
     clientSlots = size - keptFree;
-    keptFreeOfRequests = size - size / 8;
+    requests = new RequestShare(size, applied);
     keptFreeOfRecords = size / 32 + 1;
     maxRecordLength = align(RecordLayout.recordLength(maxPayloadLength));
     int slotLength = Math.min(USUAL_RECORD_LENGTH, maxRecordLength);
@@ -79,9 +79,10 @@ public final class OperationRing {
    * Claims a slot for a client's message or a service timer. Returns the slot's position, or {@link
    * #FULL}.
    *
-   * <p>These claims leave a quarter of the ring free. While the primary waits for another node to
-   * append an Admit or EpochStart record, nothing commits and no slot is freed. The record that
-   * ends the wait must still fit in the ring, both on this node and on the standbys.
+   * <p>These claims leave a quarter of the ring free, half of it for local requests. While the
+   * primary waits for another node to append an Admit or EpochStart record, nothing commits and no
+   * slot is freed. The record that ends the wait must still fit in the ring, both on this node and
+   * on the standbys.
    */
   long tryClaimForClient() {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
@@ -99,11 +100,16 @@ public final class OperationRing {
 
   /**
    * Claims a slot for a request that this node handles locally, without journaling it. Returns the
-   * slot's position, or {@link #FULL}. Local requests may fill at most an eighth of the ring,
-   * because a standby also needs room for the records from the primary's ring.
+   * slot's position, or {@link #FULL}. Only other requests count against the {@link RequestShare},
+   * so a backlog of records locks no request out (L5).
    */
-  long tryClaimForRequest() {
-    return ring.hasAvailableCapacity(keptFreeOfRequests) ? tryClaim() : FULL;
+  long tryClaimForRequest(boolean isQuery) {
+    if (!requests.hasRoom(isQuery) || ring.remainingCapacity() <= keptFreeOfRecords) {
+      return FULL;
+    }
+    long position = tryClaim();
+    requests.onClaimed(position);
+    return position;
   }
 
   /**
@@ -122,7 +128,7 @@ public final class OperationRing {
    * EpochStart record, or nothing will ever commit.
    */
   public long freeForRecords() {
-    return Math.max(0, ring.remainingCapacity() - keptFreeOfRecords);
+    return Math.max(0, ring.remainingCapacity() - keptFreeOfRecords - requests.reserved());
   }
 
   /** Returns whether even the reserved slots are in use. */
@@ -137,6 +143,10 @@ public final class OperationRing {
     } catch (InsufficientCapacityException e) {
       return FULL;
     }
+  }
+
+  int size() {
+    return slots.length;
   }
 
   public RingSlot slot(long position) {

@@ -91,7 +91,7 @@ public final class SlotPublisher {
       long clientSequence,
       int responseStreamId,
       String responseChannel) {
-    long position = claimFor(state);
+    long position = claimFor(state, false);
     if (position == OperationRing.FULL) {
       return false;
     }
@@ -113,8 +113,8 @@ public final class SlotPublisher {
    * Claims a slot. A LOCAL slot counts against the ring's quota for local requests, and any other
    * slot against the quota for clients.
    */
-  private long claimFor(SlotState state) {
-    return state == SlotState.LOCAL ? ring.tryClaimForRequest() : ring.tryClaimForClient();
+  private long claimFor(SlotState state, boolean isQuery) {
+    return state == SlotState.LOCAL ? ring.tryClaimForRequest(isQuery) : ring.tryClaimForClient();
   }
 
   /** Publishes a SESSION_CLOSE record for sequencing. */
@@ -221,11 +221,11 @@ public final class SlotPublisher {
 
   /**
    * Publishes a local request to resend an answer. A client sequence of 0 refers to the opening of
-   * the session. If the ring is full, the request is dropped so that it does not block later
-   * messages, and the client repeats it.
+   * the session. If the requests' share is full, the request is dropped so that it does not block
+   * later messages, and the client repeats it.
    */
   public void repeatRequest(long sessionId, long clientSequence) {
-    long position = ring.tryClaimForRequest();
+    long position = ring.tryClaimForRequest(false);
     if (position != OperationRing.FULL) {
       ring.slot(position).repeatRequest(sessionId, clientSequence);
       ring.publish(position);
@@ -245,7 +245,7 @@ public final class SlotPublisher {
       DirectBuffer buffer,
       int offset,
       int length) {
-    long position = claimFor(state);
+    long position = claimFor(state, true);
     if (position == OperationRing.FULL) {
       return false;
     }

@@ -27,9 +27,10 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final UnsafeBuffer configuration = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
-  private final IntakePauseNotifier pauseNotifier;
+  private final ClientNotifier notifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
   private final SendQueue unsent = new SendQueue();
+  private final RefusedMessages.Budget refusedBudget = new RefusedMessages.Budget();
   private final InProcessClients inProcess;
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
@@ -57,7 +58,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
     configuration.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
-    pauseNotifier = new IntakePauseNotifier(opener, sharedRole);
+    notifier = new ClientNotifier(opener, sharedRole);
     refused = new RefusedClients(opener, sharedRole, clock);
     delayedAnswers =
         new DelayedAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
@@ -117,7 +118,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     SessionEgress egress = egresses.get(session.id());
     if (egress == null && session.id() > 0) {
       AnswerChannel channel = opener.open(session.responseStreamId(), session.responseChannel());
-      egress = new SessionEgress(session, channel, configuration, unsent);
+      egress = new SessionEgress(session, channel, configuration, unsent, refusedBudget);
       egresses.put(session.id(), egress);
       sharedRole.onSessionsAt(session.responseStreamId(), session.responseChannel(), 1);
     }
@@ -227,13 +228,17 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     }
     SessionEgress egress = egresses.remove(session.id());
     if (egress != null) {
-      egress.sendClosed();
-      close(egress);
+      egress.end();
+      uncount(egress);
     }
   }
 
   private void close(SessionEgress egress) {
     egress.close();
+    uncount(egress);
+  }
+
+  private void uncount(SessionEgress egress) {
     sharedRole.onSessionsAt(
         egress.session().responseStreamId(), egress.session().responseChannel(), -1);
   }
@@ -276,7 +281,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
       int length) {
     SessionEgress egress = isAnswering() ? egresses.get(sessionId) : queryEgress(sessionId);
     if (egress != null && !egress.isClosedByService()) {
-      egress.send(status, number, applied, buffer, length);
+      egress.sendOrKeep(status, number, applied, buffer, length);
     }
   }
 
@@ -359,18 +364,18 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     if (outputs != null) {
       outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
     }
-    pauseNotifier.poll(egresses.values());
+    notifier.poll(egresses.values());
     refused.poll();
     return count;
   }
 
-  /** Returns the notifier that sends clients the reason why intake is paused. */
-  public IntakePauseNotifier pauseNotifier() {
-    return pauseNotifier;
+  /** Returns the notifier that tells clients why they wait. */
+  public ClientNotifier notifier() {
+    return notifier;
   }
 
   public void close() {
-    pauseNotifier.close();
+    notifier.close();
     egresses.values().forEach(this::close);
     egresses.clear();
     refused.close();

@@ -9,6 +9,7 @@ import io.hotpair.engine.kernel.node.ring.ClientSequences;
 import io.hotpair.engine.kernel.node.ring.OperationRing;
 import io.hotpair.engine.kernel.node.ring.SlotPublisher;
 import io.hotpair.engine.kernel.node.ring.SlotState;
+import io.hotpair.engine.kernel.node.ring.WaitingRequests;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.NameRequest;
@@ -52,6 +53,8 @@ public final class IngressFeed {
   private final PendingOperations pending;
   private final ClientRelay relay;
   private final SlotPublisher publisher;
+  private final WaitingRequests waiting;
+  private final BacklogWatch backlog;
   private final int maxOperationLength;
   private final LongConsumer restartTimeout;
   private final LongConsumer restartInProcessTimeout;
@@ -59,13 +62,12 @@ public final class IngressFeed {
   private final IntSupplier rules;
   private final SharedRole sharedRole;
   private final int maxSessions;
-  private final long sessionTimeoutNs;
   private final StageObserver observer;
   private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
   private final PendingOperations.Taker pendingTaker = this::sequence;
   private final LongPredicate pendingCloser = this::closePending;
   private long nowNs;
-  private IntakePauseNotifier pauseNotifier;
+  private ClientNotifier pauseNotifier;
 
   /** True while the current message comes from a standby instead of directly from its client. */
   private boolean isRelayed;
@@ -83,6 +85,7 @@ public final class IngressFeed {
       LongPredicate isLive,
       IntSupplier rules,
       SharedRole sharedRole,
+      ClientNotifier notifier,
       PipelineSettings settings,
       NodePorts ports) {
     this.protocol = protocol;
@@ -93,9 +96,10 @@ public final class IngressFeed {
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
     relay = new ClientRelay(protocol, clientSequences, pending, ports.network(), maxSessions);
-    sessionTimeoutNs = settings.sessionTimeoutNs();
     observer = ports.events().stages();
     publisher = new SlotPublisher(ring);
+    waiting = new WaitingRequests(ring);
+    backlog = new BacklogWatch(ring, notifier, settings.sessionTimeoutNs());
     maxOperationLength = ring.maxPayloadLength();
     restartTimeout = sessionId -> lastReceivedNs.put(sessionId, nowNs);
     restartInProcessTimeout = this::restartInProcessTimeout;
@@ -124,7 +128,9 @@ public final class IngressFeed {
     }
     if (clientSequence <= last) {
       // A relayed copy is no sign that the client has missed its answer.
-      if (!isRelayed && clientSequences.onSeen(sessionId, clientSequence)) {
+      if (!isRelayed
+          && clientSequences.onSeen(sessionId, clientSequence)
+          && !waiting.hasOperation(sessionId, clientSequence)) {
         publisher.repeatRequest(sessionId, clientSequence);
       }
       return true;
@@ -173,7 +179,12 @@ public final class IngressFeed {
    * session id, which must be positive.
    */
   public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    if (noteAlive(sessionId)) {
+    boolean isKnown = noteAlive(sessionId);
+    if (waiting.hasOpening(sessionId)) {
+      backlog.onWaitingOpen(sessionId, responseStreamId, responseChannel);
+      return true;
+    }
+    if (isKnown) {
       publisher.repeatRequest(sessionId, 0);
       return true;
     }
@@ -204,8 +215,8 @@ public final class IngressFeed {
   }
 
   /**
-   * Handles a query that this node answers from its own state. If the ring is full, the query is
-   * dropped and the client retransmits it.
+   * Handles a query that this node answers from its own state. If the requests' share of the ring
+   * is full, the query is dropped and the client retransmits it.
    *
    * @param atLeast the sequence that the state must have reached.
    * @param isAgain whether the client repeats the query because no node answered in time.
@@ -225,14 +236,16 @@ public final class IngressFeed {
     } else if (acceptsQuery(sessionId, length)) {
       // A relayed client may not reach the standby that normally answers first.
       boolean isDue = isAgain || relay.isRelayed(sessionId);
-      publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);
+      if (isDue ? !waiting.hasQuery(sessionId, number) : sharedRole.isFirstToAnswer()) {
+        publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);
+      }
     }
   }
 
   /**
-   * Handles a linearizable query, which the primary sequences like an operation. A repeated query
-   * is dropped if the ring is full. Each repeat needs its own record, so waiting repeats would pile
-   * up in front of the operations for as long as commits are slow.
+   * Handles a linearizable query, which the primary sequences like an operation. If the ring is
+   * full, the repeat of a query that already had a record is dropped. Such repeats would otherwise
+   * pile up in front of the operations for as long as commits are slow.
    */
   public boolean onSequencedQuery(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
@@ -244,9 +257,10 @@ public final class IngressFeed {
       return true;
     }
     return pauseNotifier != null
+        || (isAgain && waiting.hasQuery(sessionId, number))
         || publisher.query(
             SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length)
-        || isAgain;
+        || (isAgain && number <= clientSequences.lastQuery(sessionId));
   }
 
   /** Returns whether the query's session exists and the query fits in a record. */
@@ -361,7 +375,7 @@ public final class IngressFeed {
   /**
    * Pauses intake and sets the notifier that explains the pause to clients. Null resumes intake.
    */
-  public void pauseIntake(IntakePauseNotifier now) {
+  public void pauseIntake(ClientNotifier now) {
     pauseNotifier = now;
   }
 
@@ -388,6 +402,11 @@ public final class IngressFeed {
     if (!sharedRole.isIntakeStopped()) {
       onDuty();
     }
+  }
+
+  /** Call this in every duty cycle, after the clients were polled. */
+  public void watchBacklog() {
+    backlog.onDuty(protocol.isSequencing(), nowNs);
   }
 
   /** Sets the current time. Call this in every duty cycle. */
@@ -431,10 +450,11 @@ public final class IngressFeed {
       return;
     }
     clientSequences.forEachSession(restartInProcessTimeout);
+    long timeoutNs = backlog.sessionTimeoutNs(nowNs);
     Long2LongHashMap.EntryIterator entries = lastReceivedNs.entrySet().iterator();
     while (entries.hasNext()) {
       entries.next();
-      if (nowNs - entries.getLongValue() > sessionTimeoutNs) {
+      if (nowNs - entries.getLongValue() > timeoutNs) {
         long sessionId = entries.getLongKey();
         long last = clientSequences.last(sessionId);
         if (last == ClientSequences.UNKNOWN || publishClose(sessionId, last, CloseReason.TIMEOUT)) {

@@ -39,10 +39,7 @@ public final class QueryHandler {
      */
     boolean shouldAnswer(boolean isAskedAgain);
 
-    /**
-     * Sends an answer or a refusal. On back pressure the message is dropped, and the client repeats
-     * the query.
-     */
+    /** Sends an answer or a refusal. The client repeats a query whose response is lost. */
     void onQueryAnswer(
         Status status, long sessionId, long number, long applied, DirectBuffer buffer, int length);
   }
@@ -61,15 +58,15 @@ public final class QueryHandler {
   }
 
   /**
-   * Handles a query from a ring slot, and returns whether the service was called.
+   * Handles a query from a ring slot.
    *
    * @param applied the sequence of the last applied record.
    */
-  public boolean onQuery(Operation request, long applied) {
+  public void onQuery(Operation request, long applied) {
     query.wrap(
         request.buffer(), request.offset(), QueryDecoder.BLOCK_LENGTH, QueryDecoder.SCHEMA_VERSION);
     if (!clients.shouldAnswer(query.isAgain() != 0) || applied < query.atLeast()) {
-      return false;
+      return;
     }
     int offset = request.offset() + QueryDecoder.BLOCK_LENGTH;
     int length = request.length() - QueryDecoder.BLOCK_LENGTH;
@@ -81,14 +78,13 @@ public final class QueryHandler {
       // repeat the query on the other node, so stopping here would stop both.
       onServiceFailure.accept(e);
       refuse(request, applied, e.toString());
-      return true;
+      return;
     }
     if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
       send(Status.QUERY_ANSWERED, request, applied, answer.content(), answerLength);
     } else {
       refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
     }
-    return true;
   }
 
   /**

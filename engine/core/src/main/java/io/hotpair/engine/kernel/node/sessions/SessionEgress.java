@@ -29,7 +29,13 @@ final class SessionEgress extends SendQueue.Sender {
 
   private final SendQueue queue;
 
+  private final RefusedMessages refused;
+  private final RefusedMessages.Sender resender = this::resend;
   private boolean isUnflushed;
+
+  /** Whether the session has ended, and the channel stays open only for the refused messages. */
+  private boolean isEnding;
+
   private boolean isOpenedDue;
   private boolean isClosedDue;
   private boolean isEverConnected;
@@ -55,7 +61,13 @@ final class SessionEgress extends SendQueue.Sender {
   private boolean isWaiting;
   private boolean prefersOtherNode;
 
-  SessionEgress(Session session, AnswerChannel channel, DirectBuffer terms, SendQueue queue) {
+  SessionEgress(
+      Session session,
+      AnswerChannel channel,
+      DirectBuffer terms,
+      SendQueue queue,
+      RefusedMessages.Budget budget) {
+    refused = new RefusedMessages(budget);
     this.queue = queue;
     this.session = session;
     this.channel = channel;
@@ -173,7 +185,7 @@ final class SessionEgress extends SendQueue.Sender {
       return;
     }
     if (!session.replies().contains(clientSequence)) {
-      send(Status.NO_ANSWER, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
+      sendOrKeep(Status.NO_ANSWER, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
     } else if (sendCached(Status.REPEAT, clientSequence) == Result.BACK_PRESSURED) {
       // A client repeats all its unanswered operations at once. Dropping this answer and the later
       // ones would give it only one buffer of long answers for each of its timeouts.
@@ -188,7 +200,7 @@ final class SessionEgress extends SendQueue.Sender {
     OperationChecksums checksums = session.checksums();
     if (checksums != null) {
       DirectBuffer bytes = checksums.encode();
-      send(Status.CHECKSUMS, checksums.first(), 0, bytes, bytes.capacity());
+      sendOrKeep(Status.CHECKSUMS, checksums.first(), 0, bytes, bytes.capacity());
     }
   }
 
@@ -210,8 +222,43 @@ final class SessionEgress extends SendQueue.Sender {
     sendOrQueue();
   }
 
-  void sendClosed() {
-    send(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
+  void sendPauseReason(DirectBuffer why) {
+    sendOrKeep(Status.TAKES_NOTHING, 0, 0, why, why.capacity());
+  }
+
+  void sendBacklogReport() {
+    if (!isClosedByService()) {
+      sendOrKeep(Status.SESSION_OPENED, 0, AnswerChannel.BACKLOG, terms, terms.capacity());
+    }
+  }
+
+  /** Tells the client that its session has ended, and closes the channel once that is sent. */
+  void end() {
+    forgetUnsent();
+    sendOrKeep(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
+    isEnding = true;
+    closeIfEnded();
+  }
+
+  private void closeIfEnded() {
+    if (isEnding && refused.isEmpty()) {
+      isEnding = false;
+      channel.close();
+    }
+  }
+
+  /** Sends a message that is not in the reply cache, now or as soon as the stream has room. */
+  void sendOrKeep(Status status, long number, long sequence, DirectBuffer buffer, int length) {
+    if (!refused.isEmpty()
+        || send(status, number, sequence, buffer, length) == Result.BACK_PRESSURED) {
+      refused.add(status, number, sequence, buffer, length);
+      queue.add(this);
+    }
+  }
+
+  private Result resend(RefusedMessages.Message kept) {
+    return send(
+        kept.status(), kept.number(), kept.sequence(), kept.payload(), kept.payload().capacity());
   }
 
   private void sendOrQueue() {
@@ -223,7 +270,8 @@ final class SessionEgress extends SendQueue.Sender {
 
   @Override
   protected int takeTurn() {
-    int count = hasBacklog() ? sendBacklog() : 0;
+    int count = refused.send(resender) + (hasBacklog() ? sendBacklog() : 0);
+    closeIfEnded();
     if (isUnflushed && channel.flush() != Result.BACK_PRESSURED) {
       isUnflushed = false;
       count++;
@@ -233,7 +281,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   @Override
   protected boolean hasUnsent() {
-    return isUnflushed || hasBacklog();
+    return isUnflushed || hasBacklog() || !refused.isEmpty();
   }
 
   /** Sends pending messages until the channel is back-pressured. */
@@ -280,11 +328,8 @@ final class SessionEgress extends SendQueue.Sender {
     return count;
   }
 
-  /**
-   * Makes a single attempt to send a message. Other classes may call this only for a message whose
-   * loss is harmless, such as one that will be requested or sent again.
-   */
-  Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+  private Result send(
+      Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     isUnflushed |= status == Status.OK;
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
   }
@@ -301,11 +346,16 @@ final class SessionEgress extends SendQueue.Sender {
   }
 
   void close() {
+    forgetUnsent();
+    channel.close();
+  }
+
+  private void forgetUnsent() {
+    refused.clear();
     isUnflushed = false;
     isOpenedDue = false;
     isClosedDue = false;
     nameReplyDue = null;
     firstUnsent = 0;
-    channel.close();
   }
 }

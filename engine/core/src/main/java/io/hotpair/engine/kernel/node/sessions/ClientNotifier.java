@@ -11,27 +11,29 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends clients the reason why intake is paused. Otherwise, clients would see only silence and
- * suspect the network. A client without a session gets the reason each time it requests a session.
- * A client with a session gets the reason periodically.
+ * Tells clients why they wait: intake is paused, or the primary is working off a backlog.
+ * Otherwise, clients would see only silence and suspect the network. A client without a session is
+ * told each time it requests a session. A client with a session is told periodically.
  *
  * <p>The sequencing thread queues the notifications, and the apply thread sends them.
  */
-final class IntakePauseNotifier {
+final class ClientNotifier {
   private static final int MAX_REQUESTERS = 64;
+  private static final String BACKLOG =
+      "The primary is working off a backlog. Requests wait their turn.";
 
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final ManyToOneConcurrentArrayQueue<Requester> requesters =
       new ManyToOneConcurrentArrayQueue<>(MAX_REQUESTERS);
   private final Map<Long, AnswerChannel> channels = new LinkedHashMap<>();
-  private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
   private volatile boolean isNotificationDue;
   private volatile boolean isReminderDue;
+  private volatile boolean isBacklogged;
 
   private record Requester(long sessionId, int responseStreamId, String responseChannel) {}
 
-  IntakePauseNotifier(AnswerChannel.Opener opener, SharedRole sharedRole) {
+  ClientNotifier(AnswerChannel.Opener opener, SharedRole sharedRole) {
     this.opener = opener;
     this.sharedRole = sharedRole;
   }
@@ -51,29 +53,50 @@ final class IntakePauseNotifier {
     isNotificationDue = true;
   }
 
+  /** Call this periodically. During a backlog, each call schedules a notification. */
+  void onBacklog(boolean value) {
+    isBacklogged = value;
+    if (value) {
+      remind();
+    }
+  }
+
   /** Sends the pending notifications. Call this on the apply thread. */
   void poll(Iterable<SessionEgress> sessions) {
     if (!isNotificationDue) {
       return;
     }
     String why = sharedRole.whyIntakeIsStopped();
-    if (why == null) {
+    if (why == null && !isBacklogged) {
       isNotificationDue = false;
       requesters.clear();
       close();
       return;
     }
-    text.wrap(why.getBytes(StandardCharsets.UTF_8));
     if (isReminderDue) {
       isReminderDue = false;
-      sessions.forEach(session -> session.send(Status.TAKES_NOTHING, 0, 0, text, text.capacity()));
+      for (SessionEgress session : sessions) {
+        if (why == null) {
+          session.sendBacklogReport();
+        } else {
+          session.sendPauseReason(textOf(why));
+        }
+      }
     }
     for (Requester client; (client = requesters.poll()) != null; ) {
-      sendReason(client);
+      if (why == null) {
+        sendReason(client, AnswerChannel.BACKLOG, textOf(BACKLOG));
+      } else {
+        sendReason(client, 0, textOf(why));
+      }
     }
   }
 
-  private void sendReason(Requester client) {
+  private static UnsafeBuffer textOf(String why) {
+    return new UnsafeBuffer(why.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void sendReason(Requester client, long mark, UnsafeBuffer why) {
     AnswerChannel channel = channels.get(client.sessionId());
     if (channel == null) {
       if (channels.size() == MAX_REQUESTERS) {
@@ -82,7 +105,7 @@ final class IntakePauseNotifier {
       channel = opener.open(client.responseStreamId(), client.responseChannel());
       channels.put(client.sessionId(), channel);
     }
-    channel.send(Status.TAKES_NOTHING, client.sessionId(), 0, 0, text, 0, text.capacity());
+    channel.send(Status.TAKES_NOTHING, client.sessionId(), 0, mark, why, 0, why.capacity());
   }
 
   private void closeOldest() {

@@ -1,0 +1,105 @@
+package io.hotpair.engine.kernel.node.ring;
+
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.Arrays;
+import org.agrona.collections.Hashing;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells whether the response to a client's request is still to come from a slot of the ring. A
+ * repeat of such a request needs no slot. Clients resend at a fixed interval, so their repeats
+ * would otherwise pile up behind a backlog or a slow query (L5).
+ *
+ * <p>Slots are indexed only when a repeat arrives, so the common path pays nothing. A request that
+ * the index lacks merely gets a second slot. Used on the sequencing thread.
+ */
+@NullMarked
+public final class WaitingRequests {
+  private static final int PROBES = 8;
+
+  /** Bounds the time of one call with a very large ring. Later calls index the rest. */
+  private static final int MAX_INDEXED_PER_CALL = 8192;
+
+  private static final int MAX_CAPACITY = 1 << 18;
+
+  private final OperationRing ring;
+
+  /** A hash table of ring positions. An entry is free once its slot is applied. */
+  private final long[] positions;
+
+  private long indexed;
+
+  public WaitingRequests(OperationRing ring) {
+    this.ring = ring;
+    positions = new long[Math.min(4 * ring.size(), MAX_CAPACITY)];
+    indexed = ring.applied().get();
+    Arrays.fill(positions, indexed);
+  }
+
+  /** Returns whether an operation, or a request to resend its answer, is in the ring. */
+  public boolean hasOperation(long sessionId, long clientSequence) {
+    return has(sessionId, clientSequence, false);
+  }
+
+  /** Returns whether a session's opening, its refusal or a probe is in the ring. */
+  public boolean hasOpening(long sessionId) {
+    return has(sessionId, 0, false);
+  }
+
+  public boolean hasQuery(long sessionId, long number) {
+    return has(sessionId, number, true);
+  }
+
+  private boolean has(long sessionId, long number, boolean isQuery) {
+    long applied = ring.applied().get();
+    indexAfter(applied);
+    for (int probe = 0; probe < PROBES; probe++) {
+      long position = positions[indexOf(sessionId, number, probe)];
+      RingSlot slot = ring.slot(position);
+      if (position > applied
+          && slot.sessionId() == sessionId
+          && numberOf(slot) == number
+          && (slot.kind() == RecordKind.QUERY) == isQuery
+          && isAnswered(slot)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void indexAfter(long applied) {
+    indexed = Math.max(indexed, applied);
+    long end = Math.min(ring.lastPublished(), indexed + MAX_INDEXED_PER_CALL);
+    while (indexed < end) {
+      RingSlot slot = ring.slot(++indexed);
+      for (int probe = 0; probe < PROBES && isAnswered(slot); probe++) {
+        int index = indexOf(slot.sessionId(), numberOf(slot), probe);
+        if (positions[index] <= applied) {
+          positions[index] = indexed;
+          break;
+        }
+      }
+    }
+  }
+
+  /** Returns whether the slot leads to a response that a client may ask for again. */
+  private static boolean isAnswered(RingSlot slot) {
+    RecordKind kind = slot.kind();
+    return switch (slot.state()) {
+      case LOCAL -> true;
+      case UNSEQUENCED, SEQUENCED, JOURNALED ->
+          kind == RecordKind.OPERATION
+              || kind == RecordKind.SESSION_OPEN
+              || kind == RecordKind.QUERY;
+      case REPLAYED, SNAPSHOT, DROPPED, MOVED -> false;
+    };
+  }
+
+  private static long numberOf(RingSlot slot) {
+    return slot.kind() == RecordKind.SESSION_OPEN ? 0 : slot.clientSequence();
+  }
+
+  private int indexOf(long sessionId, long number, int probe) {
+    return (Hashing.hash(Hashing.hash(sessionId) + number) + probe) & (positions.length - 1);
+  }
+}

@@ -1,0 +1,88 @@
+package io.hotpair.engine.kernel.node.sessions;
+
+import io.hotpair.engine.kernel.state.AnswerChannel.Result;
+import io.hotpair.engine.kernel.state.AnswerChannel.Status;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps the messages to one session that a full stream has refused, and that the reply cache cannot
+ * supply again. Sessions share streams, so a message that was tried only once for each of its
+ * client's repeats might never find room (L5). Used on the apply thread.
+ */
+@NullMarked
+final class RefusedMessages {
+  /** A client's window of queries, and a few other messages. */
+  private static final int MAX_MESSAGES = 264;
+
+  /**
+   * The memory that all sessions of a node share. Beyond it, clients must repeat their requests.
+   */
+  static final class Budget {
+    private long freeBytes = 16 << 20;
+  }
+
+  record Message(Status status, long number, long sequence, UnsafeBuffer payload) {}
+
+  interface Sender {
+    Result send(Message message);
+  }
+
+  private final Queue<Message> messages = new ArrayDeque<>();
+  private final Budget budget;
+  private long bytes;
+
+  RefusedMessages(Budget budget) {
+    this.budget = budget;
+  }
+
+  /** Keeps a copy, unless the same request already has a response here, or there is no room. */
+  void add(Status status, long number, long sequence, DirectBuffer buffer, int length) {
+    // A session takes at most about half, so one that is not read cannot use up the budget.
+    boolean hasRoom = messages.size() < MAX_MESSAGES && bytes + length <= budget.freeBytes;
+    if (hasRoom && !contains(status, number)) {
+      byte[] copy = new byte[length];
+      buffer.getBytes(0, copy);
+      messages.add(new Message(status, number, sequence, new UnsafeBuffer(copy)));
+      bytes += length;
+      budget.freeBytes -= length;
+    }
+  }
+
+  private boolean contains(Status status, long number) {
+    for (Message message : messages) {
+      if (message.status() == status && message.number() == number) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Sends the messages in order until there is back pressure, and returns how many have left. */
+  int send(Sender sender) {
+    int count = 0;
+    for (; !isEmpty() && sender.send(messages.element()) != Result.BACK_PRESSURED; count++) {
+      removeFirst();
+    }
+    return count;
+  }
+
+  private void removeFirst() {
+    int length = messages.remove().payload().capacity();
+    bytes -= length;
+    budget.freeBytes += length;
+  }
+
+  boolean isEmpty() {
+    return messages.isEmpty();
+  }
+
+  void clear() {
+    while (!isEmpty()) {
+      removeFirst();
+    }
+  }
+}
