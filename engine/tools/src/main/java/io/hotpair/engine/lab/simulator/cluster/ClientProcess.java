@@ -55,7 +55,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
 
   private static final double SLOW_READER = 0.02;
   private static final long MS = 1_000_000;
-  private static final ClientTimings TIMINGS =
+  static final ClientTimings TIMINGS =
       new ClientTimings(RunParameters.DISCOVERY_NS, 10 * MS, 10 * MS, 40 * MS, 25 * MS);
   private static final int POLL_LIMIT = 64;
   private static final int FIRST_FRAMES = 4;
@@ -86,6 +86,9 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
 
   /** Polls the subscriber that runs beside the session, or is null if the session subscribes. */
   private Runnable separateSubscriber;
+
+  /** The further clients that share the streams for a while, or null. */
+  private Visitors visitors;
 
   private boolean isUp;
   private boolean isStopped;
@@ -140,6 +143,9 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     if (separateSubscriber != null) {
       separateSubscriber.run();
     }
+    if (visitors != null) {
+      visitors.step();
+    }
     wire.poll(POLL_LIMIT);
     session.onTime();
     traceStall();
@@ -171,7 +177,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     lastOffers.clear();
     List<ClientWire> former = List.copyOf(wires);
     wires.clear();
-    if (isNewProcess || random.happens(0.5)) {
+    if (isNewProcess || (visitors == null && random.happens(0.5))) {
       openStreams();
     }
     SessionName name = workload.begin(isNewProcess);
@@ -288,15 +294,15 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     if (frame.clusterId() == FOREIGN_CLUSTER_ID) {
       throw new Violation("clients-never-guess", name() + " has chosen one of two clusters");
     }
+    if (random.happens(BACK_PRESSURE)) {
+      return SendResult.BACK_PRESSURED;
+    }
     if (frame.is(SessionNameDecoder.TEMPLATE_ID) && isFaulty(DEATH_WHILE_NAMING)) {
       sendLate(List.of(frame), 1);
       crash(random.about(TIMINGS.openNs()));
       return SendResult.SENT;
     }
     if (frame.is(OfferDecoder.TEMPLATE_ID) || frame.is(OfferBatchDecoder.TEMPLATE_ID)) {
-      if (random.happens(BACK_PRESSURE)) {
-        return SendResult.BACK_PRESSURED;
-      }
       sim.countBatch("offer batches", frame);
       lastOffers.add(frame);
       if (lastOffers.size() > RunParameters.SESSION_WINDOW) {
@@ -313,13 +319,13 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     if (firstFrames.size() < FIRST_FRAMES && isOfSession) {
       firstFrames.add(frame);
     }
-    sim.sendIngress(nic, frame, false);
+    sim.routes().sendIngress(nic, frame, false);
     return SendResult.SENT;
   }
 
   @Override
   public SendResult toObserver(Frame frame) {
-    sim.sendIngress(nic, frame, true);
+    sim.routes().sendIngress(nic, frame, true);
     return SendResult.SENT;
   }
 
@@ -354,6 +360,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   public void crash(long downNs) {
     if (isUp) {
       isUp = false;
+      visitors = null;
       delayLastOffers();
       nic.die(random, sim.nowNs());
       nextNs = sim.nowNs() + downNs;
@@ -369,6 +376,34 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   public void keepOffering() {
     workload.removeLimit();
     nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
+  }
+
+  /** Sets whether this client keeps its session's window full. */
+  public void flood(boolean value) {
+    workload.flood(value);
+  }
+
+  /** Lets further clients share this process's streams, as the traders of a gateway do. */
+  public void receiveVisitors() {
+    visitors =
+        new Visitors(
+            sim,
+            () -> ++lastId,
+            receiver ->
+                new ClientWire(
+                    RunParameters.CLUSTER_NAME,
+                    receiver,
+                    (handler, cluster) ->
+                        new ClientTransport(streams, handler, sim.rejections(), cluster, () -> {}),
+                    sendLimit),
+            random.split());
+  }
+
+  /**
+   * Returns what the visitors still wait for, or null. A crash of this process ends their visit.
+   */
+  public String awaitedByVisitors() {
+    return visitors == null ? null : visitors.awaited();
   }
 
   /** Makes a client that has stopped offer some more operations. */

@@ -118,6 +118,8 @@ public final class FaultPlan {
       case CRASH_ALL -> crashAll();
       case POWER_LOSS -> losePower(node);
       case STALL -> node.stall(lasting());
+      case PAUSE ->
+          node.threads().armPause(1 + random.below(8), random.scaled(1_000_000, 20_000_000));
       case SLOW_DISK -> {
         SimDisk disk = node.disk();
         disk.slow(random.scaled(100_000, 30_000_000));

@@ -74,9 +74,9 @@ final class LinkHost implements SimClientStreams.Network, AnswerReceiver {
       link.checks().onConfirmation(node, frame);
     }
     if (frame.clusterId() == ClusterId.UNKNOWN) {
-      source.sendIngress(nic, frame, false);
+      source.routes().sendIngress(nic, frame, false);
     } else if (frame.clusterId() == link.sourceId()) {
-      source.sendIngress(nic, frame.from(RunParameters.CLUSTER_ID), false);
+      source.routes().sendIngress(nic, frame.from(RunParameters.CLUSTER_ID), false);
     }
     return SendResult.SENT;
   }

@@ -52,6 +52,7 @@ final class NodeProcess {
   private final StorageTasks storage;
   private final SimRandom random;
   private final HostClocks clocks;
+  private final TimestampCheck timestamps;
   private Journal journal;
   private NodeTrace trace;
   private Node pipeline;
@@ -68,6 +69,13 @@ final class NodeProcess {
     this.storage = storage;
     this.random = random;
     clocks = new HostClocks(node.id(), node::wallNs, node::monotonicNs);
+    timestamps = new TimestampCheck(sim, node, clocks);
+  }
+
+  private long readClock() {
+    long nowNs = node.monotonicNs();
+    node.points().spend(node.threads().onClockRead());
+    return nowNs;
   }
 
   /** Restores the state from the opened files, and joins the network. */
@@ -90,7 +98,7 @@ final class NodeProcess {
                 files.snapshots().transfers(),
                 output,
                 trace,
-                new NodeClocks(clocks, node::monotonicNs)),
+                new NodeClocks(timestamps, this::readClock)),
             setup);
     storage.start(pipeline, setup.outputs());
     node.points().requireAlive();
@@ -147,6 +155,15 @@ final class NodeProcess {
 
   /** Corresponds to one duty cycle of a production node. */
   void dutyCycle() {
+    timestamps.beforeCycle();
+    try {
+      runStages();
+    } finally {
+      timestamps.afterCycle();
+    }
+  }
+
+  private void runStages() {
     sim.injector().beforeStep(node);
     if (node.isObserver() && !sim.faults().isHealed() && random.below(OBSERVERS_LIFE) == 0) {
       throw new SimulatedCrash(random.happens(0.2));
@@ -157,12 +174,12 @@ final class NodeProcess {
     }
     poll(StreamType.CATCH_UP, RECORD_LIMIT);
     poll(StreamType.RECORDS, RECORD_LIMIT);
-    pipeline.onDuty(node.monotonicNs());
+    pipeline.onDuty(readClock());
     apply();
     embedded.step();
     streams.receiveClients(adapters.isReceivingClients(node.monotonicNs()));
     pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
-    pipeline.onDuty(node.monotonicNs());
+    pipeline.onDuty(readClock());
     adapters.registration().onDuty(streams.control(), node.monotonicNs());
     if (adapters.registration().isRegistered()) {
       adapters.heartbeats().onDuty(streams.control(), node.monotonicNs());
@@ -185,7 +202,7 @@ final class NodeProcess {
       node.disk().writeBack();
     }
     double share = sim.parameters().storage().threadShare();
-    if (random.happens(share)) {
+    if (random.happens(share * node.threads().outputThreadShare())) {
       storage.runOutputThread();
     }
     if (random.happens(share) && node.threads().isTakingSnapshots(sim.nowNs())) {

@@ -26,19 +26,19 @@ final class NodeServices {
 
   /** Creates the instance that a process serves with. */
   ReplicatedService newLiveService() {
-    live = newOwnService();
+    live = newOwnService(this::onAppliedLive);
     return withUserService(live);
   }
 
   /** Creates an instance for snapshots, or for an operator's command. */
   ReplicatedService newBackgroundService() {
-    return withUserService(newOwnService());
+    return withUserService(newOwnService(this::onApplied));
   }
 
-  private SimService newOwnService() {
+  private SimService newOwnService(SimService.Observer observer) {
     return new SimService(
         build,
-        this::onApplied,
+        observer,
         sim.parameters().storage().padding(),
         sim.parameters().has(Fault.REJECTED_OPERATION),
         publishing());
@@ -48,6 +48,11 @@ final class NodeServices {
     return sim.outgoingLink()
         .map(SimLink::publishing)
         .orElse(new Publishing(sim.parameters().deployment().hasOutputs(), false, false, false));
+  }
+
+  private void onAppliedLive(Operation operation, long hash) {
+    node.points().spend(node.threads().operationNs());
+    onApplied(operation, hash);
   }
 
   private void onApplied(Operation operation, long hash) {

@@ -48,6 +48,7 @@ public final class SimNode {
   private int maxClients = RunParameters.MAX_CLIENTS;
   private boolean isUp;
   private long nextNs;
+  private long cycleEndNs;
   private SimClock clock;
 
   /** The running process, or else the last one. */
@@ -136,6 +137,7 @@ public final class SimNode {
     sim.checks().afterStep(this);
     sim.checks().afterDutyCycle(this);
     exits.requireDoubt(false);
+    cycleEndNs = localNs();
     long stepNs = sim.parameters().stepNs();
     // As in production, the media driver of an idle node takes longer to notice a message.
     nextNs = localNs() + random.about(pipeline().isIdle() ? stepNs + stepNs / 8 : stepNs);
@@ -315,6 +317,11 @@ public final class SimNode {
     services.fail(isUp);
   }
 
+  /** Slows the service and the reading of the output log down, until {@link #repair} is called. */
+  public void slowDown(long operationNs, double outputThreadShare) {
+    threads.slowDown(operationNs, outputThreadShare);
+  }
+
   public void hang(Hang thread) {
     threads.hang(thread);
   }
@@ -345,7 +352,8 @@ public final class SimNode {
     disk.errorRate(0);
 
     if (!isEnded()) {
-      nextNs = Math.min(nextNs, sim.nowNs() + sim.parameters().stepNs());
+      // The last duty cycle may end in the future, and a monotonic clock never goes back.
+      nextNs = Math.min(nextNs, Math.max(cycleEndNs, sim.nowNs()) + sim.parameters().stepNs());
     }
   }
 

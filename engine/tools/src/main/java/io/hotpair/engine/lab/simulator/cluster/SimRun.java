@@ -6,7 +6,6 @@ import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Trace;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.lab.simulator.network.Frame;
-import io.hotpair.engine.lab.simulator.network.SimInterface;
 import io.hotpair.engine.lab.simulator.network.SimNetwork;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.RunLimits;
@@ -65,6 +64,9 @@ public final class SimRun {
   private final SimNetwork network;
   private final History history = new History();
   private final FrameRejections rejections = new FrameRejections();
+  private final ReceivedAnswers received = new ReceivedAnswers();
+  private final TimestampCheck.Latest latestTimestamp = new TimestampCheck.Latest();
+  private final SimRoutes routes = new SimRoutes(this);
   private final Checks checks;
   private final SimBuilds builds;
   private final List<SimNode> processes = new ArrayList<>();
@@ -84,8 +86,6 @@ public final class SimRun {
   private SimLink incomingLink;
   private SimLink outgoingLink;
   private int offered;
-  private long lastReceivedAnswer;
-  private long lastReceivedCount;
 
   /** Creates a run. The stress is null except in the search for an injected bug. */
   public SimRun(
@@ -201,35 +201,12 @@ public final class SimRun {
     }
   }
 
-  /** Sends a frame to every running node process and observer, except those with the given id. */
-  void sendToNodes(SimInterface from, int exceptId, Frame frame, long atNs) {
-    for (int i = 0; i < processes.size(); i++) {
-      SimNode process = processes.get(i);
-      if (process.id() != exceptId
-          && !process.isEnded()
-          && builds.canReach(from, process.endpoint())) {
-        network.send(from, process.endpoint(), frame, atNs);
-      }
-    }
+  TimestampCheck.Latest latestTimestamp() {
+    return latestTimestamp;
   }
 
-  /** Sends a client's frame either to every node process or to the observer. */
-  void sendIngress(SimInterface from, Frame frame, boolean isToObserver) {
-    for (SimNode process : processes) {
-      if (process.isObserver() == isToObserver
-          && !process.isEnded()
-          && builds.canReach(from, process.endpoint())) {
-        network.send(from, process.endpoint(), frame, nowNs());
-      }
-    }
-  }
-
-  void sendToWatchdogs(SimInterface from, Frame frame, long atNs) {
-    for (int i = 0; i < watchdogs.size(); i++) {
-      if (builds.canReach(from, watchdogs.get(i).endpoint())) {
-        network.send(from, watchdogs.get(i).endpoint(), frame, atNs);
-      }
-    }
+  SimRoutes routes() {
+    return routes;
   }
 
   /** Returns the counters of the frames that any receiver has rejected. */
@@ -395,29 +372,15 @@ public final class SimRun {
     incomingLink().ifPresent(link -> link.checks().onTargetLoss(sequence));
     outgoingLink().ifPresent(link -> link.checks().onSourceLoss());
 
-    lastReceivedAnswer = 0;
+    received.onHistoryLost();
     for (ClientProcess client : clients) {
       client.crash(0);
       client.subscriber().onHistoryLost();
     }
   }
 
-  void onAnswerReceived(long sequence) {
-    lastReceivedAnswer = Math.max(lastReceivedAnswer, sequence);
-  }
-
-  /** Returns the highest sequence for which any client has received an answer. */
-  long lastReceivedAnswer() {
-    return lastReceivedAnswer;
-  }
-
-  void onCountReceived(long count) {
-    lastReceivedCount = Math.max(lastReceivedCount, count);
-  }
-
-  /** Returns the highest count of applied operations that any client has received. */
-  long lastReceivedCount() {
-    return lastReceivedCount;
+  ReceivedAnswers received() {
+    return received;
   }
 
   /** Returns the client or the link that owns a response channel. */

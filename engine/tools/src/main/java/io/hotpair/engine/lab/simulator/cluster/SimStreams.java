@@ -93,8 +93,8 @@ public final class SimStreams implements NodeStreams {
     node.points().pass();
     Frame frame = sim.injector().leaving(node, original);
     if (frame != null) {
-      sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
-      sim.sendToWatchdogs(node.nic(), frame, node.localNs());
+      sim.routes().sendToNodes(node.nic(), node.id(), frame, node.localNs());
+      sim.routes().sendToWatchdogs(node.nic(), frame, node.localNs());
     }
     return SendResult.SENT;
   }
@@ -109,7 +109,7 @@ public final class SimStreams implements NodeStreams {
     }
     sim.countBatch(
         frame.stream() == StreamType.CATCH_UP ? "catch-up batches" : "record batches", frame);
-    sim.sendToNodes(node.nic(), node.id(), frame, node.localNs());
+    sim.routes().sendToNodes(node.nic(), node.id(), frame, node.localNs());
     return SendResult.SENT;
   }
 

@@ -149,7 +149,7 @@ public final class SimWatchdog {
             clock,
             frame -> {
               points.pass();
-              sim.sendToNodes(nic, SimRun.NOBODY, frame, sim.nowNs());
+              sim.routes().sendToNodes(nic, SimRun.NOBODY, frame, sim.nowNs());
             });
     isUp = true;
     sim.event(name, "starts at version #", register.read().version());

@@ -2,7 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 
-/** The faults that delay or block one of a node's threads, while its duty cycle keeps running. */
+/** The faults that delay or block a node's threads, while its process stays alive. */
 final class ThreadFaults {
   private static final double LATE_APPLY_SHARE = 0.05;
 
@@ -10,6 +10,10 @@ final class ThreadFaults {
   private SimNode.Hang hang = SimNode.Hang.NOTHING;
   private boolean isApplyingLate;
   private long snapshotsPausedUntilNs;
+  private int readingsToPause;
+  private long pauseNs;
+  private long operationNs;
+  private double outputThreadShare = 1;
 
   ThreadFaults(SimRandom random) {
     this.random = random;
@@ -30,7 +34,34 @@ final class ThreadFaults {
     }
   }
 
+  /** Pauses the duty cycle after the given number of clock readings. */
+  void armPause(int readings, long forNs) {
+    readingsToPause = readings;
+    pauseNs = forNs;
+  }
+
+  /** Returns how long the duty cycle pauses after this reading of its clock. */
+  long onClockRead() {
+    return readingsToPause > 0 && --readingsToPause == 0 ? pauseNs : 0;
+  }
+
+  /** Makes each operation take time, and lets the output thread have only a share of its turns. */
+  void slowDown(long eachOperationNs, double share) {
+    operationNs = eachOperationNs;
+    outputThreadShare = share;
+  }
+
+  long operationNs() {
+    return operationNs;
+  }
+
+  double outputThreadShare() {
+    return outputThreadShare;
+  }
+
   void repair() {
+    readingsToPause = 0;
+    slowDown(0, 1);
     hang = SimNode.Hang.NOTHING;
     isApplyingLate = false;
     snapshotsPausedUntilNs = 0;

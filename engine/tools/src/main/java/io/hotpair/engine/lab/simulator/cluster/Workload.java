@@ -61,6 +61,7 @@ final class Workload implements SessionListener {
   private long seenCount;
   private long nextQueryNs;
   private boolean isUnlimited;
+  private boolean isFlooding;
 
   /** The operations to offer although the client has stopped. */
   private int extra;
@@ -134,6 +135,9 @@ final class Workload implements SessionListener {
       release(session);
       return;
     }
+    while (isFlooding && offer(session, false)) {
+      // until the window is full
+    }
     if (nowNs >= nextOfferNs) {
       boolean isBurst = sim.parameters().deployment().hasBursts() && random.happens(BURST);
       int left = isBurst ? random.below(2 * session.config().window()) : 0;
@@ -148,7 +152,7 @@ final class Workload implements SessionListener {
         query =
             new Query(
                 isLinearizable,
-                isLinearizable ? sim.lastReceivedCount() : seenCount,
+                isLinearizable ? sim.received().lastReceivedCount() : seenCount,
                 !random.happens(0.05));
       }
       if (query != null) { // a query is refused, and repeated here, until all nodes support it
@@ -162,10 +166,12 @@ final class Workload implements SessionListener {
     if (offered == requests.size()) {
       if (extra > 0) {
         extra--;
-      } else if (isStopped || sim.faults().isIdle() || !(isUnlimited || sim.offerOne())) {
+      } else if (isStopped
+          || sim.faults().isIdle()
+          || !(isUnlimited || isFlooding || sim.offerOne())) {
         return false;
       }
-      requests.add(new Request(newOperation(), sim.lastReceivedAnswer(), sim.nowNs()));
+      requests.add(new Request(newOperation(), sim.received().lastReceivedAnswer(), sim.nowNs()));
     }
     if (session.offer(requests.get(offered).bytes(), 0, SimService.OPERATION_LENGTH) > 0) {
       offered++;
@@ -186,7 +192,7 @@ final class Workload implements SessionListener {
     if (sim.parameters().has(Fault.REJECTED_OPERATION) && random.happens(0.05)) {
       key = SimService.REJECTED;
     }
-    if (sim.parameters().has(Fault.SKIPPED_OPERATION) && random.happens(0.003)) {
+    if (sim.parameters().has(Fault.SKIPPED_OPERATION) && !isFlooding && random.happens(0.003)) {
       key = SimService.POISON;
     }
     return new UnsafeBuffer(SimService.operation(index, ++created, key, random.anyLong()));
@@ -236,7 +242,7 @@ final class Workload implements SessionListener {
           "linearizable", "was answered at " + sequence + ", but offered after " + request.after());
     }
     lastAnsweredOfferNs = request.offeredNs();
-    sim.onAnswerReceived(sequence);
+    sim.received().onAnswerReceived(sequence);
     sim.event(name, "receives answer # with sequence #", clientSequence, sequence);
     return request;
   }
@@ -264,7 +270,7 @@ final class Workload implements SessionListener {
 
   private void onCount(long count) {
     seenCount = Math.max(seenCount, count);
-    sim.onCountReceived(count);
+    sim.received().onCountReceived(count);
   }
 
   @Override
@@ -298,6 +304,11 @@ final class Workload implements SessionListener {
   /** Exempts this client from the run's limit on operations. */
   void removeLimit() {
     isUnlimited = true;
+  }
+
+  /** Sets whether the callers keep the session's window full. */
+  void flood(boolean value) {
+    isFlooding = value;
   }
 
   void offerMore(int operations) {

@@ -129,7 +129,9 @@ public enum Fault {
   /** Clients break the rules of their API, for example with an operation that is too long. */
   API_MISUSE,
   /** Some launches of a node run a build that does not restore its own snapshots. */
-  FAULTY_SNAPSHOTS;
+  FAULTY_SNAPSHOTS,
+  /** A node pauses inside a duty cycle, just after it has read its clock. */
+  PAUSE;
 
   /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {

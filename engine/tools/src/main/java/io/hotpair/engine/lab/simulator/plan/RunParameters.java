@@ -113,7 +113,8 @@ public final class RunParameters {
     durability = stress == null || stress.durability() == null ? drawn : stress.durability();
     double share = isFocused ? 1 : random.between(0.1, 0.7);
     long frequencyNs = random.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
-    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE, Fault.FAULTY_SNAPSHOTS))) {
+    for (Fault fault :
+        EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE, Fault.FAULTY_SNAPSHOTS, Fault.PAUSE))) {
       draw(
           fault,
           allowed,
@@ -163,6 +164,7 @@ public final class RunParameters {
       draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, random);
     }
     draw(Fault.FAULTY_SNAPSHOTS, allowed, isFocused ? 0 : 0.15, frequencyNs, random);
+    draw(Fault.PAUSE, allowed, isFocused ? 0 : share, frequencyNs / 4, random);
   }
 
   /** Every real cluster prunes its logs sooner or later, so most runs should. */

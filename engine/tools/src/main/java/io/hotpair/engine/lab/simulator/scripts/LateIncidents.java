@@ -37,6 +37,7 @@ public final class LateIncidents {
       case 5 -> cutClientFromPrimary();
       case 6 -> limitClients();
       case 7, 8 -> loseLastMember();
+      case 9, 10 -> StandingBacklog.run(sim, random);
       default -> {
         if (sim.parameters().deployment().isVolumeSingle()) {
           moveVolume();
