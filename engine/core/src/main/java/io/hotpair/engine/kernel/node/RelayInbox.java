@@ -233,9 +233,11 @@ public final class RelayInbox {
         example = Math.min(example, sessionId);
       }
     }
+    // Direct messages that wait behind a full ring do not show a broken path (L5).
     if (clients == 0) {
       broken = Broken.NONE;
-    } else if (clients != broken.clients() || example != broken.sessionId()) {
+    } else if ((clients != broken.clients() || example != broken.sessionId())
+        && !ingress.wasFullWithin(BROKEN_AFTER_NS)) {
       broken = new Broken(clients, example, routes.get(example).standbyId);
     }
   }

@@ -60,9 +60,14 @@ final class BacklogWatch {
     }
   }
 
+  /** Returns whether messages may have waited in their streams within the given time. */
+  boolean wasFullWithin(long ns, long nowNs) {
+    return hasBeenFull && nowNs - fullNs < ns;
+  }
+
   /** Returns how long a client may be silent now. */
   long sessionTimeoutNs(long nowNs) {
-    return hasBeenFull && nowNs - fullNs < sessionTimeoutNs
+    return wasFullWithin(sessionTimeoutNs, nowNs)
         ? Math.max(sessionTimeoutNs, FULL_RING_TIMEOUT_NS)
         : sessionTimeoutNs;
   }

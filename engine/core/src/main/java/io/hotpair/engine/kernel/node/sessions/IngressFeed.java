@@ -367,6 +367,11 @@ public final class IngressFeed {
     }
   }
 
+  /** Returns whether a full ring may have held the clients' messages up within the given time. */
+  public boolean wasFullWithin(long ns) {
+    return backlog.wasFullWithin(ns, nowNs);
+  }
+
   /** Returns when the last message of a session arrived, directly or relayed. */
   public long receivedAtNs(long sessionId) {
     return lastReceivedNs.get(sessionId);
