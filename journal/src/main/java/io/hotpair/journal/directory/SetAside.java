@@ -4,6 +4,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.disk.DurableFiles;
 import io.hotpair.journal.disk.KeyValueFile;
 import io.hotpair.journal.disk.LockFile;
+import io.hotpair.journal.segment.SegmentId;
 import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  * {@code given-up/2} and so on, and the journal tools can read each of these like a node's
  * directory.
  *
- * <p>A subdirectory on another disk stays where it is. Its files move into its own {@code
+ * <p>A subdirectory on another disk stays where it is. The node's files move into its own {@code
  * given-up-1}, to which a symbolic link in {@code given-up/1} leads.
  *
  * <p>A running node only schedules the move, by writing the SET-ASIDE file. The move happens the
@@ -37,7 +39,22 @@ public final class SetAside {
   private static final String NUMBER = "number";
   private static final String NAMES = "names";
 
+  /** What a node keeps in each subdirectory. The root of a disk may hold other files as well. */
+  private static final Map<String, Predicate<String>> OWN_NAMES =
+      Map.of(
+          SegmentStore.DIRECTORY_NAME,
+          matching("SKIPS").or(name -> SegmentId.parse(name) != null),
+          "snapshots",
+          matching(
+              "(\\.part-)?s\\d+-e\\d+(-l\\d+)?|\\.outputs-.*|\\.deleted|BASELINE|REQUEST(\\.failed)?"),
+          NodeFiles.OUTPUTS,
+          matching("segments|NODE|MEMBERSHIP|INCARNATION|LOCK|LOST-WRITES|SET-ASIDE"));
+
   private SetAside() {}
+
+  private static Predicate<String> matching(String names) {
+    return name -> name.matches(names) || name.startsWith(DurableFiles.ASIDE_PREFIX);
+  }
 
   /**
    * Schedules the journal to be moved aside the next time that it is opened.
@@ -134,6 +151,7 @@ public final class SetAside {
     long number = values.number(NUMBER);
     List<String> besides = List.of(values.text(NAMES).split("/", -1));
     Path target = target(directory, number);
+    requireDisks(directory, besides);
     DurableFiles.createDirectories(target);
     NodeIdentity.copy(directory, target);
     boolean isTargetSeparate = DiskLayout.isSeparate(target.getParent());
@@ -147,11 +165,37 @@ public final class SetAside {
     DurableFiles.forceDirectory(directory);
     Files.delete(order);
     DurableFiles.forceDirectory(directory);
-    List<Path> kept = kept(directory, besides);
-    List<Long> numbers = kept.stream().map(SetAside::numberOf).distinct().sorted().toList();
-    for (Path old : kept) {
-      if (numbers.indexOf(numberOf(old)) < numbers.size() - KEPT) {
-        DurableFiles.deleteTree(old);
+    deleteOld(directory, besides);
+  }
+
+  /** Files on a missing disk would stay behind, and later be mixed with the new history. */
+  private static void requireDisks(Path directory, List<String> besides) {
+    List<Path> needed = new ArrayList<>(List.of(directory.resolve(DIRECTORY_NAME)));
+    for (Path moved : moved(directory, besides)) {
+      needed.addAll(List.of(moved, moved.resolve(SegmentStore.DIRECTORY_NAME)));
+    }
+    for (Path path : needed) {
+      if (Files.isSymbolicLink(path) && !Files.exists(path)) {
+        throw new JournalException(
+            path
+                + " is a symbolic link to a missing directory, so the old journal cannot be moved"
+                + " aside. Mount its disk, or remove the link if the disk is lost. Then start the"
+                + " node again.");
+      }
+    }
+  }
+
+  /** The output log's own moves share a disk with these, so only this directory's numbers count. */
+  private static void deleteOld(Path directory, List<String> besides) throws IOException {
+    List<Long> own =
+        numbered(directory.resolve(DIRECTORY_NAME), "").stream()
+            .map(SetAside::numberOf)
+            .sorted()
+            .toList();
+    List<Long> old = own.subList(0, Math.max(0, own.size() - KEPT));
+    for (Path kept : kept(directory, besides)) {
+      if (old.contains(numberOf(kept))) {
+        DurableFiles.deleteTree(kept);
       }
     }
   }
@@ -170,11 +214,15 @@ public final class SetAside {
     }
     Path inner = from.resolve(INNER_PREFIX + number);
     DurableFiles.createDirectories(inner);
+    Predicate<String> isOwn = OWN_NAMES.get(from.getFileName().toString());
     for (Path entry : DurableFiles.list(from)) {
       String name = entry.getFileName().toString();
+      if (!isOwn.test(name)) {
+        continue;
+      }
       if (name.equals(SegmentStore.DIRECTORY_NAME)) {
         move(entry, inner.resolve(name), number, false);
-      } else if (!name.startsWith(INNER_PREFIX) && !name.equals("lost+found")) {
+      } else {
         Files.move(entry, inner.resolve(name));
       }
     }

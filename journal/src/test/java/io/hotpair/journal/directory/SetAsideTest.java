@@ -2,8 +2,10 @@ package io.hotpair.journal.directory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalFixture;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.testing.TestFiles;
@@ -117,6 +119,64 @@ class SetAsideTest {
             .filter(number -> number.length() == 1)
             .sorted()
             .toList());
+  }
+
+  @Test
+  void shouldLeaveOtherFilesOnTheDiskAlone(@TempDir Path disk) throws IOException {
+    Path backup = Files.createFile(disk.resolve("monday.tar"));
+    Files.createSymbolicLink(directory.resolve("snapshots"), disk);
+    Files.createSymbolicLink(
+        directory.resolve("segments"), Files.createDirectory(disk.resolve("segments")));
+    try (ChronicleJournal journal = open()) {
+      records.append(journal, 1, 8, 10);
+    }
+
+    Path kept = giveUp();
+    open().close();
+
+    assertTrue(Files.exists(backup));
+    assertEquals(10, JournalReader.open(kept).lastSequence());
+    assertEquals("state", Files.readString(kept.resolve("snapshots/s1-e1")));
+  }
+
+  @Test
+  void shouldMoveNothingWhileADiskIsMissing(@TempDir Path disks) throws IOException {
+    Path disk = Files.createDirectory(disks.resolve("mounted"));
+    Files.createSymbolicLink(directory.resolve("snapshots"), disk);
+    try (ChronicleJournal journal = open()) {
+      records.append(journal, 1, 8, 10);
+    }
+    Path kept = giveUp();
+    Files.move(disk, disks.resolve("away"));
+
+    String error = assertThrows(JournalException.class, this::open).getMessage();
+    assertTrue(error.contains("Mount its disk"), error);
+    assertEquals(10, JournalReader.open(directory).lastSequence());
+
+    Files.move(disks.resolve("away"), disk);
+    open().close();
+    assertEquals("state", Files.readString(kept.resolve("snapshots/s1-e1")));
+  }
+
+  @Test
+  void shouldNotCountTheOutputLogsMovesAgainstTheJournals(@TempDir Path disk) throws IOException {
+    Path outputs = Files.createDirectory(directory.resolve("outputs"));
+    Files.createSymbolicLink(outputs.resolve("segments"), disk);
+    try (ChronicleJournal journal = open()) {
+      records.append(journal, 1, 8, 10);
+    }
+    Path first = SetAside.order(directory, List.of("outputs"));
+    open().close();
+    for (int i = 0; i < 3; i++) {
+      JournalFixture.open(outputs).close();
+      SetAside.order(outputs, List.of());
+    }
+    JournalFixture.open(outputs).close();
+
+    SetAside.order(directory, List.of("outputs"));
+    open().close();
+
+    assertEquals(10, JournalReader.open(first).lastSequence());
   }
 
   @Test
