@@ -132,7 +132,7 @@ public final class MediaDriverContext {
    * handler is called on their threads and must not throw.
    */
   public MediaDriverContext errorHandler(ErrorHandler value) {
-    errorHandler = value;
+    errorHandler = value == null ? null : Uninterrupted.onCallersThread(value);
     return this;
   }
 

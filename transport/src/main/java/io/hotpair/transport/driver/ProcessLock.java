@@ -7,7 +7,6 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import org.agrona.CloseHelper;
 
@@ -104,17 +103,22 @@ final class ProcessLock implements AutoCloseable {
    */
   private static boolean isOpenInThisProcess(Path file) {
     File[] descriptors = new File("/proc/self/fd").listFiles();
-    Object key = keyOf(file);
-    return key != null
-        && descriptors != null
-        && Arrays.stream(descriptors).anyMatch(each -> key.equals(keyOf(each.toPath())));
+    try {
+      Path real = file.toRealPath();
+      return descriptors != null
+          && Arrays.stream(descriptors).anyMatch(each -> leadsTo(each.toPath(), real));
+    } catch (IOException e) {
+      return false; // the file is missing
+    }
   }
 
-  private static Object keyOf(Path file) {
+  /** Compares the names first, because examining a file on a dead network mount would block. */
+  private static boolean leadsTo(Path descriptor, Path file) {
     try {
-      return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+      return Files.readSymbolicLink(descriptor).endsWith(file.getFileName())
+          && Files.isSameFile(descriptor, file);
     } catch (IOException e) {
-      return null; // the file is missing, or the descriptor was just closed
+      return false; // the descriptor was just closed
     }
   }
 

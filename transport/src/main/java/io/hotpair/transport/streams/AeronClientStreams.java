@@ -8,6 +8,7 @@ import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
 import io.hotpair.transport.channel.DriverSettings;
 import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.driver.Uninterrupted;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameSink;
 import io.hotpair.transport.frame.PublicationSink;

@@ -5,6 +5,7 @@ import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.driver.Uninterrupted;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameSink;

@@ -44,6 +44,10 @@ public final class ClientSession {
   private final SessionListener listener;
   private final LongFunction<Subscription> subscribe;
   private final Silence silence;
+
+  /** Like {@link #silence}, but a backlog's report does not end it: the history may be lost. */
+  private final Silence unconfirmed;
+
   private final ClusterFinder finder;
   private final SessionRequests requests;
   private SessionConfig config = SessionConfig.UNKNOWN;
@@ -98,6 +102,7 @@ public final class ClientSession {
     finder = new ClusterFinder(options.timings().discoveryNs());
     long nowNs = clock.nanoTime();
     silence = new Silence(nowNs);
+    unconfirmed = new Silence(nowNs);
     nextOpenNs = nowNs;
     openUntilNs = nowNs + options.timeoutNs();
     nextKeepAliveNs = nowNs;
@@ -160,7 +165,7 @@ public final class ClientSession {
   public void onListenerBlocked() {
     lastAnswerNs = clock.nanoTime();
     closeByNs = lastAnswerNs + OVERTAKEN_ANSWER_NS;
-    silence.reset();
+    endSilence();
     requests.onNotReading(lastAnswerNs);
     if (outputs != null) {
       outputs.merge().onNotReading(lastAnswerNs);
@@ -178,6 +183,7 @@ public final class ClientSession {
   public void onTime() {
     long nowNs = clock.nanoTime();
     silence.onPoll(nowNs);
+    unconfirmed.onPoll(nowNs);
     if (!stayActive(nowNs)) {
       lose("this client was frozen or not polled for longer than hotpair.session.timeout.ms");
     }
@@ -256,7 +262,7 @@ public final class ClientSession {
 
   private void onOpened(DirectBuffer payload, int offset, int length) {
     if (!requests.hasOperationsInFlight()) {
-      silence.reset();
+      endSilence();
     }
     if (state == State.OPEN && port.answeringCluster() == clusterId) {
       return; // the response to a probe, which must not allocate
@@ -272,6 +278,11 @@ public final class ClientSession {
     }
   }
 
+  private void endSilence() {
+    silence.reset();
+    unconfirmed.reset();
+  }
+
   private void keepAlive(long nowNs) {
     requests.acknowledge(false, nowNs);
     if (nowNs - nextKeepAliveNs >= 0) {
@@ -279,10 +290,10 @@ public final class ClientSession {
       nextKeepAliveNs = nowNs + keepAliveIntervalNs();
       port.keepAlive(sessionId);
       // Resent operations would not reveal to a primary that it has lost acknowledged ones.
-      if (silence.ns() >= timings.probeAfterNs()) {
+      if (unconfirmed.ns() >= timings.probeAfterNs()) {
         requests.probe();
       }
-      if (silence.ns() >= timings.checkAfterNs()) {
+      if (unconfirmed.ns() >= timings.checkAfterNs()) {
         port.check(sessionId);
       }
     }
@@ -314,7 +325,7 @@ public final class ClientSession {
     switch (reply.kind) {
       case ANSWER, NO_ANSWER -> {
         if (requests.onAnswer(reply, nowNs)) {
-          silence.reset();
+          endSilence();
           closeByNs = nowNs + OVERTAKEN_ANSWER_NS;
           obeyCloseNotice(nowNs);
         }
@@ -398,7 +409,7 @@ public final class ClientSession {
     namedSession = opened;
     requests.continueAfter(opened);
     transitionTo(State.OPEN);
-    silence.reset();
+    endSilence();
     listener.onNameOpened(opened);
   }
 

@@ -66,7 +66,7 @@ public final class LaggingFeeds {
       boolean isOver = isOver(late);
       // Reading past other streams' outputs is progress, too. A sleep would let the log run away.
       count += late.feed().position() == positionBefore && (isOver || !late.isSearching()) ? 0 : 1;
-      count += (int) Math.min(late.feed().next() - before, Short.MAX_VALUE);
+      count += (int) Math.min(Math.max(0, late.feed().next() - before), Short.MAX_VALUE);
       if (isOver) {
         each.remove();
         late.close();

@@ -20,6 +20,19 @@ class BusySessionProbeTest extends SessionFixture {
   }
 
   @Test
+  void shouldProbeAlthoughThePrimaryReportsABacklog() {
+    receiveAnswer(1);
+    for (int i = 0; i < 20; i++) {
+      probes.clear();
+      pass(500);
+      receive(Reply.Kind.BACKLOG, 0, 1, new UnsafeBuffer(new byte[20]));
+    }
+
+    assertEquals(List.of(1L), probes);
+    assertEquals(0, session.silenceNs());
+  }
+
+  @Test
   void shouldTimeOutAlthoughANodeRespondsToProbes() {
     receiveAnswer(1);
     passWithProbeResponses(60_000);

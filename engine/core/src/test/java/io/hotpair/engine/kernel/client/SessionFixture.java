@@ -44,7 +44,7 @@ abstract class SessionFixture implements SessionListener {
             new Class<?>[] {SessionPort.class},
             (proxy, method, arguments) ->
                 switch (method.getName()) {
-                  case "offer", "acknowledge" -> true;
+                  case "offer", "acknowledge", "query", "queryLinearizable" -> true;
                   case "position", "reach", "answeringCluster" -> 1L;
                   case "answeringSource" -> "node";
                   case "sendLimit" -> new SendLimit();

@@ -30,7 +30,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final ClientNotifier notifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
   private final SendQueue unsent = new SendQueue();
-  private final RefusedMessages.Budget refusedBudget = new RefusedMessages.Budget();
+  private final RefusedMessages.Budget refusedBudget;
   private final InProcessClients inProcess;
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
@@ -52,6 +52,7 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     this.sharedRole = sharedRole;
     this.inProcess = inProcess;
     this.clock = clock;
+    refusedBudget = new RefusedMessages.Budget(clock);
     configuration.putInt(0, settings.configuration().sessionWindow());
     configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
     configuration.putInt(

@@ -4,7 +4,9 @@ import io.hotpair.engine.kernel.state.AnswerChannel.Result;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RefusedMessages {
+  /** A client that still waits by then has repeated its request, or will. */
+  private static final long KEEP_NS = TimeUnit.SECONDS.toNanos(5);
+
   /** A client's window of queries, and a few other messages. */
   private static final int MAX_MESSAGES = 264;
 
@@ -22,10 +27,15 @@ final class RefusedMessages {
    * The memory that all sessions of a node share. Beyond it, clients must repeat their requests.
    */
   static final class Budget {
+    private final NanoClock clock;
     private long freeBytes = 16 << 20;
+
+    Budget(NanoClock clock) {
+      this.clock = clock;
+    }
   }
 
-  record Message(Status status, long number, long sequence, UnsafeBuffer payload) {}
+  record Message(Status status, long number, long sequence, UnsafeBuffer payload, long keptNs) {}
 
   interface Sender {
     Result send(Message message);
@@ -46,7 +56,8 @@ final class RefusedMessages {
     if (hasRoom && !contains(status, number)) {
       byte[] copy = new byte[length];
       buffer.getBytes(0, copy);
-      messages.add(new Message(status, number, sequence, new UnsafeBuffer(copy)));
+      messages.add(
+          new Message(status, number, sequence, new UnsafeBuffer(copy), budget.clock.nanoTime()));
       bytes += length;
       budget.freeBytes -= length;
     }
@@ -61,10 +72,19 @@ final class RefusedMessages {
     return false;
   }
 
-  /** Sends the messages in order until there is back pressure, and returns how many have left. */
+  /**
+   * Sends messages until there is back pressure, and returns how many have left. A refused message
+   * goes last, because a long one may wait for a stream that the others do not need.
+   */
   int send(Sender sender) {
     int count = 0;
-    for (; !isEmpty() && sender.send(messages.element()) != Result.BACK_PRESSURED; count++) {
+    for (; !isEmpty(); count++) {
+      Message first = messages.element();
+      if (sender.send(first) == Result.BACK_PRESSURED
+          && budget.clock.nanoTime() - first.keptNs() < KEEP_NS) {
+        messages.add(messages.remove());
+        break;
+      }
       removeFirst();
     }
     return count;

@@ -249,8 +249,7 @@ final class SessionEgress extends SendQueue.Sender {
 
   /** Sends a message that is not in the reply cache, now or as soon as the stream has room. */
   void sendOrKeep(Status status, long number, long sequence, DirectBuffer buffer, int length) {
-    if (!refused.isEmpty()
-        || send(status, number, sequence, buffer, length) == Result.BACK_PRESSURED) {
+    if (send(status, number, sequence, buffer, length) == Result.BACK_PRESSURED) {
       refused.add(status, number, sequence, buffer, length);
       queue.add(this);
     }
