@@ -70,8 +70,9 @@ class HostileThreadTest {
   private void pollUntil(BooleanSupplier condition) {
     long deadlineNs = System.nanoTime() + Await.THREADS.timeout().toNanos();
     while (!condition.getAsBoolean()) {
-      polled.forEach(IntSupplier::getAsInt);
-      Thread.yield();
+      if (polled.stream().mapToInt(IntSupplier::getAsInt).sum() == 0) {
+        Thread.yield();
+      }
       assertTrue(System.nanoTime() - deadlineNs < 0, errors::toString);
     }
   }

@@ -139,7 +139,7 @@ public final class Node implements AutoCloseable {
     egress.sessions(state.sessions());
     applyStage = new ApplyStage(ring, state, egress, sharedRole, settings, ports);
     pipeline = new Pipeline(ring, protocol, applyStage, applicable, settings, ports);
-    timers = new TimerFeed(producers.forTimers(), state, sharedRole, ports.clocks());
+    timers = new TimerFeed(producers.forTimers(), ring::backlog, state, sharedRole, ports.clocks());
     comparison = new DigestComparison(applyStage.digests(), protocol, ports.events());
 
     role = new RolePublisher(protocol, sharedRole, ingress, pipeline, applyStage, ports);

@@ -197,9 +197,13 @@ public final class ReplicatedState implements ServiceContext {
   public void at(long epoch, long sequence, long timestampNs) {
     if (outputs != null) {
       outputs.at(epoch, sequence, timestampNs);
-      if (areBuffersClean) {
-        outputs.buffer().reset();
-      }
+      cleanOutputBuffer();
+    }
+  }
+
+  private void cleanOutputBuffer() {
+    if (outputs != null && areBuffersClean) {
+      outputs.buffer().reset();
     }
   }
 
@@ -386,7 +390,8 @@ public final class ReplicatedState implements ServiceContext {
     boolean wereSendersKnown = rules.hotpair() >= SENDERS_ARE_KNOWN;
     onRules(RulesRecord.next(record.buffer(), record.offset()));
     if (!wereSendersKnown && rules.hotpair() >= EARLIER_NAMES_ARE_REPORTED) {
-      senders.reportEarlierNames(record.timestampNs());
+      // Under the former rules, the buffer of a restored node differs from a running node's.
+      senders.reportEarlierNames(record.timestampNs(), this::cleanOutputBuffer);
     }
   }
 

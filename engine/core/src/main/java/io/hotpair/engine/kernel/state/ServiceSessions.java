@@ -51,11 +51,12 @@ final class ServiceSessions {
   }
 
   /** Reports the sessions that got their names before the service could be told, ordered by id. */
-  void reportEarlierNames(long timestampNs) {
+  void reportEarlierNames(long timestampNs, Runnable beforeEach) {
     long[] ids = sessions.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
     for (long id : ids) {
       Session session = sessions.get(id);
       if (session.naming() == Session.Naming.NAMED && !session.isClosedByService()) {
+        beforeEach.run();
         onNamed(session, timestampNs);
         finishClosing(timestampNs);
       }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.journal.sbe.RecordKind;
@@ -307,6 +308,41 @@ class SendersTest implements AnswerOutput {
     recordRules(9);
     restoreIf(true);
     expect();
+  }
+
+  @Test
+  void shouldGiveEachEarlierNameACleanOutputBuffer() {
+    List<Long> found = new ArrayList<>();
+    EmptySnapshots publishing =
+        new EmptySnapshots() {
+          private Outputs outputs;
+
+          @Override
+          public void onStart(ServiceContext context) {
+            outputs = context.outputs("all");
+          }
+
+          @Override
+          public int onOperation(Operation operation, MutableDirectBuffer answer) {
+            outputs.buffer().putLong(0, 7);
+            return 0;
+          }
+
+          @Override
+          public void onSessionNamed(long sessionId, String name, long timestampNs) {
+            found.add(outputs.buffer().getLong(0));
+            outputs.buffer().putLong(0, sessionId);
+          }
+        };
+    state = new ReplicatedState(publishing, this, WINDOW);
+    rules(7);
+    open(1, "alice");
+    open(2, "bob");
+    apply(RecordKind.OPERATION, 1, 1, new UnsafeBuffer(new byte[1]));
+
+    recordRules(9);
+
+    assertEquals(List.of(0L, 0L), found);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.node.ring.ProducerQueue;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.TimerTable;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -15,9 +16,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class TimerFeed {
   private static final int LIMIT = 16;
 
-  /** If many timers expire together, an operation waits behind at most this many of them. */
-  private static final int MAX_IN_FLIGHT = 512;
+  /** If many timers expire together, an operation waits behind only this many of them. */
+  private static final int IN_FLIGHT = 512;
 
+  /** A backlog raises that limit, because its operations may keep scheduling timers. */
+  private static final int IN_FLIGHT_PER_WAITING_RECORD = 4;
+
+  private final LongSupplier backlog;
   private final ReplicatedState state;
   private final SharedRole sharedRole;
   private final NodeClocks clocks;
@@ -26,8 +31,14 @@ public final class TimerFeed {
   private long sequencingEpoch;
   private long applied;
 
+  /** {@code backlog} supplies the number of records that wait in the ring. */
   public TimerFeed(
-      ProducerQueue queue, ReplicatedState state, SharedRole sharedRole, NodeClocks clocks) {
+      ProducerQueue queue,
+      LongSupplier backlog,
+      ReplicatedState state,
+      SharedRole sharedRole,
+      NodeClocks clocks) {
+    this.backlog = backlog;
     this.state = state;
     this.sharedRole = sharedRole;
     this.clocks = clocks;
@@ -59,7 +70,12 @@ public final class TimerFeed {
       clock.onRecord(timestampNs);
     }
     clock.onTime(clocks.monotonic().nanoTime());
-    int room = MAX_IN_FLIGHT - state.timers().reported();
-    return state.timers().pollDue(clock.time(), due, Math.min(LIMIT, room));
+    return state.timers().pollDue(clock.time(), due, (int) Math.min(LIMIT, room()));
+  }
+
+  private long room() {
+    int inFlight = state.timers().reported();
+    long others = backlog.getAsLong() - inFlight;
+    return Math.max(IN_FLIGHT, IN_FLIGHT_PER_WAITING_RECORD * others) - inFlight;
   }
 }

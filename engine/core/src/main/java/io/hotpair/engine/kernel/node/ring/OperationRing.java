@@ -185,6 +185,11 @@ public final class OperationRing {
     return ring.getCursor();
   }
 
+  /** Returns the number of slots that are published and not yet applied. */
+  public long backlog() {
+    return lastPublished() - applied().get();
+  }
+
   /** Returns the maximum payload length of a record. */
   public int maxPayloadLength() {
     return maxPayloadLength;
