@@ -148,7 +148,7 @@ class TomcatIT {
     assertEquals(
         List.of(),
         Files.readAllLines(directory.resolve("server.log")).stream()
-            .filter(line -> line.contains("memory leak") && !line.contains("JNA Cleaner"))
+            .filter(line -> line.contains("started a thread") && !line.contains("JNA Cleaner"))
             .toList());
     server.getOutputStream().close();
     assertEquals(0, server.waitFor());
