@@ -33,10 +33,12 @@ final class Liveness {
   }
 
   /**
-   * Notes a sign of life from the cluster. A login that waits behind a backlog must not time out.
+   * Notes a sign of life from the cluster. A login that waits behind a backlog must not time out,
+   * and its client owes no heartbeats yet.
    */
   void onClusterHeard(long atNs) {
     servedNs = atNs - servedNs > 0 ? atNs : servedNs;
+    heardNs = atNs - heardNs > 0 ? atNs : heardNs;
   }
 
   /**

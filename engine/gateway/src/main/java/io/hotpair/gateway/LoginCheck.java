@@ -91,7 +91,7 @@ final class LoginCheck implements NameGate {
     downstream.challenge();
   }
 
-  private boolean isAwaitingConfirmation() {
+  boolean isAwaitingConfirmation() {
     return state == State.CHALLENGED || state == State.OUTDATED;
   }
 

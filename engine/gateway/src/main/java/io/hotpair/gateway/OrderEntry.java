@@ -219,7 +219,9 @@ final class OrderEntry implements Upstream, AnswerListener {
 
   @Override
   public OptionalLong silenceNs() {
-    return OptionalLong.of(client.silenceNs());
+    return check.isAwaitingConfirmation()
+        ? OptionalLong.empty()
+        : OptionalLong.of(client.silenceNs());
   }
 
   @Override

@@ -28,7 +28,7 @@ interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
   /** Returns whether every operation's answer has reached the downstream. */
   boolean isSettled();
 
-  /** Returns the time since the last sign of a working primary, if this has a session. */
+  /** Returns the time since the last sign of a working primary, if a login waits for one. */
   default OptionalLong silenceNs() {
     return OptionalLong.empty();
   }

@@ -62,6 +62,13 @@ class LivenessTest {
   }
 
   @Test
+  void shouldKeepASilentLoginWhileTheClusterShowsSignsOfLife() {
+    liveness.onClusterHeard(30 * SECOND);
+    assertNull(endingAt(40, "no login yet"));
+    assertEquals(Ending.Code.CLUSTER_UNAVAILABLE, endingAt(41, "no login yet"));
+  }
+
+  @Test
   void shouldOutlastAShortOutageOfTheCluster() {
     assertNull(endingAt(2, "stalled"));
     assertNull(endingAt(3, null));

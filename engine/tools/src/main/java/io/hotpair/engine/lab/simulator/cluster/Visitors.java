@@ -148,12 +148,12 @@ final class Visitors implements SessionListener {
     idleSinceNs = sim.nowNs();
   }
 
-  String awaited() {
+  String awaited(boolean withSubscribers) {
     if (stage != Stage.DONE) {
       return "the trader is at " + stage + (session.isOpen() ? "" : ", and is logging in");
     }
     return readers.stream()
-        .filter(reader -> !reader.isDone)
+        .filter(reader -> withSubscribers && !reader.isDone)
         .map(reader -> "a subscriber " + reader.consumer + ", and wants " + reader.wanted)
         .findFirst()
         .orElse(null);
