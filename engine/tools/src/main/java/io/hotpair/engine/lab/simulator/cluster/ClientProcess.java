@@ -402,8 +402,8 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   /**
    * Returns what the visitors still wait for, or null. A crash of this process ends their visit.
    */
-  public String awaitedByVisitors(boolean withSubscribers) {
-    return visitors == null ? null : visitors.awaited(withSubscribers);
+  public String awaitedByVisitors() {
+    return visitors == null ? null : visitors.awaited();
   }
 
   /** Makes a client that has stopped offer some more operations. */

@@ -202,8 +202,12 @@ final class NodeProcess {
       node.disk().writeBack();
     }
     double share = sim.parameters().storage().threadShare();
-    if (random.happens(share * node.threads().outputThreadShare())) {
-      storage.runOutputThread();
+    for (long turns = node.threads().outputTurns(sim.nowNs(), sim.parameters().stepNs());
+        turns > 0;
+        turns--) {
+      if (random.happens(share * node.threads().outputThreadShare())) {
+        storage.runOutputThread();
+      }
     }
     if (random.happens(share) && node.threads().isTakingSnapshots(sim.nowNs())) {
       storage.runSnapshotThread();

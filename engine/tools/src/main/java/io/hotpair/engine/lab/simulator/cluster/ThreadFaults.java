@@ -13,6 +13,7 @@ final class ThreadFaults {
   private int readingsToPause;
   private long pauseNs;
   private long operationNs;
+  private long outputTurnNs;
   private double outputThreadShare = 1;
 
   ThreadFaults(SimRandom random) {
@@ -53,6 +54,13 @@ final class ThreadFaults {
 
   long operationNs() {
     return operationNs;
+  }
+
+  /** A slow service lengthens the duty cycle, but does not hold the output thread up. */
+  long outputTurns(long nowNs, long stepNs) {
+    long turns = operationNs == 0 ? 1 : Math.max(1, (nowNs - outputTurnNs) / stepNs);
+    outputTurnNs = nowNs;
+    return turns;
   }
 
   double outputThreadShare() {

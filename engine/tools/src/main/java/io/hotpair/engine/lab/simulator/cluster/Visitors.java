@@ -148,12 +148,12 @@ final class Visitors implements SessionListener {
     idleSinceNs = sim.nowNs();
   }
 
-  String awaited(boolean withSubscribers) {
+  String awaited() {
     if (stage != Stage.DONE) {
       return "the trader is at " + stage + (session.isOpen() ? "" : ", and is logging in");
     }
     return readers.stream()
-        .filter(reader -> withSubscribers && !reader.isDone)
+        .filter(reader -> !reader.isDone)
         .map(reader -> "a subscriber " + reader.consumer + ", and wants " + reader.wanted)
         .findFirst()
         .orElse(null);

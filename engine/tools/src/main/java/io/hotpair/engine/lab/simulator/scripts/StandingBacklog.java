@@ -6,7 +6,6 @@ import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Makes the service slow, and lets the clients keep their windows full. Logins, queries, probes and
@@ -28,18 +27,12 @@ final class StandingBacklog {
     sim.runFor(50_000_000);
     ClientProcess gateway = random.oneOf(clients);
     gateway.receiveVisitors();
-    require(sim, () -> gateway.awaitedByVisitors(false), LIMIT_NS);
-    // The subscribers' limit counts the output thread's time, which may be ten turns a second.
-    require(sim, () -> gateway.awaitedByVisitors(true), (long) (LIMIT_NS / outputThreadShare));
+    if (!sim.await(() -> gateway.awaitedByVisitors() == null, LIMIT_NS)) {
+      throw new Violation("backlog-is-no-failure", gateway.awaitedByVisitors());
+    }
     sim.count("standing backlogs");
     clients.forEach(client -> client.flood(false));
     sim.processes().forEach(SimNode::repair);
     sim.requireRecovery();
-  }
-
-  private static void require(SimRun sim, Supplier<String> awaited, long limitNs) {
-    if (!sim.await(() -> awaited.get() == null, limitNs)) {
-      throw new Violation("backlog-is-no-failure", awaited.get());
-    }
   }
 }
