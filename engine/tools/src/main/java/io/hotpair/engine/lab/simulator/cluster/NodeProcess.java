@@ -202,12 +202,9 @@ final class NodeProcess {
       node.disk().writeBack();
     }
     double share = sim.parameters().storage().threadShare();
-    for (long turns = node.threads().outputTurns(sim.nowNs(), sim.parameters().stepNs());
-        turns > 0;
-        turns--) {
-      if (random.happens(share * node.threads().outputThreadShare())) {
-        storage.runOutputThread();
-      }
+    int usualTurns = random.happens(share) ? 1 : 0;
+    for (long turns = node.threads().outputTurns(sim.nowNs(), usualTurns); turns > 0; turns--) {
+      storage.runOutputThread();
     }
     if (random.happens(share) && node.threads().isTakingSnapshots(sim.nowNs())) {
       storage.runSnapshotThread();

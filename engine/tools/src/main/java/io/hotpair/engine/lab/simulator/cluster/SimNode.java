@@ -318,8 +318,8 @@ public final class SimNode {
   }
 
   /** Slows the service and the reading of the output log down, until {@link #repair} is called. */
-  public void slowDown(long operationNs, double outputThreadShare) {
-    threads.slowDown(operationNs, outputThreadShare);
+  public void slowDown(long operationNs, long outputTurnNs) {
+    threads.slowDown(operationNs, outputTurnNs);
   }
 
   public void hang(Hang thread) {

@@ -14,7 +14,7 @@ final class ThreadFaults {
   private long pauseNs;
   private long operationNs;
   private long outputTurnNs;
-  private double outputThreadShare = 1;
+  private long lastOutputTurnNs;
 
   ThreadFaults(SimRandom random) {
     this.random = random;
@@ -46,30 +46,30 @@ final class ThreadFaults {
     return readingsToPause > 0 && --readingsToPause == 0 ? pauseNs : 0;
   }
 
-  /** Makes each operation take time, and lets the output thread have only a share of its turns. */
-  void slowDown(long eachOperationNs, double share) {
+  /** Makes each operation, and each turn of the output thread, take time. */
+  void slowDown(long eachOperationNs, long eachOutputTurnNs) {
     operationNs = eachOperationNs;
-    outputThreadShare = share;
+    outputTurnNs = eachOutputTurnNs;
   }
 
   long operationNs() {
     return operationNs;
   }
 
-  /** A slow service lengthens the duty cycle, but does not hold the output thread up. */
-  long outputTurns(long nowNs, long stepNs) {
-    long turns = operationNs == 0 ? 1 : Math.max(1, (nowNs - outputTurnNs) / stepNs);
-    outputTurnNs = nowNs;
+  /** A slow service lengthens the duty cycle, but a slow output thread keeps its own time. */
+  long outputTurns(long nowNs, int usualTurns) {
+    if (outputTurnNs == 0) {
+      lastOutputTurnNs = nowNs;
+      return usualTurns;
+    }
+    long turns = (nowNs - lastOutputTurnNs) / outputTurnNs;
+    lastOutputTurnNs += turns * outputTurnNs;
     return turns;
-  }
-
-  double outputThreadShare() {
-    return outputThreadShare;
   }
 
   void repair() {
     readingsToPause = 0;
-    slowDown(0, 1);
+    slowDown(0, 0);
     hang = SimNode.Hang.NOTHING;
     isApplyingLate = false;
     snapshotsPausedUntilNs = 0;

@@ -20,10 +20,9 @@ final class StandingBacklog {
     List<ClientProcess> clients = List.of(sim.clients());
     clients.forEach(client -> client.flood(true));
     sim.runFor(random.scaled(10_000_000, 200_000_000)); // a long output log
-    double outputThreadShare = random.between(0.1, 1.0);
+    long outputTurnNs = random.scaled(1_000_000, 5_000_000); // a search outlasts a repeat
     // One node is slower, so a standby's ring fills too.
-    sim.processes()
-        .forEach(node -> node.slowDown(random.scaled(200_000, 1_000_000), outputThreadShare));
+    sim.processes().forEach(node -> node.slowDown(random.scaled(200_000, 1_000_000), outputTurnNs));
     sim.runFor(50_000_000);
     ClientProcess gateway = random.oneOf(clients);
     gateway.receiveVisitors();
