@@ -1,5 +1,6 @@
 package io.hotpair.journal.directory;
 
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.segment.SegmentStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,21 @@ public final class DiskLayout {
     }
     return text
         + "The node needs all of its disks, and a copy of hotpair.dir may lack these files. Mount the"
-        + " disks before the node starts, or move all of hotpair.dir to one disk.";
+        + " disks before the node starts, or move all of hotpair.dir to one disk. This notice ends by itself.";
+  }
+
+  /**
+   * Checks that a directory is not a link to a missing disk.
+   *
+   * @throws JournalException if it is.
+   */
+  public static void requireMounted(Path path) {
+    if (Files.isSymbolicLink(path) && !Files.exists(path)) {
+      throw new JournalException(
+          path
+              + " is a symbolic link to a missing directory. Mount its disk, or remove the link if"
+              + " the disk is lost. Then start the node again.");
+    }
   }
 
   /** Returns whether a rename would fail, or would take the directory off its disk. */

@@ -174,15 +174,7 @@ public final class SetAside {
     for (Path moved : moved(directory, besides)) {
       needed.addAll(List.of(moved, moved.resolve(SegmentStore.DIRECTORY_NAME)));
     }
-    for (Path path : needed) {
-      if (Files.isSymbolicLink(path) && !Files.exists(path)) {
-        throw new JournalException(
-            path
-                + " is a symbolic link to a missing directory, so the old journal cannot be moved"
-                + " aside. Mount its disk, or remove the link if the disk is lost. Then start the"
-                + " node again.");
-      }
-    }
+    needed.forEach(DiskLayout::requireMounted);
   }
 
   /** The output log's own moves share a disk with these, so only this directory's numbers count. */

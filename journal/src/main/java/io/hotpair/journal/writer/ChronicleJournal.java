@@ -5,6 +5,7 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.DirectoryLock;
+import io.hotpair.journal.directory.DiskLayout;
 import io.hotpair.journal.directory.IncarnationFile;
 import io.hotpair.journal.directory.Membership;
 import io.hotpair.journal.directory.NodeIdentity;
@@ -109,6 +110,8 @@ public final class ChronicleJournal implements SegmentedJournal {
   public static ChronicleJournal open(Context context) {
     context.conclude();
     Path directory = context.directory;
+    DiskLayout.requireMounted(directory);
+    DiskLayout.requireMounted(directory.resolve(SegmentStore.DIRECTORY_NAME));
     LockFile lock = null;
     try {
       DurableFiles.createDirectories(directory);

@@ -180,6 +180,15 @@ class SetAsideTest {
   }
 
   @Test
+  void shouldNameAMissingDiskAtTheStart() throws IOException {
+    Files.createSymbolicLink(directory.resolve("segments"), directory.resolve("missing"));
+
+    String error = assertThrows(JournalException.class, this::open).getMessage();
+
+    assertTrue(error.contains("segments is a symbolic link to a missing directory"), error);
+  }
+
+  @Test
   void shouldRecognizeAMountPoint() {
     assertTrue(DiskLayout.isSeparate(Path.of("/proc")));
     assertFalse(DiskLayout.isSeparate(directory));
