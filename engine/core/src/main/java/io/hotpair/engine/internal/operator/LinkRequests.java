@@ -19,8 +19,8 @@ public final class LinkRequests extends OperatorRequests {
       "not known whether the link was resumed, because the move was not committed in time. Run the command"
           + " without --yes on the primary's host. It refuses a link that is running";
 
-  /** Longer than a plan waits for the link's source. */
-  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(12);
+  /** Longer than a plan waits for a silent source, and shorter than the command's default wait. */
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(18);
 
   /** A plan's text, and the id that confirms it. */
   public record Plan(long id, String text) {}

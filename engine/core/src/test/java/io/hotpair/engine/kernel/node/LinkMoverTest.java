@@ -145,6 +145,26 @@ class LinkMoverTest extends LinkFixture {
   }
 
   @Test
+  void shouldWaitForASourceThatRespondsAlthoughItsGapKeepsMoving() {
+    source.publish(2, 2);
+    run(1);
+    source.publish(200, 2).first = 6;
+    restart();
+    run(5);
+
+    LinkResult result = target.node.links().plan(ScriptedSource.NAME, LinkFeeds.SUGGESTED);
+    for (int i = 0; i < 11; i++) {
+      source.first++;
+      run(0.5);
+      // A node that searches its log again reports its last output, and then the gap anew.
+      source.reportLast();
+      run(0.5);
+    }
+
+    assertEquals(16, done(await(result)).move().number());
+  }
+
+  @Test
   void shouldEndTheStopOfDivergedNodesWithoutAMoveOfTheNumber() {
     source.publish(2, 2);
     run(1);

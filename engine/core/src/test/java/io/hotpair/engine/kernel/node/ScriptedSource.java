@@ -86,6 +86,10 @@ final class ScriptedSource implements LinkSubscriber.Port {
         new UnsafeBuffer(other.encode(), 0, other.recordLength()));
   }
 
+  void reportLast() {
+    reply(boundId, Reply.Kind.OUTPUTS_UP_TO, last(), new UnsafeBuffer(0, 0));
+  }
+
   private long last() {
     return epochs.size() - 1;
   }

@@ -127,10 +127,10 @@ final class LinkMover {
   void poll(long nowNs) {
     if (!protocol.isSequencing() || protocol.view().epoch() != epoch) {
       abort();
+    } else if ((state == State.PROBING || state == State.PUBLISHING) && result.isAbandoned()) {
+      state = State.IDLE;
     } else if (state == State.PROBING && probe.poll(nowNs)) {
       onProbed(nowNs);
-    } else if (state == State.PUBLISHING && result.isAbandoned()) {
-      state = State.IDLE;
     } else if (state == State.PUBLISHING && records.move(plan.move())) {
       state = State.COMMITTING;
       sequence = 0;

@@ -53,7 +53,8 @@ final class LinkProbe implements OutputMerge.Taker {
                 + after;
       }
     }
-    if (!isOver() && nowNs - startedNs >= TIMEOUT_NS) {
+    // A source that responds may take longer, because each gap must be confirmed.
+    if (!isOver() && nowNs - startedNs >= TIMEOUT_NS && subscriber.isSourceSilent(nowNs)) {
       refusal = "the source does not respond. Start it, and repeat the command";
     }
     return isOver();

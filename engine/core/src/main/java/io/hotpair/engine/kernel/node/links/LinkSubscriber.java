@@ -169,6 +169,10 @@ public final class LinkSubscriber {
     subscription.onReply(reply, timeNs);
   }
 
+  boolean isSourceSilent(long nowNs) {
+    return foundId == 0 || nowNs - heardNs > SILENT_NS;
+  }
+
   /** Returns the id of the cluster that sends the outputs, or 0 while it is unknown. */
   long clusterId() {
     return foundId;
