@@ -52,6 +52,9 @@ final class SizeLimits {
   /** The longest array that an output can point into is the cache of recent outputs. */
   private static final int RECENT_OUTPUT_BYTES = 1 << 20;
 
+  /** The width of a row in the tables of timers and owners, which are arrays of longs. */
+  private static final int LONGS_PER_ROW = 8;
+
   private static final Map<String, Integer> LIMITS =
       Map.of(
           "ClosedSessions.ids",
@@ -71,6 +74,8 @@ final class SizeLimits {
           2 * PackLayout.MAX_LENGTH,
           "PackReader.bytes",
           PackLayout.MAX_LENGTH,
+          "PagedLongs.pages[]",
+          DEFAULT_LIMIT * LONGS_PER_ROW,
           "OutputRecord.bytes",
           RECENT_OUTPUT_BYTES);
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("optimized")
 class GrowingArrayTest implements BugInjector {
   private static final int GROWS_AT_SEQUENCE = 500;
-  private static final int GROWN_LENGTH = 5_000;
+  private static final int GROWN_LENGTH = 1 << 16;
 
   @Test
   void shouldFailALongLifeInWhichAnArrayGrowsEquallyOnAllNodes() {
@@ -34,19 +34,19 @@ class GrowingArrayTest implements BugInjector {
     Violation violation = assertThrows(Violation.class, new LongLife(sim, sim.newRandom())::run);
 
     assertTrue(
-        violation.getMessage().contains("ringEnds of node-0 has size " + GROWN_LENGTH),
+        violation.getMessage().contains("positions of node-0 has size " + GROWN_LENGTH),
         violation::getMessage);
   }
 
   @Override
   public void beforeStep(SimNode node) {
     try {
-      Object stage = field(node.pipeline(), "applyStage").get(node.pipeline());
-      Object table = field(stage, "answered").get(stage);
-      Field ringEnds = field(table, "ringEnds");
-      long[] array = (long[]) ringEnds.get(table);
+      Object ingress = node.pipeline().ingress();
+      Object table = field(ingress, "waiting").get(ingress);
+      Field positions = field(table, "positions");
+      long[] array = (long[]) positions.get(table);
       if (node.pipeline().applied() >= GROWS_AT_SEQUENCE && array.length < GROWN_LENGTH) {
-        ringEnds.set(table, Arrays.copyOf(array, GROWN_LENGTH));
+        positions.set(table, Arrays.copyOf(array, GROWN_LENGTH));
       }
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("choose another array of the node", e);
