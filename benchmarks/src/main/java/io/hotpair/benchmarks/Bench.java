@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       MicroCommand.class,
+      MeterCommand.class,
       RateCommand.Latency.class,
       RateCommand.Floor.class,
       RateCommand.Durability.class,

@@ -1,10 +1,12 @@
 package io.hotpair.benchmarks;
 
+import io.hotpair.benchmarks.meter.MeterBenchmark;
 import io.hotpair.engine.command.BuildVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -35,7 +37,10 @@ final class MicroCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     List<String> all = spec.root().commandLine().getParseResult().originalArgs();
-    org.openjdk.jmh.Main.main(all.subList(1, all.size()).toArray(String[]::new));
+    // The meter's counters make sense only slice by slice, as its own command reads them.
+    Stream<String> withoutMeter = Stream.of("-e", MeterBenchmark.class.getSimpleName());
+    org.openjdk.jmh.Main.main(
+        Stream.concat(all.stream().skip(1), withoutMeter).toArray(String[]::new));
     return 0;
   }
 }

@@ -81,6 +81,7 @@ final class SmallerCommands {
     // A cold comparison would start each cluster twice, to warm up the client.
     String warm = brief + " --warm-up 0.01";
     LOADS.put("bench report", "");
+    LOADS.put("bench meter", "--runs 1 --seconds 0.1 --warm-up 0");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 1 --warm-up 0 --start 1 --p99-us 0.001");
     LOADS.put(

@@ -49,7 +49,8 @@ public final class Markdown {
   }
 
   static String pairs(Ratio ratio) {
-    return Table.number(ratio.pairRatio()) + ", lower in " + ratio.lower() + " of " + ratio.pairs();
+    String verdict = ratio.pairsAgree() ? Table.number(ratio.pairRatio()) : "no difference";
+    return verdict + ", lower in " + ratio.lower() + " of " + ratio.pairs();
   }
 
   private static Table ratios(BenchResult result, String what, Function<Ratio, String> cell) {

@@ -44,4 +44,19 @@ public record Ratio(
         lower,
         ratios.isEmpty() ? Double.NaN : Latencies.median(ratios));
   }
+
+  /**
+   * Returns whether the pairs show a difference: either all agree, or chance would produce such a
+   * majority in fewer than one of 20 comparisons (the two-sided sign test).
+   */
+  public boolean pairsAgree() {
+    int minority = Math.min(lower, pairs - lower);
+    double term = Math.pow(0.5, pairs);
+    double chance = term;
+    for (int k = 1; k <= minority; k++) {
+      term = term * (pairs - k + 1) / k;
+      chance += term;
+    }
+    return pairRatio != 1 && (minority == 0 || 2 * chance < 0.05);
+  }
 }

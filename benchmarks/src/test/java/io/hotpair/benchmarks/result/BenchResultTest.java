@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class BenchResultTest {
   private static final Machine MACHINE =
@@ -52,6 +54,21 @@ final class BenchResultTest {
     assertEquals(1, result.ratios().size());
     assertEquals(0.2, result.ratios().get(0).ratio(), 1e-9);
     assertEquals("peer", result.ratios().get(0).other());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 3, true",
+    "2, 3, false",
+    "9, 10, true",
+    "1, 10, true",
+    "8, 10, false",
+    "15, 20, true",
+    "14, 20, false"
+  })
+  void shouldSeeADifferenceOnlyIfThePairsAgree(int lower, int pairs, boolean isDifferent) {
+    assertEquals(
+        isDifferent, new Ratio("load", "p50", "a", "b", 0.9, pairs, lower, 0.9).pairsAgree());
   }
 
   @Test
