@@ -29,7 +29,8 @@ final class EmbeddedDriver implements AutoCloseable {
   private final StreamBudget budget;
   private final ClientCapacity room;
   private final MediaDriver driver;
-  private final AgentInvoker invoker;
+  private final TurnClock turnClock = new TurnClock();
+  private final SteadyInvoker invoker;
 
   /** Starts the driver. {@code sockets} is null if the driver has its own threads. */
   EmbeddedDriver(MediaDriverContext context, DriverKeys keys, ReadySockets sockets) {
@@ -99,6 +100,9 @@ final class EmbeddedDriver implements AutoCloseable {
             .sharedNetworkIdleStrategy(context.idleStrategy.get())
             // By default, Aeron starts an extra thread even in invoker mode.
             .asyncExecutorEnabled(context.threadingMode == ThreadingMode.DEDICATED);
+    if (context.threadingMode == ThreadingMode.INVOKER) {
+      driverContext.nanoClock(turnClock);
+    }
     try {
       return MediaDriver.launch(
           IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
@@ -120,6 +124,10 @@ final class EmbeddedDriver implements AutoCloseable {
   /** Returns null if the driver has its own threads. */
   AgentInvoker invoker() {
     return invoker;
+  }
+
+  DriverTurns newTurns(ReadySockets sockets) {
+    return new DriverTurns(invoker, turnClock, sockets);
   }
 
   StreamBudget budget() {

@@ -13,6 +13,7 @@ import io.hotpair.transport.socket.Speakers;
 import java.nio.channels.SelectableChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
@@ -35,6 +36,10 @@ public final class MediaDriverLauncher implements AutoCloseable {
   /** Null unless the driver is embedded and in invoker mode. */
   private final ReadySockets sockets;
 
+  /** Null unless the driver is invoked. */
+  private final DriverTurns turns;
+
+  private final IntSupplier clientTurn = this::clientTurn;
   private final AeronClient client;
   private final boolean isClientInvoked;
 
@@ -50,6 +55,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
           isEmbedded && context.threadingMode == ThreadingMode.INVOKER ? new ReadySockets() : null;
       embedded = isEmbedded ? new EmbeddedDriver(context, keys, sockets) : null;
       driverInvoker = isEmbedded ? embedded.invoker() : null;
+      turns = driverInvoker == null ? null : embedded.newTurns(sockets);
       lock = driverInvoker == null ? new Object() : driverInvoker;
       client = isEmbedded ? embedded.connect(context) : AeronClient.ofExternalDriver(context);
     } catch (RuntimeException e) {
@@ -113,7 +119,16 @@ public final class MediaDriverLauncher implements AutoCloseable {
       if (sockets != null) {
         sockets.look();
       }
-      return turn();
+      return (driverInvoker == null ? 0 : driverInvoker.invoke()) + clientTurn();
+    }
+  }
+
+  /** Sends the next datagram of each stream now, unless the driver has its own threads. */
+  public void send() {
+    if (turns != null) {
+      synchronized (lock) {
+        turns.send();
+      }
     }
   }
 
@@ -122,10 +137,10 @@ public final class MediaDriverLauncher implements AutoCloseable {
     return driverInvoker != null;
   }
 
-  private int turn() {
-    int work = driverInvoker == null ? 0 : driverInvoker.invoke();
+  private int clientTurn() {
+    int work = 0;
     if (isClientInvoked) {
-      work += client.invoke();
+      work = client.invoke();
       if (client.hasLostStream()) {
         throw new TransportException(
             "an interrupt of the polling thread has closed a stream while it was being opened. The"
@@ -206,10 +221,10 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Runs up to 16 duty cycles in a row, for as long as there is work. The driver sends one datagram
-   * per stream in each cycle, so batching drains a backlog without running the caller's whole loop
-   * for each datagram. A time limit ends the batch early enough for heartbeats, even with thousands
-   * of streams.
+   * Runs up to 16 duty cycles in a row, for as long as there is work. It sends before it polls, and
+   * returns at once with a lone datagram. The driver sends one datagram per stream in each cycle,
+   * so batching drains a backlog without running the caller's whole loop for each datagram. A time
+   * limit ends the batch early enough for heartbeats, even with thousands of streams.
    *
    * @return the work count of the last cycle, which is 0 if no work is left.
    * @throws TransportException if the driver is gone.
@@ -226,16 +241,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @throws TransportException if the driver is gone.
    */
   public int invokeInARow(int limit, long limitNs) {
-    long beginNs = System.nanoTime();
     synchronized (lock) {
-      if (sockets != null) {
-        sockets.pollIfStale(beginNs);
-      }
-      int work = turn();
-      for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < limitNs; i++) {
-        work = turn();
-      }
-      return work;
+      return turns == null ? invoke() : turns.inARow(limit, limitNs, clientTurn);
     }
   }
 

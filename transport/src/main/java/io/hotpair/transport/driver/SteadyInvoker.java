@@ -1,6 +1,7 @@
 package io.hotpair.transport.driver;
 
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.NullMarked;
@@ -24,12 +25,17 @@ final class SteadyInvoker extends AgentInvoker {
 
   @Override
   public synchronized int invoke() {
+    return invoke(agent());
+  }
+
+  /** Runs one part of the agent. The caller holds this object's monitor. */
+  int invoke(Agent part) {
     if (!owner.isRunning()) {
       return 0;
     }
     boolean wasInterrupted = Thread.interrupted(); // it would close the files of new streams
     try {
-      return agent().doWork();
+      return part.doWork();
     } catch (AgentTerminationException e) {
       errorHandler.onError(e);
       owner.close();

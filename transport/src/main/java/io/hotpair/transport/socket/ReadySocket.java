@@ -6,6 +6,9 @@ import java.nio.channels.SelectionKey;
 
 /** Tracks whether one socket of a media driver has data to read. */
 final class ReadySocket {
+  /** After this many lone datagrams, the socket is read until it is empty, to notice a backlog. */
+  private static final int UNCHECKED_READS = 7;
+
   private final ReadySockets sockets;
   private final boolean isQuiet;
   private SelectionKey urgentKey;
@@ -13,6 +16,12 @@ final class ReadySocket {
   private boolean isReady;
   private boolean isCut;
   private int port;
+  private boolean isUrgent;
+
+  /** The datagrams since the socket was last taken to be empty. */
+  private long inARow;
+
+  private int uncheckedReads;
 
   /**
    * Creates the state for one socket.
@@ -59,6 +68,7 @@ final class ReadySocket {
 
   /** Sets whether a datagram on this socket wakes the waiting thread. */
   void setUrgent(boolean isUrgent) {
+    this.isUrgent = isUrgent;
     urgentKey.interestOps(isUrgent ? SelectionKey.OP_READ : 0);
     quietKey.interestOps(isUrgent ? 0 : SelectionKey.OP_READ);
   }
@@ -80,7 +90,20 @@ final class ReadySocket {
    * @return the source, or null if the driver must not see the datagram.
    */
   InetSocketAddress onRead(InetSocketAddress sender) {
-    isReady = sender != null;
+    if (sender == null) {
+      uncheckedReads = inARow == 1 ? UNCHECKED_READS : 0;
+      inARow = 0;
+      isReady = false;
+    } else if (uncheckedReads > 0
+        && inARow == 0
+        && isUrgent
+        && sockets.isExpectingLoneDatagrams()) {
+      uncheckedReads--;
+      isReady = false;
+    } else {
+      inARow++;
+      isReady = true;
+    }
     return isCut ? null : sender;
   }
 

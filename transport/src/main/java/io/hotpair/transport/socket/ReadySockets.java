@@ -69,6 +69,7 @@ public final class ReadySockets implements AutoCloseable {
   private final IntHashSet quietPorts = new IntHashSet();
   private final IntHashSet cutPorts = new IntHashSet();
   private boolean isWaitedFor;
+  private boolean isExpectingLoneDatagrams;
   private long nextPollNs = System.nanoTime();
   private boolean mayRest;
   private long busyNs;
@@ -167,14 +168,40 @@ public final class ReadySockets implements AutoCloseable {
 
   /** Polls the selectors without blocking or allocating. */
   public void look() {
+    look(System.nanoTime());
+  }
+
+  private void look(long nowNs) {
     select(urgent, 0);
-    pollQuiet(System.nanoTime());
+    pollQuiet(nowNs);
+  }
+
+  /** Returns whether a socket may have data that has not been read. */
+  public boolean isAnyReady() {
+    for (int i = 0; i < opened.size(); i++) {
+      if (opened.get(i).isReady()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Sets whether a socket that has lately held one datagram at a time is taken to be empty after
+   * one read. The next poll reports any further data.
+   */
+  public void expectLoneDatagrams(boolean value) {
+    isExpectingLoneDatagrams = value;
+  }
+
+  boolean isExpectingLoneDatagrams() {
+    return isExpectingLoneDatagrams;
   }
 
   /** Polls the selectors, unless a wait has just done so. */
   public void pollIfStale(long nowNs) {
     if (nowNs - nextPollNs >= 0) {
-      look();
+      look(nowNs);
     }
   }
 

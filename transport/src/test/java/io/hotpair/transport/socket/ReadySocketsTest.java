@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,33 @@ class ReadySocketsTest {
     assertFalse(socket.isReady(), "not before the kernel says so");
     sockets.await(FOREVER_MS);
     assertTrue(socket.isReady(), "nobody has read it");
+  }
+
+  @Test
+  void shouldSaveSevenOfEightEmptyReadsWhileDatagramsComeAlone() {
+    sockets.expectLoneDatagrams(true);
+
+    assertEquals(2, IntStream.range(0, 16).filter(i -> isReadAgainAfterADatagram()).count());
+  }
+
+  @Test
+  void shouldReadUntilEmptyAfterABacklogOrAPause() {
+    sockets.expectLoneDatagrams(true);
+    socket.onRead(address);
+    isReadAgainAfterADatagram(); // the second of two
+    assertTrue(isReadAgainAfterADatagram());
+
+    sockets.expectLoneDatagrams(false);
+    assertTrue(isReadAgainAfterADatagram());
+  }
+
+  private boolean isReadAgainAfterADatagram() {
+    socket.onRead(address);
+    boolean isReadAgain = sockets.isAnyReady();
+    if (isReadAgain) {
+      socket.onRead(null);
+    }
+    return isReadAgain;
   }
 
   @Test

@@ -104,6 +104,9 @@ public final class ReplicaAgent implements Agent {
       driver.onBusy(nowNs); // a client that sent a query usually sends another soon
     }
     work += node.onDuty(nowNs);
+    if (received > 0 && node.protocol().isSequencing()) {
+      driver.send(); // the records leave before the heartbeat, and before older ones are applied
+    }
     long divergedAt = failure.divergedAt();
     work += registration.onDuty(transport.control(), nowNs);
     if (!registration.isRegistered()) {
@@ -119,7 +122,7 @@ public final class ReplicaAgent implements Agent {
       // send the heartbeat.
       work += driver.invoke();
     } else if (heartbeats.onDuty(transport.control(), nowNs)) {
-      driver.invoke(); // send the heartbeat now
+      driver.send(); // send the heartbeat now
     }
     count(nowNs);
     return work;
