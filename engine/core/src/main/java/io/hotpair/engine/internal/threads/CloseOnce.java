@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  */
 public final class CloseOnce {
   private static final long CHECK_INTERVAL_MS = 50;
+  private static final long EXIT_TIMEOUT_MS = 1_000;
 
   private final Runnable release;
   private final Consumer<Throwable> onUnawaitedFailure;
@@ -105,6 +106,13 @@ public final class CloseOnce {
         canEnd = releasing == null || !CallbackThreads.isExiting(releasing);
       } catch (ExecutionException e) {
         throw new IllegalStateException("invariant: the outcome completes normally", e);
+      }
+    }
+    if (outcome.isDone() && canEnd) {
+      try {
+        releasing.join(EXIT_TIMEOUT_MS); // an application server looks for threads right after this
+      } catch (InterruptedException e) {
+        isInterrupted = true;
       }
     }
     if (isInterrupted) {
