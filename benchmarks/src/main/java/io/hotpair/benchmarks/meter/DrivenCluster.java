@@ -30,7 +30,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 final class DrivenCluster implements AutoCloseable {
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
-  /** A cluster stands still while the other build starts, which must not look like a fault. */
+  /** A cluster is not polled while the other build starts, which must not look like a fault. */
   private static final String PATIENCE_US = "60000000";
 
   final Replica primary;

@@ -25,7 +25,7 @@ public interface Meter extends AutoCloseable {
   /** Keeps the cluster connected. Call this every few milliseconds while another meter trades. */
   void keepAlive();
 
-  /** Returns the medians since the last call, and starts anew. */
+  /** Returns the medians since the last call, and resets them. */
   Map<Figure, Double> read();
 
   @Override

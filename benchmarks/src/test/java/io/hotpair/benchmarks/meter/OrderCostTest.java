@@ -53,7 +53,7 @@ class OrderCostTest {
     return least;
   }
 
-  /** A count of 0 would mean that the meter no longer sees these calls. */
+  /** A count of 0 would mean that the meter misses these calls. */
   private static void assertBound(int bound, Map<Figure, Double> least, Figure figure) {
     double count = least.get(figure);
     assertTrue(
