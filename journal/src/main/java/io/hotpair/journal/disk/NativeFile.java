@@ -1,6 +1,5 @@
 package io.hotpair.journal.disk;
 
-import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import java.io.IOException;
@@ -55,18 +54,26 @@ public final class NativeFile implements AutoCloseable {
     this.descriptor = descriptor;
   }
 
-  private static native int open(byte[] path, int flags) throws LastErrorException;
+  // Only the result shows a failure. JNA's LastErrorException is thrown whenever errno is set,
+  // which
+  // a profiler's signal handler can do during a successful call.
+  private static native int open(byte[] path, int flags);
 
-  private static native int fdatasync(int file) throws LastErrorException;
+  private static native int fdatasync(int file);
 
-  private static native int sync_file_range(int file, long offset, long bytes, int flags)
-      throws LastErrorException;
+  private static native int sync_file_range(int file, long offset, long bytes, int flags);
 
   private static native int posix_fadvise(int file, long offset, long bytes, int advice);
 
   private static native int fcntl(int file, int command, byte[] lock);
 
   private static native int close(int file);
+
+  private static native String strerror(int error);
+
+  private static String describe(int error) {
+    return "[" + error + "] " + strerror(error);
+  }
 
   /** Returns whether this platform supports the native calls. */
   public static boolean isSupported() {
@@ -75,11 +82,12 @@ public final class NativeFile implements AutoCloseable {
 
   /** Opens an existing file. */
   public static NativeFile open(Path path) throws IOException {
-    try {
-      return new NativeFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
-    } catch (LastErrorException e) {
-      throw new IOException("cannot open " + path + ": " + e.getMessage(), e);
+    int descriptor = open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC);
+    if (descriptor < 0) {
+      int error = Native.getLastError();
+      throw new IOException("cannot open " + path + ": " + describe(error));
     }
+    return new NativeFile(descriptor);
   }
 
   /** Returns a path as a C string. The path's URI preserves its exact bytes in any locale. */
@@ -96,10 +104,9 @@ public final class NativeFile implements AutoCloseable {
    *     reported only once.
    */
   public void force() throws IOException {
-    try {
-      fdatasync(descriptor);
-    } catch (LastErrorException e) {
-      throw new IOException("the disk reported a write error: " + e.getMessage(), e);
+    if (fdatasync(descriptor) != 0) {
+      int error = Native.getLastError();
+      throw new IOException("the disk reported a write error: " + describe(error));
     }
   }
 
@@ -111,16 +118,15 @@ public final class NativeFile implements AutoCloseable {
    * @throws IOException if a write has failed, as in {@link #force}.
    */
   public boolean write(long offset, long bytes) throws IOException {
-    try {
-      sync_file_range(descriptor, offset, bytes, WRITE_AND_WAIT);
+    if (sync_file_range(descriptor, offset, bytes, WRITE_AND_WAIT) == 0) {
       return true;
-    } catch (LastErrorException e) {
-      if (UNSUPPORTED_ERRORS.contains(e.getErrorCode())) {
-        return false;
-      }
-      throw new IOException(
-          "cannot write " + bytes + " bytes from " + offset + " on: " + e.getMessage(), e);
     }
+    int error = Native.getLastError();
+    if (UNSUPPORTED_ERRORS.contains(error)) {
+      return false;
+    }
+    throw new IOException(
+        "cannot write " + bytes + " bytes from " + offset + " on: " + describe(error));
   }
 
   /**
