@@ -2,6 +2,7 @@ package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.IdleRig;
 import io.hotpair.benchmarks.rig.ReplayRig;
+import io.hotpair.benchmarks.rig.SlicedRig;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.OtherBuild;
@@ -82,9 +83,10 @@ final class CompareCommand extends RateCommand {
     List<BenchSystem> systems = systems();
     int count = systems.size();
     switch (measure) {
-      case LATENCY, COST -> latency(systems, measure == Measure.COST);
+      case LATENCY, COST ->
+          measure(systems, SlicedRig.ifWarm(latencyRig(count, measure == Measure.COST)));
       case THROUGHPUT -> measure(systems, search.rig(load, count));
-      case SATURATION -> measure(systems, saturation.rig(load, count));
+      case SATURATION -> measure(systems, SlicedRig.ifWarm(saturation.rig(load, count)));
       case FAILOVER -> measure(systems, failover.rig(load, count, rates.get(0)));
       case REPLAY -> measure(systems, new ReplayRig(load.options(count), rates.get(0)));
       case BURST -> measure(systems, burst.rig(load, count, rates.get(0)));

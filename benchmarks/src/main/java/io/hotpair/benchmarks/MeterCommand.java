@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "meter",
     description =
-        "Measures the time and the calls that one order costs, without the scheduler. One thread drives a client and both nodes.",
+        "Measures the time and the calls that one order costs, without the scheduler. One thread runs a client and both nodes.",
     mixinStandardHelpOptions = true,
     versionProvider = BuildVersion.class)
 final class MeterCommand implements Runnable {

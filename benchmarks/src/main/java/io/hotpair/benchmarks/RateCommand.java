@@ -1,7 +1,6 @@
 package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.LatencyRig;
-import io.hotpair.benchmarks.rig.LoadOptions;
 import io.hotpair.benchmarks.system.BarePart;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.CountingService;
@@ -35,8 +34,11 @@ abstract class RateCommand extends RigCommand {
    * @param measuresCost whether to also measure CPU, memory, network and disk usage
    */
   final void latency(List<BenchSystem> systems, boolean measuresCost) {
-    LoadOptions options = load.options(systems.size() * rates.size());
-    measure(systems, new LatencyRig(options, rates, measuresCost));
+    measure(systems, latencyRig(systems.size(), measuresCost));
+  }
+
+  final LatencyRig latencyRig(int systems, boolean measuresCost) {
+    return new LatencyRig(load.options(systems * rates.size()), rates, measuresCost);
   }
 
   final void besidePollingClient(Function<HotpairSystem, BenchSystem> other) {

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.rig.SaturationRig;
+import io.hotpair.benchmarks.rig.SteadyRig;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -23,7 +23,7 @@ final class SaturationArguments {
       defaultValue = "4096")
   private int inFlight;
 
-  Rig rig(LoadArguments load, int systems) {
+  SteadyRig rig(LoadArguments load, int systems) {
     return new SaturationRig(load.options(systems * sessions.size()), sessions, inFlight);
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.report;
 
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Ratio;
+import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
 import io.hotpair.benchmarks.result.Terminal;
@@ -35,12 +36,25 @@ public final class TerminalReport {
     return text.toString().lines().map(Terminal::wrap).collect(Collectors.joining("\n", "", "\n"));
   }
 
+  private static String cell(Spread spread, BenchResult result) {
+    if (!spread.figure().equals(RunResult.SNAPSHOT_RAN)) {
+      return Markdown.cell(spread);
+    }
+    long count =
+        result.runs().stream()
+            .filter(run -> run.system().equals(spread.system()))
+            .filter(run -> run.label().equals(spread.label()))
+            .filter(run -> run.figures().getOrDefault(spread.figure(), 0.0) > 0)
+            .count();
+    return "in " + count + " of " + spread.runs() + " runs";
+  }
+
   private static Map<String, Table> tablesByLoad(BenchResult result) {
     Map<String, Table> tables = new LinkedHashMap<>();
     for (Spread spread : result.spreads()) {
       Table table = tables.computeIfAbsent(spread.label(), load -> new Table("measurement"));
       table.put(List.of("runs"), spread.system(), Integer.toString(spread.runs()));
-      table.put(List.of(spread.figure()), spread.system(), Markdown.cell(spread));
+      table.put(List.of(spread.figure()), spread.system(), cell(spread, result));
     }
     for (Ratio ratio : result.ratios()) {
       Table table = tables.get(ratio.label());

@@ -92,7 +92,7 @@ public record BenchResult(
             !other.system().equals(first)
                 && other.label().equals(one.label())
                 && other.figure().equals(one.figure());
-        if (isPair && other.median() != 0) {
+        if (isPair && other.median() != 0 && !one.figure().equals(RunResult.SNAPSHOT_RAN)) {
           ratios.add(Ratio.of(one, other, byRun(one, runs), byRun(other, runs)));
         }
       }

@@ -20,6 +20,9 @@ public record RunResult(
     Map<String, Double> figures,
     List<double[]> curve,
     List<double[]> series) {
+  /** The figure that is 1 if a node worked on a snapshot during the run, and otherwise 0. */
+  public static final String SNAPSHOT_RAN = "snapshot ran";
+
   /** Copies the collections, preserving their order. */
   public RunResult {
     figures = new LinkedHashMap<>(figures);

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * @param measuresCost whether to also measure CPU, memory, network and disk usage
  */
 public record LatencyRig(LoadOptions options, List<Long> rates, boolean measuresCost)
-    implements Rig {
+    implements SteadyRig {
   /**
    * The rate that means "as fast as the system accepts operations". No client thread reaches this
    * rate.
@@ -41,46 +42,84 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
   }
 
   @Override
-  public void run(BenchSystem system, int run, ResultCollector findings) {
-    try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
-      for (long rate : rates) {
-        boolean isCold = options.warmUpSeconds() == 0 && trial.answered() == 0;
-        double warmUpSeconds = rate == HIGHEST ? 0 : trial.warmUp(rate);
-        ResourceUse before = measuresCost ? trial.resources() : null;
-        long heapBytes = trial.system().allocatedBytes().orElse(0);
-        Measurement measured = trial.measure(rate == HIGHEST ? highest() : options.measured(rate));
-        long count = Math.max(1, measured.load().offered());
-        Map<String, Double> figures = measured.figures();
-        if (rate == HIGHEST) {
-          // At saturation, latencies only reflect the backlog.
-          figures.keySet().removeIf(name -> name.endsWith("µs"));
-          OptionalLong now = trial.system().allocatedBytes();
-          now.ifPresent(
-              bytes -> figures.put("heap bytes/op", (bytes - heapBytes) / (double) count));
-        }
-        if (before != null) {
-          figures.putAll(trial.resources().costSince(before, count));
-        }
-        figures.putAll(trial.checkOutputs());
-        if (isCold) {
-          trial
-              .launchToFirstAnswerMs()
-              .ifPresent(ms -> figures.put("launch to first answer ms", ms));
-        } else if (warmUpSeconds > 0) {
-          figures.put("warm-up s", warmUpSeconds);
-        }
-        String label = rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate);
-        findings.add(
-            new RunResult(system.name(), label, run, figures, measured.curve(), measured.series()));
+  public int loads() {
+    return rates.size();
+  }
+
+  @Override
+  public Contender start(BenchSystem system) {
+    return new AtRates(system.name(), new Trial(system, options, YieldingIdleStrategy.INSTANCE));
+  }
+
+  private final class AtRates implements Contender {
+    private final String name;
+    private final Trial trial;
+    private double warmUpSeconds;
+
+    AtRates(String name, Trial trial) {
+      this.name = name;
+      this.trial = trial;
+    }
+
+    @Override
+    public RunningSystem system() {
+      return trial.system();
+    }
+
+    @Override
+    public void poll() {
+      trial.poll();
+    }
+
+    @Override
+    public void warmUp(int load) {
+      warmUpSeconds = rates.get(load) == HIGHEST ? 0 : trial.warmUp(rates.get(load));
+    }
+
+    @Override
+    public RunResult measure(int load, int run, double leadSeconds, double seconds) {
+      long rate = rates.get(load);
+      boolean isCold = options.warmUpSeconds() == 0 && trial.answered() == 0;
+      ResourceUse before = measuresCost ? trial.resources() : null;
+      long heapBytes = trial.system().allocatedBytes().orElse(0);
+      SnapshotActivity snapshots = new SnapshotActivity(trial.system());
+      Measurement measured = trial.measure(plan(rate, leadSeconds, seconds));
+      long count = Math.max(1, measured.load().offered());
+      Map<String, Double> figures = measured.figures();
+      figures.putAll(snapshots.figures());
+      if (rate == HIGHEST) {
+        // At saturation, latencies only reflect the backlog.
+        figures.keySet().removeIf(figure -> figure.endsWith("µs"));
+        OptionalLong now = trial.system().allocatedBytes();
+        now.ifPresent(bytes -> figures.put("heap bytes/op", (bytes - heapBytes) / (double) count));
       }
+      if (before != null) {
+        figures.putAll(trial.resources().costSince(before, count));
+      }
+      figures.putAll(trial.checkOutputs());
+      if (isCold) {
+        trial.launchToFirstAnswerMs().ifPresent(ms -> figures.put("launch to first answer ms", ms));
+      } else if (warmUpSeconds > 0) {
+        figures.put("warm-up s", warmUpSeconds);
+      }
+      String label = rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate);
+      return new RunResult(name, label, run, figures, measured.curve(), measured.series());
+    }
+
+    @Override
+    public void close() {
+      trial.close();
     }
   }
 
-  private LoadPlan highest() {
+  private LoadPlan plan(long rate, double leadSeconds, double seconds) {
+    if (rate != HIGHEST) {
+      return LoadPlan.ofSeconds(rate, leadSeconds, Math.max(seconds, 1.0 / rate));
+    }
     return LoadPlan.ofSeconds(
             HIGHEST,
             Math.min(options.warmUpSeconds(), MOST_SECONDS_AT_HIGHEST),
-            Math.min(options.seconds(), MOST_SECONDS_AT_HIGHEST))
+            Math.min(seconds, MOST_SECONDS_AT_HIGHEST))
         .inTime();
   }
 }

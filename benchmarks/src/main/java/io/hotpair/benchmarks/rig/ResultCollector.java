@@ -23,6 +23,7 @@ public final class ResultCollector {
   private final PrintStream out;
   private final List<RunResult> results = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
+  private int repeats;
 
   public ResultCollector(PrintStream out) {
     this.out = out;
@@ -33,27 +34,36 @@ public final class ResultCollector {
    * machine affects all systems equally.
    */
   public void gather(Rig rig, List<BenchSystem> systems, int runs) {
+    repeats = runs > 1 ? MAX_REPEATS : 0;
     rig.prepare(systems, this);
     List<BenchSystem> order = new ArrayList<>(systems);
     for (int run = 1; run <= runs; run++) {
-      for (BenchSystem system : order) {
-        runUndisturbed(rig, system, run, runs > 1 ? MAX_REPEATS : 0);
-      }
+      rig.runAll(order, run, this);
       Collections.reverse(order);
     }
   }
 
   /** Repeats a run during which the machine stalled. The last attempt is kept, with its stalls. */
-  private void runUndisturbed(Rig rig, BenchSystem system, int run, int repeats) {
-    int before = results.size();
-    rig.run(system, run, this);
-    List<RunResult> added = results.subList(before, results.size());
-    if (repeats > 0
-        && added.stream().anyMatch(it -> it.figures().getOrDefault(Measurement.STALLED, 0.0) > 0)) {
+  void undisturbed(Runnable run) {
+    for (int left = repeats; ; left--) {
+      int before = results.size();
+      run.run();
+      List<RunResult> added = results.subList(before, results.size());
+      if (left == 0 || added.stream().noneMatch(ResultCollector::hasStalled)) {
+        return;
+      }
+      RunResult first = added.get(0);
       added.clear();
-      note(system.name() + " run " + run + " is discarded and repeated: the machine stalled");
-      runUndisturbed(rig, system, run, repeats - 1);
+      note(
+          first.system()
+              + " run "
+              + first.run()
+              + " is discarded and repeated: the machine stalled");
     }
+  }
+
+  private static boolean hasStalled(RunResult result) {
+    return result.figures().getOrDefault(Measurement.STALLED, 0.0) > 0;
   }
 
   /** Stores a result without printing it. */

@@ -15,4 +15,9 @@ public interface Rig {
    * @param run the run number, starting at 1
    */
   void run(BenchSystem system, int run, ResultCollector findings);
+
+  /** Performs one run of each system, in the given order. */
+  default void runAll(List<BenchSystem> systems, int run, ResultCollector findings) {
+    systems.forEach(system -> findings.undisturbed(() -> run(system, run, findings)));
+  }
 }

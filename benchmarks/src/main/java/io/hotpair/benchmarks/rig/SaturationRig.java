@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -22,7 +21,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * @param inFlight the number of unanswered operations, which the sessions share equally
  */
 public record SaturationRig(LoadOptions options, List<Integer> sessions, int inFlight)
-    implements Rig {
+    implements SteadyRig {
   private static final int MAX_SESSIONS = 64;
   private static final long WARM_TIMEOUT_S = 300;
   private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -46,80 +45,123 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
   }
 
   @Override
-  public void run(BenchSystem kind, int run, ResultCollector findings) {
-    Optional<OutputCheck> outputs =
-        options.headline().map(day -> new OutputCheck(day, SystemNanoClock.INSTANCE));
-    LongSupplier received = () -> outputs.map(OutputCheck::received).orElse(0L);
-    try (Scratch scratch = Scratch.create(options.parent(), kind.name());
-        RunningSystem system = kind.start(scratch);
-        ClosedLoop loop = new ClosedLoop(options.operations())) {
+  public int loads() {
+    return sessions.size();
+  }
+
+  @Override
+  public Contender start(BenchSystem kind) {
+    Scratch scratch = Scratch.create(options.parent(), kind.name());
+    try {
+      RunningSystem system = kind.start(scratch);
       if (options.warmUpSeconds() > 0) {
         RunningSystem.await(
             "the end of the nodes' warm-up", WARM_TIMEOUT_S, system::isWarm, () -> Tasks.pause(10));
       }
+      return new Saturated(kind.name(), scratch, system);
+    } catch (RuntimeException e) {
+      scratch.close();
+      throw e;
+    }
+  }
+
+  private final class Saturated implements Contender {
+    private final String name;
+    private final Scratch scratch;
+    private final RunningSystem system;
+    private final ClosedLoop loop = new ClosedLoop(options.operations());
+    private final Optional<OutputCheck> outputs =
+        options.headline().map(day -> new OutputCheck(day, SystemNanoClock.INSTANCE));
+    private int connected = 1;
+
+    Saturated(String name, Scratch scratch, RunningSystem system) {
+      this.name = name;
+      this.scratch = scratch;
+      this.system = system;
       loop.connect(
           sink ->
               outputs.isPresent()
                   ? system.connect(sink, outputs.get().recipients())
                   : system.connect(sink));
-      int connected = 1;
-      for (int count : sessions) {
-        for (; connected < count; connected++) {
-          loop.connect(system::connect);
-        }
-        warmUp(loop, inFlight / count, received, count == sessions.get(0));
-        Supplier<ResourceUse> use = () -> ResourceUse.read(system.processes(), scratch.directory());
-        Map<String, Double> figures = measure(loop, inFlight / count, received, use);
-        if (!system.isFullyRedundant()) {
-          throw new CommandException("a node left the cluster under load, so the run is invalid");
-        }
-        if (count == 1) { // the order of several sessions' operations is unknown
-          outputs.ifPresent(
-              check -> check.check(loop.offered() + 1, loop.offered(), number -> 0, loop::poll));
-        }
-        String label = count == 1 ? "1 session" : count + " sessions";
-        findings.add(new RunResult(kind.name(), label, run, figures, List.of(), List.of()));
-      }
     }
-  }
 
-  private void warmUp(ClosedLoop loop, int window, LongSupplier received, boolean isFirst) {
-    double seconds = options.warmUpSeconds() / (isFirst ? 1 : 4);
-    long endNs = System.nanoTime() + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
-    while (System.nanoTime() - endNs < 0) {
-      loop.run(window, WARM_UP_STEP_S);
-      awaitOutputs(loop, received);
+    @Override
+    public RunningSystem system() {
+      return system;
     }
-  }
 
-  private Map<String, Double> measure(
-      ClosedLoop loop, int window, LongSupplier received, Supplier<ResourceUse> use) {
-    ResourceUse before = use.get();
-    long offeredBefore = loop.offered();
-    long receivedBefore = received.getAsLong();
-    long startNs = System.nanoTime();
-    loop.run(window, options.seconds());
-    long tookNs = awaitOutputs(loop, received) - startNs;
-    long count = Math.max(1, loop.offered() - offeredBefore);
-    Map<String, Double> figures = new LinkedHashMap<>();
-    figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
-    figures.put("outputs/op", (received.getAsLong() - receivedBefore) / (double) count);
-    figures.putAll(use.get().costSince(before, count));
-    return figures;
-  }
-
-  /** Polls until no more outputs arrive, and returns the time of the last one. */
-  private static long awaitOutputs(ClosedLoop loop, LongSupplier received) {
-    long lastNs = System.nanoTime();
-    while (System.nanoTime() - lastNs < QUIET_NS) {
-      long before = received.getAsLong();
+    @Override
+    public void poll() {
       loop.poll();
-      if (received.getAsLong() > before) {
-        lastNs = System.nanoTime();
-      } else {
-        Tasks.pause(1);
+    }
+
+    @Override
+    public void warmUp(int load) {
+      for (; connected < sessions.get(load); connected++) {
+        loop.connect(system::connect);
+      }
+      double seconds = options.warmUpSeconds() / (load == 0 ? 1 : 4);
+      long endNs = System.nanoTime() + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
+      while (System.nanoTime() - endNs < 0) {
+        saturate(WARM_UP_STEP_S);
       }
     }
-    return lastNs;
+
+    @Override
+    public RunResult measure(int load, int run, double leadSeconds, double seconds) {
+      if (leadSeconds > 0) {
+        saturate(leadSeconds);
+      }
+      ResourceUse before = resources();
+      SnapshotActivity snapshots = new SnapshotActivity(system);
+      long offeredBefore = loop.offered();
+      long receivedBefore = received();
+      long startNs = System.nanoTime();
+      long tookNs = saturate(seconds) - startNs;
+      long count = Math.max(1, loop.offered() - offeredBefore);
+      Map<String, Double> figures = new LinkedHashMap<>();
+      figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
+      figures.put("outputs/op", (received() - receivedBefore) / (double) count);
+      figures.putAll(resources().costSince(before, count));
+      figures.putAll(snapshots.figures());
+      if (!system.isFullyRedundant()) {
+        throw new CommandException("a node left the cluster under load, so the run is invalid");
+      }
+      if (connected == 1) { // the order of several sessions' operations is unknown
+        outputs.ifPresent(
+            check -> check.check(loop.offered() + 1, loop.offered(), number -> 0, loop::poll));
+      }
+      String label = connected == 1 ? "1 session" : connected + " sessions";
+      return new RunResult(name, label, run, figures, List.of(), List.of());
+    }
+
+    /** Runs the load, polls until no more outputs arrive, and returns the time of the last one. */
+    private long saturate(double seconds) {
+      loop.run(inFlight / connected, seconds);
+      long lastNs = System.nanoTime();
+      while (System.nanoTime() - lastNs < QUIET_NS) {
+        long before = received();
+        loop.poll();
+        if (received() > before) {
+          lastNs = System.nanoTime();
+        } else {
+          Tasks.pause(1);
+        }
+      }
+      return lastNs;
+    }
+
+    private long received() {
+      return outputs.map(OutputCheck::received).orElse(0L);
+    }
+
+    private ResourceUse resources() {
+      return ResourceUse.read(system.processes(), scratch.directory());
+    }
+
+    @Override
+    public void close() {
+      CloseHelper.closeAll(loop, system, scratch);
+    }
   }
 }

@@ -6,6 +6,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /** Helpers for rigs that inject faults on one thread while another thread generates the load. */
@@ -18,6 +20,18 @@ final class Tasks {
     FutureTask<T> task = new FutureTask<>(work);
     new Thread(task, name).start();
     return task;
+  }
+
+  static boolean isDoneWithin(Future<?> task, long millis) {
+    try {
+      task.get(millis, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return task.isDone();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted", e);
+    }
   }
 
   /** Waits for a task, and returns its result or rethrows its failure. */

@@ -177,7 +177,7 @@ final class Trial implements LoadObserver, AutoCloseable {
     }
   }
 
-  private int poll() {
+  int poll() {
     int work = 0;
     for (LoadTarget target : targets) {
       work += target.poll();

@@ -43,7 +43,12 @@ public final class CompilerThreads {
    * Returns the CPU time of all compiler threads of the processes with these directories in /proc.
    */
   public static LongSupplier cpuMs(List<Path> processes) {
-    return totalMs(() -> processes.stream().flatMap(process -> find(process, ANY).stream()), 1);
+    return cpuMs(processes, ANY);
+  }
+
+  /** Like {@link #cpuMs(List)}, for all threads whose names contain the given text. */
+  public static LongSupplier cpuMs(List<Path> processes, String name) {
+    return totalMs(() -> processes.stream().flatMap(process -> find(process, name).stream()), 1);
   }
 
   /**

@@ -1,0 +1,42 @@
+package io.hotpair.benchmarks.rig;
+
+import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.system.RunningSystem;
+import io.hotpair.engine.internal.warmup.CompilerThreads;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds out whether a node has worked on a snapshot, from the CPU time of its snapshot thread. The
+ * event log would show only the snapshots that have ended.
+ */
+@NullMarked
+final class SnapshotActivity {
+  /** Linux keeps 15 characters of a thread's name. */
+  private static final String THREAD = "hotpair-snapsho";
+
+  /** The idle threads of a pair use well below this share of a core. */
+  private static final double BUSY_SHARE = 0.02;
+
+  private final LongSupplier cpuMs;
+  private final long startMs;
+  private final long startNs = System.nanoTime();
+
+  SnapshotActivity(RunningSystem system) {
+    cpuMs =
+        CompilerThreads.cpuMs(
+            system.processes().stream().map(child -> Path.of("/proc/" + child.pid())).toList(),
+            THREAD);
+    startMs = cpuMs.getAsLong();
+  }
+
+  /** Returns the figure for the time since this object was created. */
+  Map<String, Double> figures() {
+    long usedMs = cpuMs.getAsLong() - startMs;
+    long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    return Map.of(RunResult.SNAPSHOT_RAN, usedMs > 1 + BUSY_SHARE * elapsedMs ? 1.0 : 0.0);
+  }
+}
