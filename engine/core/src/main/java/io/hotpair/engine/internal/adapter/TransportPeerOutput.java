@@ -31,6 +31,7 @@ public final class TransportPeerOutput implements PeerOutput {
   private final MutableDirectBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
   private final UnsafeBuffer relayedBytes = new UnsafeBuffer(0, 0);
   private final Runnable driver;
+  private final Runnable sender;
   private ReplicaProtocol protocol;
   private NodeStreams transport;
 
@@ -39,10 +40,12 @@ public final class TransportPeerOutput implements PeerOutput {
    *
    * @param driver an action that runs one duty cycle of the media driver, provided that this thread
    *     is responsible for the driver.
+   * @param sender an action that makes the media driver send, on the apply thread.
    */
-  public TransportPeerOutput(int nodeId, Runnable driver) {
+  public TransportPeerOutput(int nodeId, Runnable driver, Runnable sender) {
     this.nodeId = nodeId;
     this.driver = driver;
+    this.sender = sender;
   }
 
   public void open(NodeStreams opened, ReplicaProtocol ofNode) {
@@ -114,6 +117,11 @@ public final class TransportPeerOutput implements PeerOutput {
   @Override
   public void flush() {
     driver.run();
+  }
+
+  @Override
+  public void flushAnswers() {
+    sender.run();
   }
 
   @Override

@@ -128,7 +128,7 @@ public final class ReplicaWiring {
         "build",
         Build.CURRENT);
     driver = openDriver();
-    output = new TransportPeerOutput(settings.nodeId, driver::invoke);
+    output = new TransportPeerOutput(settings.nodeId, driver::invoke, driver::send);
     clocks = new HostClocks(settings.nodeId);
     epochClock =
         plan.application().clock() == null

@@ -4,6 +4,7 @@ import com.lmax.disruptor.Sequence;
 import io.hotpair.engine.kernel.model.Invariants;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
+import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
@@ -31,6 +32,7 @@ public final class ApplyStage {
   private final OperationRing ring;
   private final ReplicatedState state;
   private final Egress egress;
+  private final PeerOutput network;
   private final SharedRole sharedRole;
   private final DigestLog digests;
   private final LatencyMeter waits;
@@ -65,6 +67,7 @@ public final class ApplyStage {
     this.ring = ring;
     this.state = state;
     this.egress = egress;
+    network = ports.network();
     this.sharedRole = sharedRole;
     observer = ports.events().stages();
     // This stage may run on another thread, so it has its own time limit.
@@ -91,6 +94,10 @@ public final class ApplyStage {
       position++;
     }
     if (position != first) {
+      // Clients do not wait for the output log, which replay can recreate (O4).
+      if (egress.sendAnswers() > 0) {
+        network.flushAnswers();
+      }
       logOutputs();
       ring.applied().set(position);
     } else if (lastApplied > digests.lastSequence() && hasExtraDigests()) {

@@ -36,6 +36,9 @@ public interface PeerOutput extends CatchUpOutput, RelayOutput {
   /** Transmits buffered messages immediately. */
   default void flush() {}
 
+  /** Transmits the answers that have been sent so far. Used on the apply thread. */
+  default void flushAnswers() {}
+
   /** Opens a channel for answers to a client's response address. */
   AnswerChannel openAnswers(int responseStreamId, String responseChannel);
 

@@ -357,11 +357,16 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     refused.refuse(sessionId, isAtLimit, responseStreamId, responseChannel);
   }
 
+  /** Sends the answers that wait in a batch or were back-pressured, and returns their number. */
+  public int sendAnswers() {
+    return unsent.poll(Integer.MAX_VALUE);
+  }
+
   /** Sends pending messages, including answers that were back-pressured earlier. */
   public int poll() {
     boolean isSending = isAnswering();
     delayedAnswers.poll();
-    int count = unsent.poll(Integer.MAX_VALUE);
+    int count = sendAnswers();
     if (outputs != null) {
       outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
     }

@@ -82,7 +82,7 @@ final class NodeProcess {
   void start(NodeStorage files, int maxClients) {
     journal = files.journal();
     trace = new NodeTrace(sim, node, files.snapshots());
-    TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {});
+    TransportPeerOutput output = new TransportPeerOutput(node.id(), () -> {}, () -> {});
     node.disk().leaveClusterIfUnused();
     SimDirectory directory = new SimDirectory(sim, node);
     NodeSetup setup = setup(directory);
