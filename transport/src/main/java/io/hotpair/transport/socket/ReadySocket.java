@@ -91,7 +91,9 @@ final class ReadySocket {
    */
   InetSocketAddress onRead(InetSocketAddress sender) {
     if (sender == null) {
-      uncheckedReads = inARow == 1 ? UNCHECKED_READS : 0;
+      if (inARow > 0) {
+        uncheckedReads = inARow == 1 ? UNCHECKED_READS : 0;
+      }
       inARow = 0;
       isReady = false;
     } else if (uncheckedReads > 0

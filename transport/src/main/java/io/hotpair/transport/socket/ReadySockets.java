@@ -45,6 +45,9 @@ public final class ReadySockets implements AutoCloseable {
 
   private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** How long a status message or a NAK may wait while only one socket is being read. */
+  static final long REPORT_POLL_NS = TimeUnit.MICROSECONDS.toNanos(250);
+
   /**
    * The selectors are not polled again for this long after a wait. By then, the work that woke the
    * thread has been done and its results sent. If more data has arrived, the next wait returns
@@ -71,6 +74,11 @@ public final class ReadySockets implements AutoCloseable {
   private boolean isWaitedFor;
   private boolean isExpectingLoneDatagrams;
   private long nextPollNs = System.nanoTime();
+  private long polledNs = nextPollNs;
+
+  /** The socket for inbound streams, or null unless there is exactly one. */
+  private ReadySocket onlyReceiver;
+
   private boolean mayRest;
   private long busyNs;
   private long nextQuietPollNs;
@@ -112,12 +120,19 @@ public final class ReadySockets implements AutoCloseable {
 
   void onOpen(ReadySocket socket) {
     opened.add(socket);
+    findOnlyReceiver();
     socket.setCut(cutPorts.contains(socket.port()));
     setUrgency(socket);
   }
 
   void onClose(ReadySocket socket) {
     opened.remove(socket);
+    findOnlyReceiver();
+  }
+
+  private void findOnlyReceiver() {
+    List<ReadySocket> receivers = opened.stream().filter(socket -> !socket.isQuiet()).toList();
+    onlyReceiver = receivers.size() == 1 ? receivers.get(0) : null;
   }
 
   /** Flushes cancelled keys, so that the kernel deregisters their sockets. */
@@ -172,6 +187,7 @@ public final class ReadySockets implements AutoCloseable {
   }
 
   private void look(long nowNs) {
+    polledNs = nowNs;
     select(urgent, 0);
     pollQuiet(nowNs);
   }
@@ -198,9 +214,17 @@ public final class ReadySockets implements AutoCloseable {
     return isExpectingLoneDatagrams;
   }
 
-  /** Polls the selectors, unless a wait has just done so. */
+  /**
+   * Finds out which sockets to read, unless a wait has just done so. A client has only one socket
+   * for data. Reading that socket costs no more than asking whether it has data.
+   */
   public void pollIfStale(long nowNs) {
-    if (nowNs - nextPollNs >= 0) {
+    if (nowNs - nextPollNs < 0) {
+      return;
+    }
+    if (onlyReceiver != null && nowNs - polledNs < REPORT_POLL_NS) {
+      onlyReceiver.onReady();
+    } else {
       look(nowNs);
     }
   }
