@@ -93,17 +93,19 @@ public final class ReplicaAgent implements Agent {
     // Poll catch-up records first, because they precede the live records.
     work += transport.pollCatchUp(CATCH_UP_LIMIT);
     work += transport.pollRecords(TURN_LIMIT);
-    long turnNs = System.nanoTime();
-    work += node.onDuty(turnNs);
-    updateClientReception(turnNs);
-    chooseWhatWakes(turnNs);
+    long nowNs = System.nanoTime();
+    work += node.onDuty(nowNs);
+    updateClientReception(nowNs);
+    chooseWhatWakes(nowNs);
     int received = node.pollIngress(clients, TURN_LIMIT);
     work += received;
-    long nowNs = System.nanoTime();
     if (received > 0) {
       driver.onBusy(nowNs); // a client that sent a query usually sends another soon
     }
-    work += node.onDuty(nowNs);
+    if (node.isDutyDue()) {
+      nowNs = System.nanoTime();
+      work += node.onDuty(nowNs);
+    }
     if (received > 0 && node.protocol().isSequencing()) {
       driver.send(); // the records leave before the heartbeat, and before older ones are applied
     }
@@ -131,14 +133,9 @@ public final class ReplicaAgent implements Agent {
   private int invokeDriver() {
     long before = applied;
     applied = node.applied();
-    return applied - before >= MANY_RECORDS || isCatchingUp()
+    return applied - before >= MANY_RECORDS || node.isCatchingUp()
         ? driver.invokeInARow(LONG_ROW, STAGES_IN_LONG_ROW * node.stageNs())
         : driver.invokeInARow();
-  }
-
-  /** Returns whether this node is catching up, or is helping another node to catch up. */
-  private boolean isCatchingUp() {
-    return !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
   }
 
   private void updateClientReception(long nowNs) {

@@ -246,8 +246,7 @@ public final class DataPathWarmUp implements AutoCloseable {
       throw new CancellationException();
     }
     long nowNs = System.nanoTime();
-    boolean isCatchingUp = !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
-    load.sample(journal.lastSequence(), isCatchingUp, nowNs);
+    load.sample(journal.lastSequence(), node.isCatchingUp(), nowNs);
     if (load.isEnough()) {
       return "real load";
     }

@@ -297,8 +297,10 @@ public final class Node implements AutoCloseable {
   public int apply() {
     int work = applyStage.poll();
     if (applyStage.isStateAvailable()) {
+      long nowNs = ports.clocks().monotonic().nanoTime();
+      applyStage.digestIfQuiet(nowNs);
       relayInbox.report(replicated());
-      work += egress.poll() + timers.poll(applied(), applyStage.timestampNs());
+      work += egress.poll(nowNs) + timers.poll(applied(), applyStage.timestampNs());
     }
     return work;
   }
@@ -425,6 +427,16 @@ public final class Node implements AutoCloseable {
     work += isTaking && relayInbox.mayPollClients() ? clients.applyAsInt(limit) : 0;
     ingress.watchBacklog();
     return work;
+  }
+
+  /** Returns whether {@link #onDuty} should run again directly after {@link #pollIngress}. */
+  public boolean isDutyDue() {
+    return ring.lastPublished() > ring.journaled().get() || isCatchingUp();
+  }
+
+  /** Returns whether this node is catching up, or is helping another node to catch up. */
+  public boolean isCatchingUp() {
+    return !sharedRole.isAnswering() || heldFrom() != Long.MAX_VALUE;
   }
 
   /** Returns the handler for client messages. Use it only within {@link #pollIngress}. */

@@ -100,8 +100,6 @@ public final class ApplyStage {
       }
       logOutputs();
       ring.applied().set(position);
-    } else if (lastApplied > digests.lastSequence() && hasExtraDigests()) {
-      digestIfQuiet();
     }
     return (int) (position - first);
   }
@@ -111,8 +109,10 @@ public final class ApplyStage {
   }
 
   /** Without this, a cluster with little traffic might not reach its next digest for days (S4). */
-  private void digestIfQuiet() {
-    long nowNs = turn.clock().nanoTime();
+  public void digestIfQuiet(long nowNs) {
+    if (lastApplied <= digests.lastSequence() || !hasExtraDigests()) {
+      return;
+    }
     if (quietAt != lastApplied) {
       quietAt = lastApplied;
       quietSinceNs = nowNs;

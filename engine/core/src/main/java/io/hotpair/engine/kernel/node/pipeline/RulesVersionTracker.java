@@ -71,7 +71,7 @@ public final class RulesVersionTracker {
    * admitted.
    */
   public void onTick() {
-    if (journaled.equals(applicable) || !protocol.isSequencing()) {
+    if (!protocol.isSequencing() || journaled.equals(applicable)) {
       report(BlockedUpgrade.NOTHING);
     } else if (!protocol.isAdmitting() && !isRaising()) {
       long without = protocol.peers().givenUp(applicable);

@@ -95,11 +95,10 @@ final class DelayedAnswers {
   }
 
   /** Sends the answers whose delay has expired. */
-  void poll() {
+  void poll(long nowNs) {
     acks.read(handler);
     if (!waiting.isEmpty()) {
       boolean isFirst = sharedRole.isFirstToAnswer();
-      long nowNs = clock.nanoTime();
       while (!waiting.isEmpty() && (isFirst || waiting.peek().isTimeUp(nowNs))) {
         SessionEgress egress = waiting.remove();
         if (egress.sendDelayed(isFirst)) {

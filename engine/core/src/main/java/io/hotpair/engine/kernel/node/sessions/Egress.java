@@ -34,7 +34,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   private final InProcessClients inProcess;
   private final RefusedClients refused;
   private final DelayedAnswers delayedAnswers;
-  private final NanoClock clock;
   private OutputSender outputs;
   private boolean isActive;
   private Iterable<Session> sessions;
@@ -51,7 +50,6 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
     this.opener = opener;
     this.sharedRole = sharedRole;
     this.inProcess = inProcess;
-    this.clock = clock;
     refusedBudget = new RefusedMessages.Budget(clock);
     configuration.putInt(0, settings.configuration().sessionWindow());
     configuration.putInt(Integer.BYTES, settings.configuration().operationMaxLength());
@@ -363,12 +361,12 @@ public final class Egress implements AnswerOutput, QueryHandler.Clients, OutputS
   }
 
   /** Sends pending messages, including answers that were back-pressured earlier. */
-  public int poll() {
+  public int poll(long nowNs) {
     boolean isSending = isAnswering();
-    delayedAnswers.poll();
+    delayedAnswers.poll(nowNs);
     int count = sendAnswers();
     if (outputs != null) {
-      outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
+      outputs.poll(nowNs, isSending, sharedRole.clientRefusalReason());
     }
     notifier.poll(egresses.values());
     refused.poll();

@@ -53,9 +53,9 @@ class EgressTest {
   @Test
   void shouldAnswerClientsThatCameWhileTheNodeCaughtUp() {
     sharedRole.set(NodeRole.HOT, 0, true, true);
-    egress.poll();
+    egress.poll(nowNs);
     sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
-    egress.poll();
+    egress.poll(nowNs);
     sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
     egress.onOpened(sessions.get(1));
     sharedRole.set(NodeRole.HOT, 0, true, true);
@@ -66,7 +66,7 @@ class EgressTest {
   @Test
   void shouldOpenClientChannelsBeforeItStartsToAnswer() {
     sharedRole.set(NodeRole.CATCHING_UP, 0, true, false);
-    egress.poll();
+    egress.poll(nowNs);
     sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
     egress.onOpened(sessions.get(1));
     answer(0, 1);

@@ -179,7 +179,9 @@ final class NodeProcess {
     embedded.step();
     streams.receiveClients(adapters.isReceivingClients(node.monotonicNs()));
     pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
-    pipeline.onDuty(readClock());
+    if (pipeline.isDutyDue()) {
+      pipeline.onDuty(readClock());
+    }
     adapters.registration().onDuty(streams.control(), node.monotonicNs());
     if (adapters.registration().isRegistered()) {
       adapters.heartbeats().onDuty(streams.control(), node.monotonicNs());
