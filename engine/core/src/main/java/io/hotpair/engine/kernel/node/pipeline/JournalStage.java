@@ -24,6 +24,9 @@ import io.hotpair.journal.sbe.RecordKind;
  * Unsequenced slots that this node may not sequence are dropped. Runs on the sequencing thread.
  */
 final class JournalStage {
+  /** This many waiting operations share a timestamp. They take about a microsecond to journal. */
+  private static final int PER_CLOCK_READ = 16;
+
   private final SequencedState sequenced;
   private final OperationRing ring;
   private final Journal journal;
@@ -36,6 +39,7 @@ final class JournalStage {
   private final AdmitDecoder admit = new AdmitDecoder();
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
   private long position;
+  private long timestampNs;
   private boolean isBehind;
   private boolean areAllRepeats;
 
@@ -145,7 +149,8 @@ final class JournalStage {
             || previousEpoch(slot) == journal.epochs().lastEpoch(),
         "an EpochStart record names the epoch before it");
     long sequence = journal.lastSequence() + batch.count() + 1;
-    long timestampNs = Math.max(sequenced.clock().time(), slot.timestampNs());
+    long timeNs = batch.count() % PER_CLOCK_READ == 0 ? sequenced.clock().time() : timestampNs;
+    timestampNs = Math.max(timeNs, slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
     append(slot);
