@@ -28,6 +28,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
   private int maxLength;
   private int length;
   private int count;
+  private boolean isSealed;
   private long firstSequence;
   private long firstEpoch;
   private PackReader reader;
@@ -79,6 +80,7 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
     if (index > maxLength) {
       return false;
     }
+    isSealed = false;
     length = index;
     count++;
     lastEpoch = epoch;
@@ -104,6 +106,10 @@ public abstract sealed class PackWriter permits BatchWriter, OutputPackWriter {
    * @return a buffer that holds the pack from index 0 to {@link #length()}.
    */
   public final DirectBuffer seal() {
+    if (isSealed) {
+      return buffer;
+    }
+    isSealed = true;
     buffer.putShort(PackLayout.COUNT_OFFSET, (short) count, ByteOrder.LITTLE_ENDIAN);
     crc.reset();
     crc.update(bytes, PackLayout.COUNT_OFFSET, length - PackLayout.COUNT_OFFSET);

@@ -35,9 +35,10 @@ final class JournalStage {
   private final StageObserver observer;
   private final CycleBudget turn;
   private final RecordWriter writer = new RecordWriter();
-  private final BatchWriter batch = new BatchWriter();
   private final AdmitDecoder admit = new AdmitDecoder();
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
+  private BatchWriter batch = new BatchWriter();
+  private BatchWriter appended = new BatchWriter();
   private long position;
   private long timestampNs;
   private boolean isBehind;
@@ -186,8 +187,16 @@ final class JournalStage {
   private void appendBatch() {
     if (!batch.isEmpty()) {
       journal.append(batch);
+      BatchWriter next = appended;
+      appended = batch;
+      batch = next;
       batch.clear();
     }
+  }
+
+  /** Returns the batch that was appended last. It is valid until the next poll. */
+  BatchWriter lastBatch() {
+    return appended;
   }
 
   private void onJournaled(RingSlot slot) {

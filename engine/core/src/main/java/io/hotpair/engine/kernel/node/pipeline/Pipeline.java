@@ -77,7 +77,7 @@ public final class Pipeline {
         new JournalStage(ring, protocol, sequenced, settings.durability(), budget, ports);
     replicateStage =
         new ReplicateStage(
-            ring, protocol, sequenced.rules(), waits.sendPatienceNs(), budget, ports);
+            ring, protocol, sequenced.rules(), journalStage, waits.sendPatienceNs(), budget, ports);
     acks =
         new AckSender(
             journal,

@@ -33,7 +33,8 @@ final class ReplicateStage {
   private final long skipAfterNs;
   private final CycleBudget turn;
   private final RulesVersionTracker rules;
-  private final BatchWriter batch = new BatchWriter();
+  private final JournalStage journalStage;
+  private final BatchWriter ownBatch = new BatchWriter();
   private final RecordWriter writer = new RecordWriter();
   private long position;
   private boolean isStalled;
@@ -44,6 +45,7 @@ final class ReplicateStage {
       OperationRing ring,
       ReplicaProtocol protocol,
       RulesVersionTracker rules,
+      JournalStage journalStage,
       long skipAfterNs,
       CycleBudget turn,
       NodePorts ports) {
@@ -52,6 +54,7 @@ final class ReplicateStage {
     this.skipAfterNs = skipAfterNs;
     this.turn = turn;
     this.rules = rules;
+    this.journalStage = journalStage;
     output = ports.network();
     clock = ports.clocks().monotonic();
     observer = ports.events().stages();
@@ -83,7 +86,7 @@ final class ReplicateStage {
       int count = 1;
       if (isToBeSent(slot)) {
         assert protocol.isSequencing() : "only the primary replicates";
-        fillBatch(journaled);
+        BatchWriter batch = batchFrom(slot, journaled);
         count = Math.max(1, batch.count());
         if (batch.isEmpty() ? send(slot) : output.record(batch.seal(), 0, batch.length())) {
           ring.report(observer, StageObserver.Stage.SENT, position, position + count);
@@ -107,15 +110,22 @@ final class ReplicateStage {
   /**
    * Collects the operations that are waiting (T1). The batch stays empty if another record is next.
    */
-  private void fillBatch(long journaled) {
-    batch.clear();
-    batch.growTo(output.recordDatagramLength());
+  private BatchWriter batchFrom(RingSlot first, long journaled) {
+    // Without a backlog, the journal has just encoded and checksummed exactly these operations.
+    BatchWriter appended = journalStage.lastBatch();
+    if (appended.count() == journaled - position
+        && appended.continues(first.sequence() - 1, first.epoch())) {
+      return appended;
+    }
+    ownBatch.clear();
+    ownBatch.growTo(output.recordDatagramLength());
     for (long at = position + 1; at <= journaled; at++) {
       RingSlot slot = ring.slot(at);
-      if (slot.state() != SlotState.JOURNALED || !rules.isBatched(slot) || !batch.add(slot)) {
-        return;
+      if (slot.state() != SlotState.JOURNALED || !rules.isBatched(slot) || !ownBatch.add(slot)) {
+        break;
       }
     }
+    return ownBatch;
   }
 
   private boolean send(RingSlot slot) {
