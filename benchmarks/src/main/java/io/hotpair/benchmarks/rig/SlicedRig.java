@@ -17,8 +17,8 @@ public record SlicedRig(SteadyRig rig) implements Rig {
 
   private static final double MAX_SLICE_SECONDS = 2;
 
-  /** The unmeasured load before a slice. A resumed system first has to reconnect its streams. */
-  private static final double LEAD_SECONDS = 2;
+  /** The unmeasured load before a slice. It refills the processor's caches. */
+  private static final double LEAD_SECONDS = 0.25;
 
   /** Returns a rig that compares in slices, unless the processes are to be measured cold. */
   public static Rig ifWarm(SteadyRig rig) {

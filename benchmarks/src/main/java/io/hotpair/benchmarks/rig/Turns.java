@@ -29,7 +29,7 @@ final class Turns implements AutoCloseable {
   private static final long EARLY_STOP_NS = TimeUnit.SECONDS.toNanos(2);
 
   /** Long enough to reconnect the streams that have timed out, and to send a keep-alive. */
-  private static final long BRIEF_RUN_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+  private static final long WAKING_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
   private static final long CHECK_MS = 100;
   private static final long RECOVERY_TIMEOUT_S = 60;
@@ -50,10 +50,10 @@ final class Turns implements AutoCloseable {
   void give(Contender contender, Runnable work) {
     stoppedNs.remove(contender);
     keepAlive(EARLY_STOP_NS);
-    resume(contender);
     await(
         worker.submit(
             () -> {
+              wake(List.of(contender));
               RunningSystem.await(
                   "the return of all nodes after a pause",
                   RECOVERY_TIMEOUT_S,
@@ -76,12 +76,16 @@ final class Turns implements AutoCloseable {
     long startNs = System.nanoTime();
     if (stoppedNs.values().stream().anyMatch(sinceNs -> startNs - sinceNs > afterNs)) {
       List<Contender> waiting = List.copyOf(stoppedNs.keySet());
-      waiting.forEach(Turns::resume);
-      while (System.nanoTime() - startNs < BRIEF_RUN_NS) {
-        waiting.forEach(Contender::poll);
-        Tasks.pause(1);
-      }
+      wake(waiting);
       waiting.forEach(this::stop);
+    }
+  }
+
+  private static void wake(List<Contender> contenders) {
+    contenders.forEach(Turns::resume);
+    for (long startNs = System.nanoTime(); System.nanoTime() - startNs < WAKING_NS; ) {
+      contenders.forEach(Contender::poll);
+      Tasks.pause(1);
     }
   }
 
