@@ -215,7 +215,7 @@ public enum Setting {
           + " watchdog. The interval must not exceed a quarter of"
           + " `hotpair.patience.floor.us`. If you do not set the interval, Hotpair lowers"
           + " the default to meet this limit, and a node with a backlog may delay a heartbeat by"
-          + " about a sixth of that timeout."
+          + " about a quarter of that timeout."
           + " With an interval above 10 ms, a node still sends a heartbeat every 10 ms, because"
           + " admission and status depend on heartbeats too.",
       "the watchdog has a lower `hotpair.patience.floor.us` than the nodes. "

@@ -28,8 +28,10 @@ public final class ReplicaSettings {
    */
   private static final int STAGES_IN_HEARTBEAT = 2;
 
-  /** A duty cycle with a backlog then takes about a sixth of the failure-detection timeout. */
+  /** A duty cycle with a backlog then takes about a quarter of the failure-detection timeout. */
   private static final int STAGES_IN_TIMEOUT = 64;
+
+  private static final int BACKLOGS_IN_TIMEOUT = 10;
 
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -130,7 +132,8 @@ public final class ReplicaSettings {
             SEND_TIMEOUT_NS,
             all.getDuration(Setting.ACK_HOLD_US).toNanos(),
             all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
-            stageNs(all)));
+            stageNs(all),
+            shareOfTimeoutNs(all, BACKLOGS_IN_TIMEOUT)));
   }
 
   /** Returns the limits of a probation. The watchdog sees a stall as slightly longer than it is. */
@@ -143,10 +146,14 @@ public final class ReplicaSettings {
   /** Returns the time limit of a stage. Short stages split a backlog into small batches. */
   private static long stageNs(Settings all) {
     long ns = HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT;
-    if (!all.isGiven(Setting.HEARTBEAT_INTERVAL_US)) {
-      ns = Math.max(ns, all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos() / STAGES_IN_TIMEOUT);
-    }
-    return Math.min(LONGEST_STAGE_NS, ns);
+    return Math.min(LONGEST_STAGE_NS, Math.max(ns, shareOfTimeoutNs(all, STAGES_IN_TIMEOUT)));
+  }
+
+  /** Returns 0 if the heartbeat interval is set, because the watchdog's timeout may be shorter. */
+  private static long shareOfTimeoutNs(Settings all, int shares) {
+    return all.isGiven(Setting.HEARTBEAT_INTERVAL_US)
+        ? 0
+        : all.getDuration(Setting.PATIENCE_FLOOR_US).toNanos() / shares;
   }
 
   /**

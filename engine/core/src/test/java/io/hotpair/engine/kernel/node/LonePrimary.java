@@ -66,7 +66,7 @@ public final class LonePrimary implements AutoCloseable {
           MAX_SESSIONS,
           SESSION_TIMEOUT_NS,
           Durability.MAPPED,
-          new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS));
+          new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS, 6 * TURN_NS));
 
   /** The messages sent to clients, each as status, session id and client sequence. */
   public final List<String> sent = new ArrayList<>();

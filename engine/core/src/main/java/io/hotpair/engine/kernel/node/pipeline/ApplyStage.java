@@ -29,6 +29,9 @@ public final class ApplyStage {
   /** After this long without a record, the other nodes are probably at the same sequence. */
   private static final long QUIET_NS = 200_000_000;
 
+  /** From this many committed records on, longer turns save more than the answers lose. */
+  private static final int BACKLOG = 128;
+
   private final OperationRing ring;
   private final ReplicatedState state;
   private final Egress egress;
@@ -38,6 +41,7 @@ public final class ApplyStage {
   private final LatencyMeter waits;
   private final StageObserver observer;
   private final CycleBudget turn;
+  private final long backlogNs;
   private final SnapshotTransfers transfers;
   private final QueryHandler queries;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
@@ -72,6 +76,7 @@ public final class ApplyStage {
     observer = ports.events().stages();
     // This stage may run on another thread, so it has its own time limit.
     turn = new CycleBudget(ports.clocks().monotonic(), settings.waits().turnNs());
+    backlogNs = settings.waits().backlogNs();
     digests = new DigestLog(settings.configuration().digestInterval());
     waits = new LatencyMeter(sharedRole, ports.clocks().wall(), ports.events().waits());
     queries = new QueryHandler(state, egress, ports.events()::onQueryFailed);
@@ -87,7 +92,7 @@ public final class ApplyStage {
     }
     long first = position;
     long end = ring.committed().get();
-    turn.beginWork(sharedRole.isAnswering());
+    turn.beginWork(sharedRole.isAnswering(), end - first >= BACKLOG ? backlogNs : 0);
     waits.begin();
     while (position < end && isStateAvailable() && (position == first || !turn.isOver())) {
       onSlot(ring.slot(position + 1));

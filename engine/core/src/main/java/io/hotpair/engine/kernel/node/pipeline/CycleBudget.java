@@ -53,6 +53,12 @@ public final class CycleBudget {
     begin(isAnswering ? WORK_SHARES : BACKLOG_SHARES);
   }
 
+  /** Like {@link #beginWork}, but with at least the given time, up to the limit of any stage. */
+  public void beginWork(boolean isAnswering, long minNs) {
+    beginWork(isAnswering);
+    stageNs = Math.max(stageNs, Math.min(minNs, MAX_STAGE_NS));
+  }
+
   private void begin(int shares) {
     stageNs = Math.min(shares * shareNs, MAX_STAGE_NS);
     checkInterval = 0;

@@ -43,8 +43,16 @@ public record PipelineSettings(
    *     answer is skipped if the client acknowledges it in that time. With 0, all nodes answer
    *     immediately.
    * @param turnNs how much of a duty cycle each busy stage may use.
+   * @param backlogNs how much of a duty cycle the apply stage may use for a backlog, if that is
+   *     more than its usual share.
    */
-  public record Waits(long sendPatienceNs, long ackHoldNs, long secondAnswerNs, long turnNs) {
+  public record Waits(
+      long sendPatienceNs, long ackHoldNs, long secondAnswerNs, long turnNs, long backlogNs) {
+    /** Gives a backlog no extra time. */
+    public Waits(long sendPatienceNs, long ackHoldNs, long secondAnswerNs, long turnNs) {
+      this(sendPatienceNs, ackHoldNs, secondAnswerNs, turnNs, 0);
+    }
+
     public Waits {
       if (turnNs < 1) {
         throw new IllegalArgumentException("turnNs " + turnNs + " must be 1 or more");
@@ -74,7 +82,13 @@ public record PipelineSettings(
 
   /** Returns a copy with a different ack delay. Use 0 for no delay. */
   public PipelineSettings withAckHoldNs(long value) {
-    Waits other = new Waits(waits.sendPatienceNs(), value, waits.secondAnswerNs(), waits.turnNs());
+    Waits other =
+        new Waits(
+            waits.sendPatienceNs(),
+            value,
+            waits.secondAnswerNs(),
+            waits.turnNs(),
+            waits.backlogNs());
     return new PipelineSettings(
         ringSize, pendingCapacity, configuration, maxSessions, sessionTimeoutNs, durability, other);
   }

@@ -92,6 +92,24 @@ class CycleBudgetTest {
   }
 
   @Test
+  void shouldGiveABacklogThreeTimesTheUsualTurn() {
+    try (LonePrimary node = primary) {
+      fillTheRing();
+      node.node.onDuty(node.nowNs);
+      node.stageNs = SLOW_NS;
+      List<Long> turnsNs = new ArrayList<>();
+      for (int turns = 0; turns < MANY && answered.size() < MANY; turns++) {
+        long fromNs = node.nowNs;
+        node.node.apply();
+        turnsNs.add(node.nowNs - fromNs);
+      }
+
+      assertTrue(turnsNs.get(0) >= 6 * LonePrimary.TURN_NS, turnsNs::toString);
+      assertTrue(turnsNs.get(turnsNs.size() - 2) < 6 * LonePrimary.TURN_NS, turnsNs::toString);
+    }
+  }
+
+  @Test
   void shouldApplyFewOperationsAtATimeWhereEachTakesLong() {
     try (LonePrimary node = primary) {
       fillTheRing();
