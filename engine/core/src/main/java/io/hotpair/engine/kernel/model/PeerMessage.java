@@ -80,7 +80,8 @@ public sealed interface PeerMessage {
 
   /**
    * A standby's request for records from the primary's journal (P8 a). The range runs from the
-   * first record needed to the last record that the standby has room for.
+   * first record needed to the last record that the standby has room for. An empty range ends the
+   * previous request.
    */
   record CatchUpRequest(Member from, int toId, long epoch, long fromSequence, long toSequence)
       implements PeerMessage {}

@@ -70,6 +70,12 @@ final class JournalAligner {
                 last,
                 skips.nextIndex()));
       }
+      case NO_MORE_RECORDS -> {
+        long from = alignment.firstWanted();
+        output.send(
+            new PeerMessage.CatchUpRequest(
+                protocol.self(), view.primaryId(), view.epoch(), from, from - 1));
+      }
       case SNAPSHOT -> catchUp.askForSnapshot(nowNs);
       case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted()));
     }

@@ -118,6 +118,7 @@ public final class LogRig {
                   + "/"
                   + epochs.lastSequence());
       case RECORDS -> alignment.onAsked(output.requestRecords(alignment.firstWanted()));
+      case NO_MORE_RECORDS -> output.said.add("end " + alignment.firstWanted());
       case NOTHING, SNAPSHOT -> {
         // no test here begins with a pruned journal
       }

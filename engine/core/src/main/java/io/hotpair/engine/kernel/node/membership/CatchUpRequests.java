@@ -23,6 +23,7 @@ final class CatchUpRequests {
 
   private final long intervalNs;
   private boolean isDue;
+  private boolean isEndDue;
   private boolean hasReceived;
   private long receivedAtNs;
   private long requestedTo;
@@ -39,11 +40,21 @@ final class CatchUpRequests {
   }
 
   /**
-   * Discards the outstanding catch-up requests. Call this when the next record has arrived on the
-   * live stream, which means that no records are missing.
+   * Discards the outstanding catch-up requests. Call this when the live stream delivers, and no
+   * records are missing.
+   *
+   * @param sequence the last record that this node has received.
    */
-  void onLive() {
+  void onLive(long sequence) {
+    isEndDue |= requestedTo > sequence;
     requestedTo = 0;
+  }
+
+  /** Returns true once if the primary is still serving a range that is no longer needed. */
+  boolean takeEnd() {
+    boolean wasDue = isEndDue;
+    isEndDue = false;
+    return wasDue;
   }
 
   /** Notes that a catch-up record has arrived, even if it is a duplicate. */
@@ -75,6 +86,7 @@ final class CatchUpRequests {
 
   /** Notes the range that was requested. The range is empty if the ring had no room. */
   void onAsked(long firstSequence, long lastSequence) {
+    isEndDue = false;
     requestedTo = lastSequence;
     requestedLength = lastSequence - firstSequence + 1;
   }

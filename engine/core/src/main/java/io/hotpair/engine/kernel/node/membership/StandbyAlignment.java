@@ -25,6 +25,9 @@ public final class StandbyAlignment {
   /** The next request that a standby sends to the primary. */
   public enum Wanted {
     NOTHING,
+
+    /** An empty request, which ends the last one. The live stream delivers its remainder. */
+    NO_MORE_RECORDS,
     /** A request for the end of the common prefix of the standby's and the primary's journals. */
     PREFIX,
     /**
@@ -80,9 +83,11 @@ public final class StandbyAlignment {
     if (verdict == LogTail.Verdict.NEXT) {
       isPrefix = true;
       isBehind = false;
-      catchUp.onLive();
     } else if (verdict == LogTail.Verdict.GAP && !isBehind) {
       startCatchUp();
+    }
+    if (!isBehind) {
+      catchUp.onLive(tail.sequence());
     }
     return verdict == LogTail.Verdict.NEXT;
   }
@@ -170,6 +175,10 @@ public final class StandbyAlignment {
     }
     if (needsSnapshot()) {
       return Wanted.SNAPSHOT;
+    }
+    if (!isBehind && catchUp.takeEnd()) {
+      firstWanted = tail.sequence() + 1;
+      return Wanted.NO_MORE_RECORDS;
     }
     firstWanted = isBehind ? catchUp.due(tail.sequence(), nowNs) : CatchUpRequests.NOTHING;
     return firstWanted == CatchUpRequests.NOTHING ? Wanted.NOTHING : Wanted.RECORDS;

@@ -82,6 +82,17 @@ class PrimaryCatchUpTest {
   }
 
   @Test
+  void shouldEndARequestWhenAnEmptyOneFollows() {
+    room = 1;
+    requestRecords(3, 40);
+    room = 10;
+
+    requestRecords(15, 14);
+
+    assertEquals(List.of("3-14"), frames);
+  }
+
+  @Test
   void shouldSendEachRecordOnceUnderBackPressure() {
     room = 0;
     requestRecords(3, 40);

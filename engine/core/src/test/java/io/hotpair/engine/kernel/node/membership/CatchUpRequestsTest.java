@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.node.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.kernel.node.RecordedOutput;
@@ -24,6 +25,33 @@ class CatchUpRequestsTest {
     requests.restart();
     tick(3, 1);
     assertEquals(List.of("catchUp? 1", "catchUp? 4"), output.said);
+  }
+
+  @Test
+  void shouldEndAnUnfinishedRequestOnceWhenTheLiveStreamDelivers() {
+    requests.restart();
+    tick(0, 0);
+
+    requests.onLive(RecordedOutput.WINDOW - 1);
+    assertTrue(requests.takeEnd());
+
+    requests.onLive(RecordedOutput.WINDOW - 1);
+    assertFalse(requests.takeEnd());
+  }
+
+  @Test
+  void shouldNotEndARequestThatIsCompleteOrHasBeenReplaced() {
+    requests.restart();
+    tick(0, 0);
+    requests.onLive(RecordedOutput.WINDOW);
+    assertFalse(requests.takeEnd());
+
+    requests.restart();
+    tick(20, 0);
+    requests.onLive(21);
+    requests.restart();
+    tick(21, 0);
+    assertFalse(requests.takeEnd());
   }
 
   @Test
