@@ -1,6 +1,7 @@
 package io.hotpair.transport.streams;
 
 import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.channel.ChannelSpec;
 import io.hotpair.transport.channel.Channels;
@@ -10,6 +11,7 @@ import io.hotpair.transport.driver.MediaDriverLauncher;
 import io.hotpair.transport.frame.ClusterId;
 import io.hotpair.transport.frame.FrameRejections;
 import io.hotpair.transport.frame.FrameSink;
+import io.hotpair.transport.frame.PublicationSink;
 import io.hotpair.transport.message.CatchUpAdapter;
 import io.hotpair.transport.message.CatchUpPublisher;
 import io.hotpair.transport.message.ControlAdapter;
@@ -92,7 +94,9 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
       controlFeeds = opener.subscriptions(channels.subscriptions(StreamKind.CONTROL, nodeId));
       recordFeeds =
           opener.subscriptions(
-              channels.subscriptions(StreamKind.RECORDS, nodeId), recordAdapter.reassembly());
+              channels.subscriptions(StreamKind.RECORDS, nodeId),
+              recordAdapter.reassembly(),
+              image -> TermToucher.start(driver, image));
       catchUpFeeds =
           opener.subscriptions(
               channels.subscriptions(StreamKind.CATCH_UP, nodeId), catchUpAdapter.reassembly());
@@ -105,7 +109,10 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
               opener.subscription(clients, ingressAdapter.reassembly()));
       control = new ControlPublisher(publication(StreamKind.CONTROL));
       acks = new ControlPublisher(publication(StreamKind.CONTROL));
-      records = new RecordPublisher(publication(StreamKind.RECORDS));
+      ExclusivePublication live =
+          opener.publication(channels.publication(StreamKind.RECORDS, nodeId));
+      TermToucher.start(driver, live);
+      records = new RecordPublisher(new PublicationSink(live, cluster));
       catchUps = new CatchUpPublisher(publication(StreamKind.CATCH_UP));
     } catch (RuntimeException e) {
       opener.closeAll();

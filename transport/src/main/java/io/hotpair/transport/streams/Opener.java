@@ -47,11 +47,16 @@ final class Opener {
   }
 
   Subscription subscription(ChannelSpec spec) {
-    return subscription(spec, image -> {});
+    return subscription(spec, NO_HANDLER, image -> {});
   }
 
   Subscription subscription(ChannelSpec spec, Reassembly reassembly) {
-    return subscription(spec, image -> reassembly.onSenderGone(image.sessionId()));
+    return subscription(spec, reassembly, NO_HANDLER);
+  }
+
+  private Subscription subscription(
+      ChannelSpec spec, Reassembly reassembly, AvailableImageHandler found) {
+    return subscription(spec, found, image -> reassembly.onSenderGone(image.sessionId()));
   }
 
   SubscriptionGroup subscriptions(List<ChannelSpec> specs) {
@@ -60,8 +65,15 @@ final class Opener {
   }
 
   SubscriptionGroup subscriptions(List<ChannelSpec> specs, Reassembly reassembly) {
+    return subscriptions(specs, reassembly, NO_HANDLER);
+  }
+
+  SubscriptionGroup subscriptions(
+      List<ChannelSpec> specs, Reassembly reassembly, AvailableImageHandler found) {
     return new SubscriptionGroup(
-        specs.stream().map(spec -> subscription(spec, reassembly)).toArray(Subscription[]::new));
+        specs.stream()
+            .map(spec -> subscription(spec, reassembly, found))
+            .toArray(Subscription[]::new));
   }
 
   /** Closes everything that was opened so far. */
@@ -70,10 +82,11 @@ final class Opener {
     opened.clear();
   }
 
-  private Subscription subscription(ChannelSpec spec, UnavailableImageHandler gone) {
+  private Subscription subscription(
+      ChannelSpec spec, AvailableImageHandler found, UnavailableImageHandler gone) {
     try {
       Subscription subscription =
-          aeron.addSubscription(spec.channel(), spec.streamId(), NO_HANDLER, gone);
+          aeron.addSubscription(spec.channel(), spec.streamId(), found, gone);
       opened.add(subscription);
       return subscription;
     } catch (AeronException | IllegalArgumentException e) {
