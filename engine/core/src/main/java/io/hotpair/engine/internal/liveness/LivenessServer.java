@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.liveness;
 import io.hotpair.transport.keys.KeyRing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
@@ -68,6 +69,10 @@ public final class LivenessServer implements AutoCloseable {
       CloseHelper.quietClose(listener);
       throw e;
     }
+  }
+
+  SocketAddress address() throws IOException {
+    return listener.getLocalAddress();
   }
 
   /** Checks for new and closed connections, if the polling interval has passed. */

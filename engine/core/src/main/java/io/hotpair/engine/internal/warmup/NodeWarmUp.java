@@ -2,10 +2,13 @@ package io.hotpair.engine.internal.warmup;
 
 import io.hotpair.engine.internal.adapter.PeerAdapter;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.storage.StoredViewFile;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.ClusterConfiguration;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
 import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.node.NodeSetup;
@@ -13,6 +16,7 @@ import io.hotpair.engine.kernel.node.membership.Durability;
 import io.hotpair.engine.kernel.node.membership.FollowedRegister;
 import io.hotpair.engine.kernel.node.membership.PeerTable;
 import io.hotpair.engine.kernel.node.membership.ProtocolSettings;
+import io.hotpair.engine.kernel.node.membership.StoredRegister;
 import io.hotpair.engine.kernel.node.ports.NodeClocks;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -81,6 +85,11 @@ final class NodeWarmUp implements AutoCloseable {
           Durability.MAPPED,
           new PipelineSettings.Waits(50_000_000, 0, 0, TURN_NS));
 
+  private static final List<ProcessRegistration> REGISTRATIONS =
+      List.of(
+          new ProcessRegistration(member(0), StorageIdentity.ofWarmUp(0)),
+          new ProcessRegistration(member(1), StorageIdentity.ofWarmUp(1)));
+
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final NodeEvents events;
@@ -89,6 +98,7 @@ final class NodeWarmUp implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<ChronicleJournal> journals = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
+  private final List<PeerAdapter> adapters = new ArrayList<>();
   private final WarmUpClient client = new WarmUpClient(NODES);
   private final DirectNetwork network = new DirectNetwork(this::admit, this::nowNs);
   private final Runnable pacer;
@@ -136,6 +146,10 @@ final class NodeWarmUp implements AutoCloseable {
                 .segmentMaxRecords(OPERATIONS));
     resources.push(journal);
     journal.allowBatches();
+    StoredViewFile file = StoredViewFile.open(journalDirectory);
+    resources.push(file);
+    FollowedRegister followed = new FollowedRegister(StoredView.NONE.registerId());
+    StoredRegister register = new StoredRegister(followed, file, StoredView.NONE, null);
     Node node =
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
@@ -146,11 +160,12 @@ final class NodeWarmUp implements AutoCloseable {
                 network.output(id, client::channel),
                 events,
                 new NodeClocks(epochClock, this::nowNs)),
-            NodeSetup.SCRATCH);
+            new NodeSetup(false, List.of(), register, null));
     node.onRegistered(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);
     nodes.add(node);
+    adapters.add(new PeerAdapter(node, followed, welcome -> {}, (primary, sequence) -> {}, clocks));
     network.join(node);
   }
 
@@ -231,7 +246,8 @@ final class NodeWarmUp implements AutoCloseable {
 
   private void turn(int id) {
     Node node = nodes.get(id);
-    deliverView(node, member(id));
+    deliverView(member(id));
+    node.keptRegister().flush();
     beat(id, node);
     node.onDuty(nowNs);
     client.sendTo(id, node);
@@ -240,14 +256,17 @@ final class NodeWarmUp implements AutoCloseable {
     pacer.run();
   }
 
-  /** Delivers the view as an encoded frame, as it would arrive from the watchdog. */
-  private void deliverView(Node node, Member member) {
-    StoredView kept = StoredView.NONE.with(view);
+  /**
+   * Delivers the view as an encoded frame, as it would arrive from the watchdog. Each frame claims
+   * a new edition, so that the node decodes and compares it often enough for the compiler.
+   */
+  private void deliverView(Member member) {
+    StoredView kept = StoredView.NONE.with(view).with(REGISTRATIONS);
     ViewEncoder encoder =
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
-    ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
-    new PeerAdapter(
-            node, new FollowedRegister(0), welcome -> {}, (primaryId, sequence) -> {}, clocks)
+    ViewFrame.encode(encoder, kept, member, (int) beats, System.nanoTime(), clocks.hostTimeNs());
+    adapters
+        .get(member.nodeId())
         .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
   }
 

@@ -1,31 +1,42 @@
 package io.hotpair.engine.internal.watchdog;
 
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.liveness.LivenessWarmUp;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.ProcessRegistration;
+import io.hotpair.engine.kernel.model.StorageIdentity;
 import io.hotpair.engine.kernel.watchdog.WatchdogProtocol;
 import io.hotpair.engine.kernel.watchdog.ports.RegisterException;
-import io.hotpair.engine.kernel.watchdog.ports.ViewSender;
-import io.hotpair.engine.kernel.watchdog.ports.WatchdogEvents;
 import io.hotpair.engine.kernel.watchdog.registration.Roster;
 import io.hotpair.engine.kernel.watchdog.suspicion.NodeReport;
 import io.hotpair.engine.kernel.watchdog.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.channel.Topology;
+import io.hotpair.transport.frame.ClusterId;
+import io.hotpair.transport.message.ControlPublisher;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Warms up the failover code by letting two simulated nodes join, die and be replaced. The first
  * real failover may come months after startup, and would otherwise have to load classes and run
- * interpreted. The warm-up uses a separate register file, so it also exercises writing and
- * fsyncing. Time is simulated. Not thread-safe.
+ * interpreted. The warm-up uses the real classes, with scratch files for the register and the event
+ * log. Time is simulated. Not thread-safe.
  */
-final class WatchdogWarmUp implements ViewSender, AutoCloseable {
+final class WatchdogWarmUp implements AutoCloseable {
   /**
    * The number of simulated failovers. The JIT compiles a method after a few hundred invocations.
    */
@@ -34,31 +45,52 @@ final class WatchdogWarmUp implements ViewSender, AutoCloseable {
   private static final int A = 0;
   private static final int B = 1;
 
-  private final Path file;
   private final FileRegister register;
   private final WatchdogTimings timings;
   private final WatchdogProtocol watchdog;
   private final NodeReport report = new NodeReport();
-  private final View[] views = {View.NONE, View.NONE};
-  private final long[] incarnations = {1, 1};
+  private final ViewReceiver nodes = new ViewReceiver();
+  private final LivenessWarmUp processes;
   private final long[] beats = {0, 0};
   private long nowNs;
   private long failovers;
 
   /** Starts two simulated nodes. */
-  private WatchdogWarmUp(Path file, WatchdogTimings timings) {
-    this.file = file;
+  private WatchdogWarmUp(FileRegister register, EventLog log, WatchdogTimings timings) {
+    this.register = register;
     this.timings = timings;
-    deleteFile(); // A watchdog that was killed during its warm-up leaves this file.
-    register = FileRegister.rehearsed(file, new TreeSet<>(Set.of(A, B)));
-    watchdog =
-        new WatchdogProtocol(
-            register, Roster.alone(SpeaksFrame.OWN), this, WatchdogEvents.NONE, timings, nowNs);
+    Roster roster = Roster.alone(SpeaksFrame.OWN);
+    ViewWriter writer =
+        new ViewWriter(
+            new ControlPublisher(nodes),
+            register,
+            roster,
+            new ClusterId((other, source) -> {}),
+            new HostClocks(Topology.WATCHDOG_ID),
+            () -> {});
+    LoggedEvents events = new LoggedEvents(log, register, newTallies(), roster);
+    watchdog = new WatchdogProtocol(register, roster, writer, events, timings, nowNs);
     beatWhile(true, () -> watchdog.view().version() == 0);
+    register.keep(register.metadata().with(List.of(registration(A), registration(B))));
+    processes = new LivenessWarmUp(this::onLifeline);
+  }
+
+  private static LoggedEvents.Tallies newTallies() {
+    int length = CountersReader.COUNTER_LENGTH;
+    var unread = new AtomicCounter(new UnsafeBuffer(ByteBuffer.allocateDirect(length)), 0);
+    return new LoggedEvents.Tallies(unread, unread, unread, unread);
+  }
+
+  private static ProcessRegistration registration(int nodeId) {
+    return new ProcessRegistration(new Member(nodeId, 1), StorageIdentity.ofWarmUp(nodeId));
+  }
+
+  private void onLifeline(int nodeId, long incarnation, boolean isHeld) {
+    watchdog.onProcess(nodeId, incarnation, !isHeld, nowNs);
   }
 
   /**
-   * Runs at least one simulated failover, using a temporary file next to the real register. No
+   * Runs at least one simulated failover, using temporary files next to the real register. No
    * further failover starts after {@code longestNs}, so a slow disk does not hold up the watchdog's
    * start.
    *
@@ -67,11 +99,19 @@ final class WatchdogWarmUp implements ViewSender, AutoCloseable {
   static View run(Path register, WatchdogTimings timings, long longestNs) {
     long startNs = System.nanoTime();
     Path file = register.resolveSibling(register.getFileName() + ".rehearsal");
-    try (WatchdogWarmUp rehearsal = new WatchdogWarmUp(file, timings)) {
+    Path events = file.resolveSibling(file.getFileName() + ".jsonl");
+    delete(file, events); // A watchdog that was killed during its warm-up leaves these files.
+    try (FileRegister scratch = FileRegister.rehearsed(file, new TreeSet<>(Set.of(A, B)));
+        EventLog log = EventLog.open(events, "rehearsal");
+        WatchdogWarmUp rehearsal = new WatchdogWarmUp(scratch, log, timings)) {
       do {
         rehearsal.failOver();
       } while (rehearsal.failovers < FAILOVERS && System.nanoTime() - startNs < longestNs);
       return rehearsal.watchdog.view();
+    } catch (IOException e) {
+      throw new RegisterException(e.getMessage(), e);
+    } finally {
+      delete(file, events);
     }
   }
 
@@ -87,12 +127,11 @@ final class WatchdogWarmUp implements ViewSender, AutoCloseable {
     }
     // Alternate between detection by liveness connection and detection by timeout.
     if (failovers % 2 == 0) {
-      watchdog.onProcess(dead, incarnations[dead], true, nowNs);
+      processes.end(dead, nodes.incarnation(dead));
     }
     beatWhile(false, () -> watchdog.view().primaryId() == dead);
     failovers++;
-    incarnations[dead]++;
-    views[dead] = View.NONE;
+    nodes.restart(dead);
   }
 
   private void settle() {
@@ -108,9 +147,9 @@ final class WatchdogWarmUp implements ViewSender, AutoCloseable {
     beat(newcomer);
     watchdog.onAdmitRequest(
         new PeerMessage.AdmitRequest(
-            new Member(primary, incarnations[primary]),
+            new Member(primary, nodes.incarnation(primary)),
             watchdog.view().version(),
-            new Member(newcomer, incarnations[newcomer])),
+            new Member(newcomer, nodes.incarnation(newcomer))),
         nowNs);
     beat(primary);
     beat(newcomer);
@@ -134,11 +173,11 @@ final class WatchdogWarmUp implements ViewSender, AutoCloseable {
 
   private void beat(int id) {
     nowNs += timings.heartbeatIntervalNs();
-    View view = views[id];
-    boolean isMember = view.names(id, incarnations[id]);
+    View view = nodes.view(id);
+    boolean isMember = view.names(id, nodes.incarnation(id));
     NodeRole role = isMember ? NodeRole.HOT : NodeRole.CATCHING_UP;
     report
-        .from(id, view.primaryId() == id ? NodeRole.PRIMARY : role, incarnations[id])
+        .from(id, view.primaryId() == id ? NodeRole.PRIMARY : role, nodes.incarnation(id))
         .beat(++beats[id], nowNs)
         .adopted(view.version(), view.epoch())
         .journal(view.epoch(), view.epoch())
@@ -148,23 +187,17 @@ final class WatchdogWarmUp implements ViewSender, AutoCloseable {
   }
 
   @Override
-  public void tell(View view, int nodeId, long targetIncarnation) {
-    if (targetIncarnation == incarnations[nodeId]) {
-      views[nodeId] = view;
-    }
-  }
-
-  @Override
   public void close() {
-    register.close();
-    deleteFile();
+    processes.close();
   }
 
-  private void deleteFile() {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new RegisterException("cannot delete " + file + ": " + e, e);
+  private static void delete(Path... files) {
+    for (Path file : files) {
+      try {
+        Files.deleteIfExists(file);
+      } catch (IOException e) {
+        throw new RegisterException("cannot delete " + file + ": " + e, e);
+      }
     }
   }
 }

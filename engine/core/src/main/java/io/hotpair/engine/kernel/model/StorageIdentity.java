@@ -27,6 +27,11 @@ public record StorageIdentity(
   /** Stands in for the boot id of an accepted directory, and equals no real boot id. */
   private static final String ACCEPTED = "accepted";
 
+  /** Returns the identity of a node that exists only in a warm-up. */
+  public static StorageIdentity ofWarmUp(int nodeId) {
+    return new StorageIdentity("machine", "boot", "address", 1, nodeId, nodeId, false, "warm-up");
+  }
+
   /**
    * Returns whether {@code next} is provably the same directory as this directory. Returns false if
    * the directory or the host might be different. If the result is true, the process that has

@@ -221,7 +221,7 @@ public final class Node implements AutoCloseable {
     return timeline;
   }
 
-  /** Returns the node's copy of the register, or null if this node exists only for the warm-up. */
+  /** Returns the node's copy of the register, or null if this node keeps none. */
   public StoredRegister keptRegister() {
     return register;
   }

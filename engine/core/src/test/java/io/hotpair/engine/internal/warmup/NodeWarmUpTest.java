@@ -53,7 +53,7 @@ class NodeWarmUpTest {
     AtomicInteger readings = new AtomicInteger();
     EpochNanoClock interrupting =
         () -> {
-          if (readings.incrementAndGet() == 1_000) {
+          if (readings.incrementAndGet() == 100) {
             Thread.currentThread().interrupt();
           }
           return readings.get();
