@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
+import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.duty.ReplicaThreads;
@@ -18,6 +19,7 @@ import io.hotpair.engine.internal.storage.StorageRepair;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.warmup.DataPathWarmUp;
+import io.hotpair.engine.internal.warmup.LaunchWarmUp;
 import io.hotpair.engine.internal.warmup.WarmUpAgent;
 import io.hotpair.engine.internal.wiring.ReplicaWiring;
 import io.hotpair.engine.kernel.node.Node;
@@ -47,6 +49,10 @@ public final class Replica implements AutoCloseable {
   private final ReplicaResources resources = new ReplicaResources();
   private final EmbeddedClients clients = new EmbeddedClients();
   private final CloseOnce closer;
+
+  /** The directory of the warm-up's temporary files. */
+  private static final String STAGE = "rehearsal";
+
   private final ReplicaContext context;
   private final ReplicaSettings settings;
   private final EventLog log;
@@ -78,7 +84,7 @@ public final class Replica implements AutoCloseable {
       node = wiring.node();
       context.onServiceStarted.accept(context.plan.application().service());
       Agent warmUp = newWarmUp();
-      threads = wiring.start(this::onDivergence);
+      threads = startAfterFirstWarmUp();
       wiring.stalls().watch(Job.NOTICE_LISTENER, context.noticePulse);
       if (roles != null) {
         wiring.stalls().watch(Job.ROLE_LISTENER, roles.pulse);
@@ -303,8 +309,17 @@ public final class Replica implements AutoCloseable {
     throw divergence;
   }
 
+  private ReplicaThreads startAfterFirstWarmUp() {
+    if (settings.warmUp == WarmUpMode.OFF || settings.warmUp == WarmUpMode.FAILOVER) {
+      return wiring.start(this::onDivergence, () -> {});
+    }
+    try (LaunchWarmUp first = LaunchWarmUp.start(settings.directory.resolve(STAGE), log)) {
+      return wiring.start(this::onDivergence, first::await);
+    }
+  }
+
   private Agent newWarmUp() {
-    Path stage = settings.directory.resolve("rehearsal");
+    Path stage = settings.directory.resolve(STAGE);
     // This closes after the node's threads, so waiting for it does not delay a failover.
     DataPathWarmUp dataPath =
         resources.add(

@@ -23,8 +23,13 @@ import io.hotpair.engine.kernel.node.ports.NodePorts;
 import io.hotpair.engine.kernel.node.ports.NodeSettings;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
+import io.hotpair.engine.kernel.outputs.FollowRequest;
+import io.hotpair.engine.kernel.outputs.LaggingFeeds;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.segment.SegmentQueues;
 import io.hotpair.journal.writer.ChronicleJournal;
 import io.hotpair.transport.channel.Topology;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
@@ -55,6 +60,7 @@ import org.agrona.concurrent.EpochNanoClock;
  */
 final class NodeWarmUp implements AutoCloseable {
   private static final int NODES = 2;
+  private static final String STREAM = "echo";
   private static final int PROMOTIONS = 10;
   private static final int OPERATIONS = 500;
 
@@ -64,6 +70,7 @@ final class NodeWarmUp implements AutoCloseable {
    */
   private static final int PENDING_OPERATIONS = 100;
 
+  private static final int EDITIONS = 400;
   private static final int SILENT_TURNS = 4;
   private static final long TURN_NS = 50_000;
 
@@ -101,6 +108,7 @@ final class NodeWarmUp implements AutoCloseable {
   private final List<PeerAdapter> adapters = new ArrayList<>();
   private final WarmUpClient client = new WarmUpClient(NODES);
   private final DirectNetwork network = new DirectNetwork(this::admit, this::nowNs);
+  private final LaggingFeeds lagging = new LaggingFeeds(() -> {}, why -> {});
   private final Runnable pacer;
   private View view = new View(1, 1, 0, List.of(member(0)));
   private long nowNs;
@@ -119,6 +127,16 @@ final class NodeWarmUp implements AutoCloseable {
    * @throws io.hotpair.journal.JournalException if a journal cannot be created.
    */
   NodeWarmUp(Path directory, EpochNanoClock epochClock, NodeEvents events, Runnable pacer) {
+    this(directory, epochClock, events, pacer, OPERATIONS);
+  }
+
+  /** Like the other constructor, with segments of the given number of records. */
+  NodeWarmUp(
+      Path directory,
+      EpochNanoClock epochClock,
+      NodeEvents events,
+      Runnable pacer,
+      long segmentRecords) {
     this.directory = directory;
     this.epochClock = epochClock;
     this.events = events;
@@ -127,7 +145,7 @@ final class NodeWarmUp implements AutoCloseable {
     try {
       for (int id = 0; id < NODES; id++) {
         pacer.run();
-        start(id, directory.resolve("node-" + id));
+        start(id, directory.resolve("node-" + id), segmentRecords);
       }
     } catch (RuntimeException e) {
       close();
@@ -135,7 +153,7 @@ final class NodeWarmUp implements AutoCloseable {
     }
   }
 
-  private void start(int id, Path journalDirectory) {
+  private ChronicleJournal open(int id, Path journalDirectory, long segmentRecords) {
     ChronicleJournal journal =
         ChronicleJournal.open(
             new ChronicleJournal.Context()
@@ -143,8 +161,13 @@ final class NodeWarmUp implements AutoCloseable {
                 .clusterName("rehearsal")
                 .nodeId(id)
                 .blockBytes(BLOCK_BYTES)
-                .segmentMaxRecords(OPERATIONS));
+                .segmentMaxRecords(segmentRecords));
     resources.push(journal);
+    return journal;
+  }
+
+  private void start(int id, Path journalDirectory, long segmentRecords) {
+    ChronicleJournal journal = open(id, journalDirectory, segmentRecords);
     journal.allowBatches();
     StoredViewFile file = StoredViewFile.open(journalDirectory);
     resources.push(file);
@@ -153,20 +176,40 @@ final class NodeWarmUp implements AutoCloseable {
     Node node =
         new Node(
             new NodeSettings(id, ProtocolSettings.DEFAULT.withoutSettling(), SETTINGS),
-            new EchoService(List.of()),
+            new EchoService(List.of(STREAM)),
             new NodePorts(
                 journal,
                 SnapshotTransfers.NONE,
                 network.output(id, client::channel),
                 events,
                 new NodeClocks(epochClock, this::nowNs)),
-            new NodeSetup(false, List.of(), register, null));
+            new NodeSetup(false, List.of(), register, id == 0 ? outputPorts() : null));
     node.onRegistered(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);
     nodes.add(node);
     adapters.add(new PeerAdapter(node, followed, welcome -> {}, (primary, sequence) -> {}, clocks));
     network.join(node);
+  }
+
+  /** One output log is enough for the compiler. */
+  private NodeSetup.OutputPorts outputPorts() {
+    Journal log = open(0, directory.resolve("outputs"), SegmentQueues.MAX_RECORDS);
+    return new NodeSetup.OutputPorts(() -> log, lagging, LinkHolds.NONE);
+  }
+
+  /** Sends operations one at a time, with a subscriber, and returns how many were answered. */
+  int trade(int operations, BooleanSupplier isCancelled) {
+    await(this::isFullyRedundant);
+    journals.forEach(ChronicleJournal::maintain); // enables batches
+    nodes.get(0).outputs().onFollow(new FollowRequest(2, 0, 1, 0, STREAM, 0, 0, 2, "aeron:ipc"));
+    int count = 0;
+    for (; count < operations && !isCancelled.getAsBoolean(); count++) {
+      client.offer(1);
+      await(client::isAnswered);
+      lagging.work();
+    }
+    return count;
   }
 
   /**
@@ -258,13 +301,14 @@ final class NodeWarmUp implements AutoCloseable {
 
   /**
    * Delivers the view as an encoded frame, as it would arrive from the watchdog. Each frame claims
-   * a new edition, so that the node decodes and compares it often enough for the compiler.
+   * a new edition at first, so that the node decodes and compares it often enough for the compiler.
    */
   private void deliverView(Member member) {
     StoredView kept = StoredView.NONE.with(view).with(REGISTRATIONS);
     ViewEncoder encoder =
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
-    ViewFrame.encode(encoder, kept, member, (int) beats, System.nanoTime(), clocks.hostTimeNs());
+    int edition = (int) Math.min(beats, EDITIONS);
+    ViewFrame.encode(encoder, kept, member, edition, System.nanoTime(), clocks.hostTimeNs());
     adapters
         .get(member.nodeId())
         .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
@@ -300,6 +344,7 @@ final class NodeWarmUp implements AutoCloseable {
 
   @Override
   public void close() {
+    lagging.close();
     CloseHelper.closeAll(resources);
     IoUtil.delete(directory.toFile(), true);
   }

@@ -92,7 +92,8 @@ final class ScratchCluster implements AutoCloseable {
       replica.wiring.start(
           (primaryId, sequence) -> {
             throw new IllegalStateException("the nodes' states differ at sequence " + sequence);
-          });
+          },
+          () -> {});
       replicas.add(replica);
     } finally {
       unclosed.push(replica);

@@ -76,8 +76,10 @@ final class WarmUpClient {
           DirectBuffer buffer,
           int offset,
           int answerLength) {
-        isOpen = true;
-        answered = Math.max(answered, clientSequence);
+        if (sessionId == SESSION) { // the others are a subscriber's
+          isOpen = true;
+          answered = Math.max(answered, clientSequence);
+        }
         return Result.SENT;
       }
 

@@ -206,10 +206,15 @@ public final class ReplicaWiring {
         new FollowedRegister(directory.registerId()), file, file.found(), file.foundNewcomer());
   }
 
-  /** Restores the node's snapshot, opens the network and starts the threads. */
-  public ReplicaThreads start(PeerHeartbeats.DivergenceHandler onDivergence) {
+  /**
+   * Restores the node's snapshot, opens the network and starts the threads.
+   *
+   * @param onRestored runs before the network is opened.
+   */
+  public ReplicaThreads start(PeerHeartbeats.DivergenceHandler onDivergence, Runnable onRestored) {
     NodeOutputs outputs = new NodeOutputs(files, node, outputPorts);
     files.restore(node);
+    onRestored.run();
     Topology topology = settings.host.topology();
     ClusterId cluster = new ClusterId(new OtherClusters(log));
     MembershipKeeper keeper = new MembershipKeeper(directory, node, cluster);
