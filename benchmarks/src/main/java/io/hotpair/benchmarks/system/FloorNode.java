@@ -71,9 +71,8 @@ public final class FloorNode {
               ClusterId.common())) {
         relay.transport(transport);
         IdleStrategy idle = host.threads().idle().newStrategy(driver);
-        boolean isShared = host.threads().isShared();
         while (!isEnding.get()) {
-          int work = isShared ? driver.invoke() : 0;
+          int work = driver.invoke();
           work += transport.pollControl(LIMIT) + transport.pollRecords(LIMIT);
           work += transport.pollIngress(LIMIT) + relay.onDuty();
           idle.idle(work);

@@ -242,8 +242,8 @@ public enum Setting {
       "hotpair.threads",
       choice(ThreadingMode.class),
       "shared",
-      "One duty thread for the whole node (`shared`), or one for sequencing, one for the service and three for the media driver (`dedicated`).",
-      "applying operations takes most of the time, and the node has six cores to itself"),
+      "One duty thread for the whole node (`shared`), which has the lowest latency, or one for the network and sequencing and one for the service (`dedicated`).",
+      "applying operations takes most of the time, and the node has three cores to itself"),
   IDLE(
       Task.THREADS,
       "hotpair.idle",
@@ -407,19 +407,19 @@ public enum Setting {
       "hotpair.cpu.receiver",
       whole(-1, 1023),
       "-1",
-      "Core to pin the media driver's receiver thread to, on a node with dedicated threads. -1 disables pinning."),
+      "Core to pin the media driver's receiver thread to, on a node with dedicated threads. If any of the driver's three cores is set, the driver gets three threads of its own. -1 disables pinning."),
   CPU_SENDER(
       Task.EXPERT,
       "hotpair.cpu.sender",
       whole(-1, 1023),
       "-1",
-      "Core to pin the media driver's sender thread to, on a node with dedicated threads. -1 disables pinning."),
+      "Core to pin the media driver's sender thread to, on a node with dedicated threads. If any of the driver's three cores is set, the driver gets three threads of its own. -1 disables pinning."),
   CPU_CONDUCTOR(
       Task.EXPERT,
       "hotpair.cpu.conductor",
       whole(-1, 1023),
       "-1",
-      "Core to pin the media driver's conductor thread to, on a node with dedicated threads. -1 disables pinning."),
+      "Core to pin the media driver's conductor thread to, on a node with dedicated threads. If any of the driver's three cores is set, the driver gets three threads of its own. -1 disables pinning."),
   WARM_UP(
       Task.EXPERT,
       "hotpair.warm.up",

@@ -4,7 +4,9 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.duty.StallMonitor.Job;
+import io.hotpair.engine.internal.host.AgentWrapper;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.IdleMode;
 import io.hotpair.engine.internal.host.IsolatedAgent;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.PinnedAgent;
@@ -26,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -94,8 +97,8 @@ public final class ReplicaThreads implements AutoCloseable {
     stalls.watch(Job.APPLYING, applyPulse, applyAgent::position, applyAgent::place);
     if (!settings.host.threads().isShared()) {
       stalls.watch(Job.SEQUENCING, sequencingPulse);
-      startDuty(applying, settings.applyCore);
-      startDuty(attributed(sequencing), settings.sequencingCore);
+      startDuty(new Waking(applying, driver), settings.applyCore, IdleMode::newStrategy);
+      startDuty(attributed(sequencing), settings.sequencingCore, this::awaitingDatagrams);
     } else if (plan.threading().isDriven()) {
       duties.expectEnd(); // the application may interrupt its own thread
       invoker = new AgentInvoker(failure::onError, null, both);
@@ -103,7 +106,7 @@ public final class ReplicaThreads implements AutoCloseable {
     } else if (process != null) {
       shared = process.start(both, failure::onError);
     } else {
-      startDuty(both, settings.sequencingCore);
+      startDuty(both, settings.sequencingCore, this::awaitingDatagrams);
     }
   }
 
@@ -111,12 +114,16 @@ public final class ReplicaThreads implements AutoCloseable {
     return process == null ? agent : HostProcess.attribute(agent, failure::onError);
   }
 
-  private void startDuty(Agent agent, int core) {
+  private IdleStrategy awaitingDatagrams(IdleMode mode) {
+    return mode.newStrategy(driver);
+  }
+
+  private void startDuty(Agent agent, int core, Function<IdleMode, IdleStrategy> usual) {
     IdleStrategy given =
         plan.threading().idleStrategy() == null ? null : plan.threading().idleStrategy().get();
     IdleStrategy idle =
         given == null
-            ? settings.host.threads().idle().newStrategy(driver)
+            ? usual.apply(settings.host.threads().idle())
             : new GuardedIdleStrategy(given, faults);
     start(idle, new PinnedAgent(agent, core));
   }
@@ -224,6 +231,18 @@ public final class ReplicaThreads implements AutoCloseable {
     }
     CloseHelper.quietCloseAll(shared, invoker);
     shared = null;
+  }
+
+  /** Wakes the thread that runs the driver, so that it sends what this agent has published. */
+  private record Waking(Agent agent, MediaDriverLauncher driver) implements AgentWrapper {
+    @Override
+    public int doWork() throws Exception {
+      int work = agent.doWork();
+      if (work > 0) {
+        driver.wake();
+      }
+      return work;
+    }
   }
 
   private record Repeated(String roleName, IntSupplier work, FailureLatch failure)

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 
 /**
@@ -37,13 +38,24 @@ public record DriverFactory(Settings settings, ThreadSettings threads, Topology 
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
     return launch(
-        pinned(serving("node-" + nodeId, onError, CLIENTS))
+        ofOneNode(pinned(serving("node-" + nodeId, onError, CLIENTS)))
             .bufferNeed(BufferNeed.ofNode(topology)));
+  }
+
+  /**
+   * Lets the sequencing thread run the driver in both threading modes, unless the user has given
+   * the driver a core. The driver's own threads would add three handoffs to each operation.
+   */
+  private MediaDriverContext ofOneNode(MediaDriverContext context) {
+    boolean hasCore =
+        Stream.of(Setting.CPU_RECEIVER, Setting.CPU_SENDER, Setting.CPU_CONDUCTOR)
+            .anyMatch(core -> settings.getInt(core) != PinnedAgent.ANY_CORE);
+    return hasCore ? context : context.threadingMode(ThreadingMode.INVOKER);
   }
 
   /** Launches the driver for a node of the warm-up, with room for only a few clients. */
   public MediaDriverLauncher forScratchNode(ErrorHandler onError) {
-    return launch(serving("warm-up", onError, 2 * settings.getInt(Setting.CLIENTS_MAX)));
+    return launch(ofOneNode(serving("warm-up", onError, 2 * settings.getInt(Setting.CLIENTS_MAX))));
   }
 
   /** Launches the driver for a process that hosts replicas of several components. */

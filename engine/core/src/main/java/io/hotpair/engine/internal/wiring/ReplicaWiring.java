@@ -128,7 +128,9 @@ public final class ReplicaWiring {
         "build",
         Build.CURRENT);
     driver = openDriver();
-    output = new TransportPeerOutput(settings.nodeId, driver::invoke, driver::send);
+    // A dedicated apply thread must not wait for the driver, which the sequencing thread runs.
+    Runnable sender = settings.host.threads().isShared() ? driver::send : driver::wake;
+    output = new TransportPeerOutput(settings.nodeId, driver::invoke, sender);
     clocks = new HostClocks(settings.nodeId);
     epochClock =
         plan.application().clock() == null
