@@ -1,6 +1,8 @@
 package io.hotpair.engine.lab.drill;
 
+import io.hotpair.engine.config.IdlePolicy;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
@@ -51,7 +53,9 @@ final class DrillClient {
     mostCount = Math.toIntExact(plan.mostCount() / plan.clients() + 1);
     answers = new AnswerLog(Math.toIntExact(mostCount + (warmUp == null ? 0 : warmUp.mostCount())));
     source = openSource();
-    load = new LoadRunner(site.clientSettings(), source, this::prepareLoad, new Numbering());
+    load =
+        new LoadRunner(
+            settingsOf(site, warmUp != null), source, this::prepareLoad, new Numbering());
     thread =
         new Thread(
             () -> {
@@ -59,6 +63,14 @@ final class DrillClient {
               load.run();
             },
             "drill-client-" + index);
+  }
+
+  /** A sleeping client would send late and receive late, and report that as the nodes' latency. */
+  private static Settings settingsOf(Site site, boolean isMeasuring) {
+    Settings settings = site.clientSettings();
+    return isMeasuring && settings.getEnum(Setting.IDLE, IdlePolicy.class) == IdlePolicy.AUTO
+        ? settings.with(Setting.IDLE, IdlePolicy.YIELD)
+        : settings;
   }
 
   private LoadPlan prepareLoad(Function<LoadPlan, LoadResult> preliminary) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.drill;
 
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.StreamFollower;
@@ -56,11 +57,18 @@ final class OutputSubscribers implements AnswerListener {
   }
 
   private void run() {
+    ClientDriver driver = null;
     try {
       testbed.enterClient();
-      taken.forEach(this::follow);
+      // With one address for all subscribers, an order's outputs share a datagram.
+      driver =
+          ClientDriver.launchPolled(
+              settings, error -> System.err.println("hotpair subscriber: " + error.getMessage()));
+      for (ReceivedOutputs each : taken) {
+        follow(each, driver);
+      }
       while (!isStopping) {
-        poll();
+        poll(driver);
       }
     } catch (RuntimeException e) {
       trouble = "a subscriber has failed: " + e;
@@ -68,23 +76,24 @@ final class OutputSubscribers implements AnswerListener {
       isReady = true;
       subscribers.forEach(CloseHelper::quietClose);
       clients.forEach(CloseHelper::quietClose);
+      CloseHelper.quietClose(driver);
     }
   }
 
-  private void follow(ReceivedOutputs each) {
+  private void follow(ReceivedOutputs each, ClientDriver driver) {
     if (each.streamId() < 0) {
       FollowerContext context =
           new FollowerContext().settings(settings).streamName(each.name()).listener(each);
-      subscribers.add(StreamFollower.follow(context));
+      subscribers.add(StreamFollower.follow(context.driver(driver)));
     } else {
       ClientContext context =
           new ClientContext().settings(settings).listener(this).owner(each.streamId(), each);
-      clients.add(HotpairClient.connect(context));
+      clients.add(HotpairClient.connect(context.driver(driver)));
     }
   }
 
-  private void poll() {
-    int work = 0;
+  private void poll(ClientDriver driver) {
+    int work = driver.poll();
     boolean isAllThere = true;
     for (StreamFollower follower : subscribers) {
       work += follower.poll();

@@ -4,12 +4,36 @@ import io.hotpair.engine.internal.counters.CounterName;
 import io.hotpair.engine.internal.counters.CountersFile;
 import io.hotpair.engine.internal.status.ProcessFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads the positions of a component's nodes from their counters. */
-public record NodeProgress(PairSite site) {
+public final class NodeProgress {
+  private final PairSite site;
+
+  /** Finding a process reads the files of all processes on the host, which disturbs a load. */
+  private final Map<Integer, List<ProcessFile.Entry>> found = new ConcurrentHashMap<>();
+
+  public NodeProgress(PairSite site) {
+    this.site = site;
+  }
+
+  private List<ProcessFile.Entry> processesOf(int nodeId) {
+    return found.compute(
+        nodeId,
+        (id, known) ->
+            known != null && !known.isEmpty() && known.stream().allMatch(NodeProgress::isRunning)
+                ? known
+                : ProcessFile.running(site.directoryOf(id)));
+  }
+
+  private static boolean isRunning(ProcessFile.Entry process) {
+    return ProcessHandle.of(process.pid()).isPresent() && Files.exists(process.counters());
+  }
+
   /** A node's append position and applied position. */
   private record Reading(long held, long applied) {}
 
@@ -19,7 +43,7 @@ public record NodeProgress(PairSite site) {
   private Optional<Reading> read(int nodeId) {
 
     try {
-      for (ProcessFile.Entry entry : ProcessFile.running(site.directoryOf(nodeId))) {
+      for (ProcessFile.Entry entry : processesOf(nodeId)) {
         try (CountersFile counters = CountersFile.open(entry.counters())) {
           Map<String, Long> values = counters.read(entry.group());
           Long held = values.get("node " + nodeId + " " + CounterName.APPENDED.label());
@@ -32,6 +56,7 @@ public record NodeProgress(PairSite site) {
     } catch (IOException e) {
       // The process is still starting or has just exited. The next poll tries again.
     }
+    found.remove(nodeId);
     return Optional.empty();
   }
 
