@@ -86,6 +86,7 @@ final class DriverTurns {
       }
       postponements = 0;
       conductedNs = beginNs;
+      sockets.pollReportsIfDue(beginNs);
       int work = sent + received + invoker.invoke(conductor) + client.getAsInt();
       work += sockets.isAnyReady() ? 1 : 0; // the sender has yet to read its status messages
       for (int i = 1; i < limit && work > 0 && clock.read() - beginNs < limitNs; i++) {

@@ -222,9 +222,16 @@ public final class ReadySockets implements AutoCloseable {
     if (nowNs - nextPollNs < 0) {
       return;
     }
-    if (onlyReceiver != null && nowNs - polledNs < REPORT_POLL_NS) {
-      onlyReceiver.onReady();
+    if (onlyReceiver == null) {
+      look(nowNs);
     } else {
+      onlyReceiver.onReady();
+    }
+  }
+
+  /** Occasionally polls for the status messages and NAKs that {@link #pollIfStale} leaves out. */
+  public void pollReportsIfDue(long nowNs) {
+    if (onlyReceiver != null && nowNs - polledNs >= REPORT_POLL_NS) {
       look(nowNs);
     }
   }

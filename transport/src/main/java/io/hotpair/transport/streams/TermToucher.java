@@ -28,7 +28,7 @@ final class TermToucher implements BooleanSupplier {
   private final Path file;
   private long position;
 
-  private TermToucher(Path file) {
+  TermToucher(Path file) {
     this.file = file;
   }
 

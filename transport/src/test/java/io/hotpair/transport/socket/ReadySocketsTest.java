@@ -60,6 +60,27 @@ class ReadySocketsTest {
   }
 
   @Test
+  void shouldReadAnOnlyReceiverUnaskedAndStillPollTheOtherSockets() throws IOException {
+    ReadySocket reports = new ReadySocket(sockets, true);
+    try (DatagramChannel other = DatagramChannel.open()) {
+      other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      other.configureBlocking(false);
+      reports.onOpen(other);
+      long nowNs = System.nanoTime() + ReadySockets.REPORT_POLL_NS;
+      sockets.pollReportsIfDue(nowNs);
+      channel.send(ByteBuffer.allocate(1), other.getLocalAddress());
+
+      sockets.pollIfStale(nowNs);
+      sockets.pollReportsIfDue(nowNs + ReadySockets.REPORT_POLL_NS - 1);
+      assertTrue(socket.isReady());
+      assertFalse(reports.isReady());
+
+      sockets.pollReportsIfDue(nowNs + ReadySockets.REPORT_POLL_NS);
+      assertTrue(reports.isReady());
+    }
+  }
+
+  @Test
   void shouldReadUntilEmptyAfterABacklogOrAPause() {
     sockets.expectLoneDatagrams(true);
     socket.onRead(address);

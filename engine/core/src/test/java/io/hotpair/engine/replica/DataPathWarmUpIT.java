@@ -84,6 +84,7 @@ class DataPathWarmUpIT {
     assertEquals(List.of(), node.status().notices());
     assertNoScratchCluster();
     assertEvent("\"service\":\"generator\"");
+    assertEquals(1, events("primed").size());
     assertEquals(1, events("rehearsed").size());
     assertEquals(1, events("recovered").size(), "events of scratch nodes");
   }

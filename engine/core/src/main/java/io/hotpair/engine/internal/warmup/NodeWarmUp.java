@@ -60,6 +60,7 @@ import org.agrona.concurrent.EpochNanoClock;
  */
 final class NodeWarmUp implements AutoCloseable {
   private static final int NODES = 2;
+  private static final int FIRST_STANDBY = 1;
   private static final String STREAM = "echo";
   private static final int PROMOTIONS = 10;
   private static final int OPERATIONS = 500;
@@ -183,7 +184,7 @@ final class NodeWarmUp implements AutoCloseable {
                 network.output(id, client::channel),
                 events,
                 new NodeClocks(epochClock, this::nowNs)),
-            new NodeSetup(false, List.of(), register, id == 0 ? outputPorts() : null));
+            new NodeSetup(false, List.of(), register, id == FIRST_STANDBY ? outputPorts() : null));
     node.onRegistered(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);
@@ -202,7 +203,10 @@ final class NodeWarmUp implements AutoCloseable {
   int trade(int operations, BooleanSupplier isCancelled) {
     await(this::isFullyRedundant);
     journals.forEach(ChronicleJournal::maintain); // enables batches
-    nodes.get(0).outputs().onFollow(new FollowRequest(2, 0, 1, 0, STREAM, 0, 0, 2, "aeron:ipc"));
+    nodes
+        .get(FIRST_STANDBY)
+        .outputs()
+        .onFollow(new FollowRequest(2, 0, 1, 0, STREAM, 0, 0, 2, "aeron:ipc"));
     int count = 0;
     for (; count < operations && !isCancelled.getAsBoolean(); count++) {
       client.offer(1);

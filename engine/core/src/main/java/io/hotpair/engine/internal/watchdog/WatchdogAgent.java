@@ -225,7 +225,7 @@ final class WatchdogAgent implements Agent, LivenessHandler {
    */
   private void flush() {
     if (!isReceiving) {
-      driver.invoke();
+      driver.send();
     }
   }
 

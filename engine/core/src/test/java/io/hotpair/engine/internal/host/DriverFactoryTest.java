@@ -10,6 +10,8 @@ import io.hotpair.engine.config.SettingsException;
 import java.util.BitSet;
 import net.openhft.affinity.Affinity;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DriverFactoryTest {
   @Test
@@ -27,5 +29,24 @@ class DriverFactoryTest {
 
     assertTrue(message.startsWith("hotpair.cpu.sender = '1023'"), message);
     assertEquals(own, Affinity.getAffinity());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shared, false, true",
+    "shared, true, true",
+    "dedicated, false, true",
+    "dedicated, true, false"
+  })
+  void shouldGiveANodesDriverThreadsOnlyIfItHasACore(
+      String threads, boolean hasCore, boolean isInvoked) {
+    Settings settings =
+        Settings.defaults()
+            .with(Setting.THREADS, threads)
+            .with(Setting.CPU_SENDER, hasCore ? Affinity.getAffinity().nextSetBit(0) : -1);
+
+    try (var driver = Host.of(settings).driver().forNode(0, Throwable::printStackTrace)) {
+      assertEquals(isInvoked, driver.isInvoked());
+    }
   }
 }

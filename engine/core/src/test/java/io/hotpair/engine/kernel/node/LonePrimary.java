@@ -90,6 +90,9 @@ public final class LonePrimary implements AutoCloseable {
   int flushed;
 
   /** Whether the channels to the clients are back-pressured. */
+  /** The part of {@link #sent} that the apply stage has asked the network to transmit. */
+  public List<String> transmitted = List.of();
+
   public boolean areClientsFull;
 
   /** Whether the live stream is back-pressured. */
@@ -177,6 +180,9 @@ public final class LonePrimary implements AutoCloseable {
     if (message.equals("catchUp")) {
       nowNs += stageNs;
       return true;
+    }
+    if (message.equals("flushAnswers")) {
+      transmitted = List.copyOf(sent);
     }
     if (message.equals("flush")) {
       flushed = live.size();

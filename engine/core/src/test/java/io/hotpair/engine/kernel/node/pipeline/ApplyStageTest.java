@@ -30,4 +30,15 @@ class ApplyStageTest {
           List.of("SESSION_OPENED 5.0", "OK 5.1", "REPEAT 5.1", "REPEAT 5.1"), primary.sent);
     }
   }
+
+  @Test
+  void shouldTransmitAnswersInTheTurnThatAppliesThem() {
+    try (LonePrimary primary = new LonePrimary(directory, service)) {
+      primary.open(5);
+      primary.offer(5, 1, OPERATION);
+      primary.pass(LonePrimary.TURN_NS);
+
+      assertEquals(List.of("SESSION_OPENED 5.0", "OK 5.1"), primary.transmitted);
+    }
+  }
 }
