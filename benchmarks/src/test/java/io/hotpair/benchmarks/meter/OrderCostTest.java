@@ -18,7 +18,7 @@ class OrderCostTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"ipc, 0, 15, 10, 28", "multicast, 8, 12, 10, 34"})
+  @CsvSource({"ipc, 0, 14, 10, 28", "multicast, 8, 11, 10, 34"})
   void shouldNeedNoMoreCallsThanBefore(
       String channel, int systemCalls, int clockReads, int checksums, int copies) {
     Map<Figure, Double> least = leastCosts(channel);

@@ -75,7 +75,7 @@ public final class HotpairClient implements AutoCloseable {
   private final IdleStrategy idle;
   private final Runnable wakeUp;
   private final NanoClock clock = SystemNanoClock.INSTANCE;
-  private final PollPace pace = new PollPace(clock.nanoTime());
+  private final PollPace pace = new PollPace(clock);
   private final ClientDriver usedDriver;
   private final ClientWire wire;
   private final ClientSession session;
@@ -247,7 +247,7 @@ public final class HotpairClient implements AutoCloseable {
    *     #close}.
    */
   public int poll() {
-    boolean isDue = pace.isDue(session.requests().operationsInFlight(), clock.nanoTime());
+    boolean isDue = pace.isDue(session.requests().operationsInFlight());
     if (!isDue) {
       wakeUp.run(); // messages may be waiting
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.client;
 
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Limits how often a client polls the network. Normally every poll runs at once. While many
@@ -21,19 +22,25 @@ public final class PollPace {
 
   static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
+  private final NanoClock clock;
   private long lastNs;
 
-  public PollPace(long nowNs) {
-    lastNs = nowNs - INTERVAL_NS;
+  public PollPace(NanoClock clock) {
+    this.clock = clock;
+    lastNs = clock.nanoTime() - INTERVAL_NS;
   }
 
   public static boolean isBacklog(long unanswered) {
     return unanswered >= MANY;
   }
 
-  /** Returns whether to poll now. If so, the poll is recorded as done. */
-  public boolean isDue(long unanswered, long nowNs) {
-    if (isBacklog(unanswered) && nowNs - lastNs < INTERVAL_NS) {
+  /** Returns whether to poll now. If so, and there is a backlog, the interval starts again. */
+  public boolean isDue(long unanswered) {
+    if (!isBacklog(unanswered)) {
+      return true;
+    }
+    long nowNs = clock.nanoTime();
+    if (nowNs - lastNs < INTERVAL_NS) {
       return false;
     }
     lastNs = nowNs;

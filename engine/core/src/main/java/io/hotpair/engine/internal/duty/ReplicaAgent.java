@@ -102,8 +102,11 @@ public final class ReplicaAgent implements Agent {
     if (received > 0) {
       driver.onBusy(nowNs); // a client that sent a query usually sends another soon
     }
-    if (node.isDutyDue()) {
-      nowNs = System.nanoTime();
+    boolean isDutyDue = node.isDutyDue();
+    if (isDutyDue || work > 0) {
+      nowNs = System.nanoTime(); // a heartbeat may have become due during an fsync
+    }
+    if (isDutyDue) {
       work += node.onDuty(nowNs);
     }
     if (received > 0 && node.protocol().isSequencing()) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public final class LaunchWarmUp implements AutoCloseable {
   static final int OPERATIONS = 2_000;
 
-  /** The longest time by which this warm-up delays a launch. */
+  /** How long a launch waits before it ends this warm-up early. */
   private static final long MAX_WAIT_MS = 1_000;
 
   private final Path directory;

@@ -8,29 +8,35 @@ import org.junit.jupiter.api.Test;
 class PollPaceTest {
   private static final long START_NS = Long.MAX_VALUE - 1_000;
 
-  private final PollPace pace = new PollPace(START_NS);
+  private long nowNs = START_NS;
+  private final PollPace pace = new PollPace(() -> nowNs);
+
+  private boolean isDue(long unanswered, long atNs) {
+    nowNs = atNs;
+    return pace.isDue(unanswered);
+  }
 
   @Test
   void shouldPollAtOnceWhileFewOperationsAreUnanswered() {
     for (int i = 0; i < 3; i++) {
-      assertTrue(pace.isDue(PollPace.MANY - 1, START_NS));
+      assertTrue(isDue(PollPace.MANY - 1, START_NS));
     }
   }
 
   @Test
   void shouldPollAtIntervalsWhileManyAreUnanswered() {
-    assertTrue(pace.isDue(PollPace.MANY, START_NS), "the first time");
+    assertTrue(isDue(PollPace.MANY, START_NS), "the first time");
     long nextNs = START_NS + PollPace.INTERVAL_NS; // the clock may overflow
-    assertFalse(pace.isDue(PollPace.MANY, START_NS));
-    assertFalse(pace.isDue(PollPace.MANY, nextNs - 1));
-    assertTrue(pace.isDue(PollPace.MANY, nextNs));
-    assertFalse(pace.isDue(PollPace.MANY, nextNs + 1));
+    assertFalse(isDue(PollPace.MANY, START_NS));
+    assertFalse(isDue(PollPace.MANY, nextNs - 1));
+    assertTrue(isDue(PollPace.MANY, nextNs));
+    assertFalse(isDue(PollPace.MANY, nextNs + 1));
   }
 
   @Test
   void shouldPollAtOnceAgainAfterAnswersArrive() {
-    assertTrue(pace.isDue(PollPace.MANY, START_NS));
-    assertFalse(pace.isDue(PollPace.MANY, START_NS + 1));
-    assertTrue(pace.isDue(PollPace.MANY - 1, START_NS + 1));
+    assertTrue(isDue(PollPace.MANY, START_NS));
+    assertFalse(isDue(PollPace.MANY, START_NS + 1));
+    assertTrue(isDue(PollPace.MANY - 1, START_NS + 1));
   }
 }
