@@ -147,8 +147,8 @@ class ClustersTest {
       cluster.set(RED);
       group.await("blue answers again", () -> answer(blueAnswers, 3));
       group.await("red answers again", () -> answer(redAnswers, 4));
-      group.await("it hears one", () -> client.answers.size() == 3);
-      assertEquals("0 OK 8 4 0", client.answers.get(2));
+      group.await("both arrive", () -> client.answers.size() >= 3 && !heardOthers.isEmpty());
+      assertEquals(List.of("0 OK 8 4 0"), client.answers.subList(2, client.answers.size()));
       assertEquals(List.of("client " + BLUE), heardOthers);
 
       client.clusters.clear();
