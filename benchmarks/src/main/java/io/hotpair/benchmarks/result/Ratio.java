@@ -12,6 +12,7 @@ import java.util.Map;
  * @param ratio the first system's median divided by the other system's median
  * @param pairs the number of pairs
  * @param lower the number of pairs in which the first system's value was lower
+ * @param ties the number of pairs with equal values
  * @param pairRatio the median of the ratios within each pair
  */
 public record Ratio(
@@ -22,15 +23,18 @@ public record Ratio(
     double ratio,
     int pairs,
     int lower,
+    int ties,
     double pairRatio) {
   static Ratio of(
       Spread one, Spread other, Map<Integer, Double> ownRuns, Map<Integer, Double> otherRuns) {
     int lower = 0;
+    int ties = 0;
     List<Double> ratios = new ArrayList<>();
     for (Map.Entry<Integer, Double> run : ownRuns.entrySet()) {
       Double beside = otherRuns.get(run.getKey());
       if (beside != null) {
         lower += run.getValue() < beside ? 1 : 0;
+        ties += run.getValue().equals(beside) ? 1 : 0;
         ratios.add(run.getValue() / beside);
       }
     }
@@ -42,6 +46,7 @@ public record Ratio(
         one.median() / other.median(),
         ratios.size(),
         lower,
+        ties,
         ratios.isEmpty() ? Double.NaN : Latencies.median(ratios));
   }
 
@@ -50,13 +55,14 @@ public record Ratio(
    * majority in fewer than one of 20 comparisons (the two-sided sign test).
    */
   public boolean pairsAgree() {
-    int minority = Math.min(lower, pairs - lower);
-    double term = Math.pow(0.5, pairs);
+    int unequal = pairs - ties;
+    int minority = Math.min(lower, unequal - lower);
+    double term = Math.pow(0.5, unequal);
     double chance = term;
     for (int k = 1; k <= minority; k++) {
-      term = term * (pairs - k + 1) / k;
+      term = term * (unequal - k + 1) / k;
       chance += term;
     }
-    return pairRatio != 1 && (minority == 0 || 2 * chance < 0.05);
+    return pairRatio != 1 && ((minority == 0 && ties == 0) || 2 * chance < 0.05);
   }
 }

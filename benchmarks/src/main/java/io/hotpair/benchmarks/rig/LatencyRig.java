@@ -101,6 +101,7 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
         trial.launchToFirstAnswerMs().ifPresent(ms -> figures.put("launch to first answer ms", ms));
       } else if (warmUpSeconds > 0) {
         figures.put("warm-up s", warmUpSeconds);
+        warmUpSeconds = 0; // further slices have no warm-up of their own
       }
       String label = rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate);
       return new RunResult(name, label, run, figures, measured.curve(), measured.series());

@@ -25,6 +25,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
   private static final int MAX_SESSIONS = 64;
   private static final long WARM_TIMEOUT_S = 300;
   private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(300);
+  private static final long BRIEFLY_QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The warm-up alternates load and rest, because saturated cores starve the JIT compilers. */
   private static final double WARM_UP_STEP_S = 0.25;
@@ -73,6 +74,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     private final Optional<OutputCheck> outputs =
         options.headline().map(day -> new OutputCheck(day, SystemNanoClock.INSTANCE));
     private int connected = 1;
+    private ResourceUse atLastOutput;
 
     Saturated(String name, Scratch scratch, RunningSystem system) {
       this.name = name;
@@ -122,7 +124,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       Map<String, Double> figures = new LinkedHashMap<>();
       figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
       figures.put("outputs/op", (received() - receivedBefore) / (double) count);
-      figures.putAll(resources().costSince(before, count));
+      figures.putAll(atLastOutput.costSince(before, count));
       figures.putAll(snapshots.figures());
       if (!system.isFullyRedundant()) {
         throw new CommandException("a node left the cluster under load, so the run is invalid");
@@ -139,11 +141,16 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     private long saturate(double seconds) {
       loop.run(inFlight / connected, seconds);
       long lastNs = System.nanoTime();
-      while (System.nanoTime() - lastNs < QUIET_NS) {
+      boolean isRead = false;
+      while (!isRead || System.nanoTime() - lastNs < QUIET_NS) {
         long before = received();
         loop.poll();
         if (received() > before) {
           lastNs = System.nanoTime();
+          isRead = false;
+        } else if (!isRead && System.nanoTime() - lastNs > BRIEFLY_QUIET_NS) {
+          atLastOutput = resources(); // threads that spin must not be charged for the wait
+          isRead = true;
         } else {
           Tasks.pause(1);
         }

@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.result;
 import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.process.CommandException;
@@ -68,7 +69,13 @@ final class BenchResultTest {
   })
   void shouldSeeADifferenceOnlyIfThePairsAgree(int lower, int pairs, boolean isDifferent) {
     assertEquals(
-        isDifferent, new Ratio("load", "p50", "a", "b", 0.9, pairs, lower, 0.9).pairsAgree());
+        isDifferent, new Ratio("load", "p50", "a", "b", 0.9, pairs, lower, 0, 0.9).pairsAgree());
+  }
+
+  @Test
+  void shouldNotCountEqualValuesAsHigher() {
+    assertFalse(new Ratio("load", "p50", "a", "b", 1.1, 20, 5, 7, 1.1).pairsAgree());
+    assertFalse(new Ratio("load", "p50", "a", "b", 1.1, 5, 0, 2, 1.1).pairsAgree());
   }
 
   @Test
