@@ -49,8 +49,9 @@ public final class Markdown {
   }
 
   static String pairs(Ratio ratio) {
-    String verdict = ratio.pairsAgree() ? Table.number(ratio.pairRatio()) : "no difference";
-    return verdict + ", lower in " + ratio.lower() + " of " + ratio.pairs();
+    String doubt = ratio.hasEnoughPairs() ? "no difference" : "too few runs";
+    String verdict = ratio.pairsAgree() ? Table.number(ratio.pairRatio()) : doubt;
+    return verdict + ": " + ratio.lower() + " lower, " + ratio.higher() + " higher";
   }
 
   private static Table ratios(BenchResult result, String what, Function<Ratio, String> cell) {

@@ -51,8 +51,8 @@ public record Ratio(
   }
 
   /**
-   * Returns whether the pairs show a difference: either all agree, or chance would produce such a
-   * majority in fewer than one of 20 comparisons (the two-sided sign test).
+   * Returns whether the pairs show a difference: chance would produce such a majority in fewer than
+   * one of 20 comparisons (the two-sided sign test).
    */
   public boolean pairsAgree() {
     int unequal = pairs - ties;
@@ -63,6 +63,19 @@ public record Ratio(
       term = term * (unequal - k + 1) / k;
       chance += term;
     }
-    return pairRatio != 1 && ((minority == 0 && ties == 0) || 2 * chance < 0.05);
+    return pairRatio != 1 && 2 * chance < 0.05;
+  }
+
+  /**
+   * Returns whether the sign test could show a difference. Five pairs all agree by chance too
+   * often.
+   */
+  public boolean hasEnoughPairs() {
+    return pairs > 5;
+  }
+
+  /** Returns the number of pairs in which the first system's value was higher. */
+  public int higher() {
+    return pairs - lower - ties;
   }
 }

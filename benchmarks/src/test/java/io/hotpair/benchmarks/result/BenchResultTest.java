@@ -59,7 +59,8 @@ final class BenchResultTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3, 3, true",
+    "5, 5, false",
+    "6, 6, true",
     "2, 3, false",
     "9, 10, true",
     "1, 10, true",

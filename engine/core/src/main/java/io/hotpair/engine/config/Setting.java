@@ -425,8 +425,8 @@ public enum Setting {
       "hotpair.warm.up",
       choice(WarmUpMode.class),
       "auto",
-      "What a node warms up after it has started. `auto` runs the failover code and the whole data"
-          + " path, but calls your service only if you set `ReplicaContext.warmUpGenerator`. `full`"
+      "What a node warms up. `auto` runs the failover code and the whole data path, which can add a"
+          + " second to a launch, but calls your service only if you set `ReplicaContext.warmUpGenerator`. `full`"
           + " runs scratch instances of your service even without that. `failover` runs only the"
           + " failover code. With `off`, a watchdog also simulates only one failover."
           + " If this is not set, the environment variable `HOTPAIR_WARM_UP`"

@@ -14,7 +14,8 @@ public interface Operation {
   long sequence();
 
   /**
-   * Returns the replicated time. It is the same on every node and never decreases.
+   * Returns the replicated time. It is the same on every node and never decreases. Operations that
+   * arrive together may share a timestamp.
    *
    * @return nanoseconds since 1970-01-01T00:00Z, by the clock of the primary that sequenced the
    *     operation.

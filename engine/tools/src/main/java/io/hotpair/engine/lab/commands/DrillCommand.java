@@ -101,7 +101,7 @@ public final class DrillCommand extends Subcommand {
       names = "--warm-up",
       paramLabel = "SECONDS",
       description =
-          "Time limit for the warm-up load, which sends at most a quarter of the operations. 0 skips"
+          "Time limit for the nodes' own warm-up, and again for the warm-up load, which sends at most a quarter of the operations. 0 skips"
               + " the warm-up and the choice of a rate. Default: 10, or 0 if both --rate and"
               + " --count are given.")
   private Long warmUpSeconds;
