@@ -53,6 +53,12 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   private static final SharedStreams.Limits SMALL_INBOXES =
       new SharedStreams.Limits(256, 4096, 8192);
 
+  /**
+   * A small inbox holds less than a node sends in one turn. A lagging subscriber therefore gets
+   * only about 50 outputs for each repeated request, and repeats it after 50 to 100 ms.
+   */
+  private static final long SMALL_INBOX_NS_PER_OUTPUT = 2_000_000;
+
   private static final double SLOW_READER = 0.02;
   private static final long MS = 1_000_000;
   static final ClientTimings TIMINGS =
@@ -80,6 +86,7 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   private final Deque<Frame> lastOffers = new ArrayDeque<>();
   private SimInterface nic;
   private SharedStreams streams;
+  private boolean areInboxesSmall;
   private SendLimit sendLimit;
   private ClientWire wire;
   private ClientSession session;
@@ -212,11 +219,12 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
   private void openStreams() {
     channel = index + ":" + lastId + "/";
     sendLimit = new SendLimit();
+    areInboxesSmall = random.happens(0.5);
     streams =
         new SharedStreams(
             reassembly -> new SimClientStreams(this, channel),
             sim.rejections(),
-            random.happens(0.5) ? SMALL_INBOXES : SharedStreams.Limits.DEFAULT,
+            areInboxesSmall ? SMALL_INBOXES : SharedStreams.Limits.DEFAULT,
             () -> PAUSE_SPEED * sim.nowNs());
   }
 
@@ -397,6 +405,11 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
                         new ClientTransport(streams, handler, sim.rejections(), cluster, () -> {}),
                     sendLimit),
             random.split());
+  }
+
+  /** Returns how long this process's own inboxes may delay the visitors that it has received. */
+  public long inboxDelayNs() {
+    return areInboxesSmall ? visitors.wantedOutputs() * SMALL_INBOX_NS_PER_OUTPUT : 0;
   }
 
   /**

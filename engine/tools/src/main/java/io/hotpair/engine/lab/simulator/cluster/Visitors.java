@@ -148,6 +148,10 @@ final class Visitors implements SessionListener {
     idleSinceNs = sim.nowNs();
   }
 
+  long wantedOutputs() {
+    return readers.isEmpty() ? 0 : readers.get(0).wanted;
+  }
+
   String awaited() {
     if (stage != Stage.DONE) {
       return "the trader is at " + stage + (session.isOpen() ? "" : ", and is logging in");

@@ -26,7 +26,7 @@ final class StandingBacklog {
     sim.runFor(50_000_000);
     ClientProcess gateway = random.oneOf(clients);
     gateway.receiveVisitors();
-    if (!sim.await(() -> gateway.awaitedByVisitors() == null, LIMIT_NS)) {
+    if (!sim.await(() -> gateway.awaitedByVisitors() == null, LIMIT_NS + gateway.inboxDelayNs())) {
       throw new Violation("backlog-is-no-failure", gateway.awaitedByVisitors());
     }
     sim.count("standing backlogs");
