@@ -9,13 +9,11 @@ import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.lab.harness.load.LoadObserver;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
-import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
 import io.hotpair.engine.lab.harness.load.LoadTrace;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
-import io.hotpair.engine.report.Json;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,6 +56,21 @@ public final class LoadCommand extends Subcommand {
   @Option(names = "--json", description = "Print the result as one JSON object.")
   private boolean isJson;
 
+  @Option(
+      names = "--gap-ms",
+      paramLabel = "MS",
+      description =
+          "List each period of at least this length in which an operation was due, but no answer arrived.",
+      defaultValue = "10")
+  private long gapMs;
+
+  @Option(
+      names = "--histogram-log",
+      paramLabel = "FILE",
+      description =
+          "Write each second's latencies to a new file, as an HdrHistogram log in nanoseconds.")
+  private Path histogramLog;
+
   @Option(names = "--trace", hidden = true)
   private Path trace;
 
@@ -68,6 +81,7 @@ public final class LoadCommand extends Subcommand {
     OptionChecks.requireIn(spec, "--rate", rate, 1, MAX_RATE);
     OptionChecks.require(spec, count == null || count >= 1, "--count " + count, "1 or more");
     OptionChecks.require(spec, seconds >= 1, "--seconds " + seconds, "1 or more");
+    OptionChecks.require(spec, gapMs >= 1, "--gap-ms " + gapMs, "1 or more");
     Settings settings = serviceOptions.over(options.settings());
     ServiceKind service = ServiceKind.of(settings);
     Optional<Path> file = flow.fileFor(service);
@@ -80,14 +94,19 @@ public final class LoadCommand extends Subcommand {
     if (count == null) {
       plan = plan.inTime();
     }
+    long warmUpNs = plan.intendedNs(plan.warmUpCount());
+    Gaps gaps = new Gaps(TimeUnit.MILLISECONDS.toNanos(gapMs), warmUpNs);
     try (OperationSource source = service.open(file, seed, most);
-        LoadTrace traced = trace == null ? null : LoadTrace.create(trace)) {
-      LongestGap gap = new LongestGap(traced == null ? LoadObserver.NONE : traced);
-      LoadRunner load = new LoadRunner(settings, source, plan, gap);
+        LoadTrace traced = trace == null ? null : LoadTrace.create(trace);
+        HistogramLog log = histogramLog == null ? null : new HistogramLog(histogramLog, warmUpNs)) {
+      LoadObserver observer = traced == null ? gaps : gaps.and(traced);
+      LoadRunner load =
+          new LoadRunner(settings, source, plan, log == null ? observer : observer.and(log));
       if (traced != null) {
         traced.session(load::sessionId);
       }
-      return run(load, gap);
+      run(load, log == null ? () -> {} : log::writeInterval);
+      return report(load, gaps);
     }
   }
 
@@ -104,69 +123,30 @@ public final class LoadCommand extends Subcommand {
     CompletableFuture.delayedExecutor(LAST_ANSWERS_S, TimeUnit.SECONDS).execute(load::stop);
   }
 
-  private int run(LoadRunner load, LongestGap gap) throws InterruptedException {
+  private void run(LoadRunner load, Runnable everySecond) throws InterruptedException {
     EndSignals.handle(() -> end(load));
     Thread thread = new Thread(load, "load-client");
     thread.start();
     for (thread.join(SHOW_MS); thread.isAlive(); thread.join(SHOW_MS)) {
+      everySecond.run();
       if (load.startNs() != 0 && !isJson) {
         printLine(
             String.format(
                 Locale.ROOT, "offered %,d  answered %,d", load.offered(), load.answered()));
       }
     }
+  }
+
+  private int report(LoadRunner load, Gaps gaps) {
     if (load.trouble() != null && load.offered() == 0) {
       throw new CommandException(load.trouble());
     }
-    long gapNs = gap.nanos(System.nanoTime());
-    printLine(isJson ? json(load, gapNs) : summary(load, gapNs));
+    gaps.onEnd(System.nanoTime());
+    LoadReport report = new LoadReport(load, gaps);
+    printLine(isJson ? report.json() : report.text());
     if (load.trouble() != null) {
       throw new CommandException(load.trouble());
     }
     return load.result().lost() == 0 ? 0 : 1;
-  }
-
-  private static String summary(LoadRunner load, long gapNs) {
-    LoadResult result = load.result();
-    return String.format(
-        Locale.ROOT,
-        "offered %,d at %,.0f/s  answered %,d  lost %,d  second answers %,d  sent again %,d  out of"
-            + " order %,d%nlatency without the warm-up: p50 %,.1f µs  p90 %,.1f µs  p99 %,.1f µs "
-            + " p99.9 %,.1f µs  max %,.1f µs%nlongest gap between answers: %,.1f ms",
-        result.offered(),
-        result.measuredRate(),
-        result.answered(),
-        result.lost(),
-        load.client().secondAnswers(),
-        load.client().sentAgain(),
-        result.outOfOrder(),
-        result.latencyMicros(50),
-        result.latencyMicros(90),
-        result.latencyMicros(99),
-        result.latencyMicros(99.9),
-        result.latencyMicros(100),
-        gapNs / 1e6);
-  }
-
-  private static String json(LoadRunner load, long gapNs) {
-    LoadResult result = load.result();
-    Json latencies =
-        new Json()
-            .put("p50", result.latencyMicros(50))
-            .put("p90", result.latencyMicros(90))
-            .put("p99", result.latencyMicros(99))
-            .put("p999", result.latencyMicros(99.9))
-            .put("max", result.latencyMicros(100));
-    return new Json()
-        .put("offered", result.offered())
-        .put("answered", result.answered())
-        .put("lost", result.lost())
-        .put("secondAnswers", load.client().secondAnswers())
-        .put("sentAgain", load.client().sentAgain())
-        .put("outOfOrder", result.outOfOrder())
-        .put("measuredRate", result.measuredRate())
-        .put("latencyMicros", latencies)
-        .put("longestGapMicros", gapNs / 1e3)
-        .toString();
   }
 }

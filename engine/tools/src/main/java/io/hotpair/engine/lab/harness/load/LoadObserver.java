@@ -18,10 +18,35 @@ public interface LoadObserver {
       long clientSequence, int nodeId, long atNs, DirectBuffer buffer, int offset, int length) {}
 
   /**
-   * Called with an operation's latency.
+   * Called with an operation's latency, directly after {@link #onAnswer}.
    *
    * @param intendedNs the intended send time, relative to the start of the load
    * @param latencyNs the time from the intended send time to the answer
    */
   default void onLatency(long intendedNs, long latencyNs) {}
+
+  /** Returns an observer that passes each callback to this observer, and then to the next. */
+  default LoadObserver and(LoadObserver next) {
+    LoadObserver first = this;
+    return new LoadObserver() {
+      @Override
+      public void onOffered(long clientSequence, long atNs) {
+        first.onOffered(clientSequence, atNs);
+        next.onOffered(clientSequence, atNs);
+      }
+
+      @Override
+      public void onAnswer(
+          long clientSequence, int nodeId, long atNs, DirectBuffer buffer, int offset, int length) {
+        first.onAnswer(clientSequence, nodeId, atNs, buffer, offset, length);
+        next.onAnswer(clientSequence, nodeId, atNs, buffer, offset, length);
+      }
+
+      @Override
+      public void onLatency(long intendedNs, long latencyNs) {
+        first.onLatency(intendedNs, latencyNs);
+        next.onLatency(intendedNs, latencyNs);
+      }
+    };
+  }
 }
