@@ -25,6 +25,7 @@ final class OrderEntry implements Upstream, AnswerListener {
   private final long requested;
   private final boolean isExclusive;
   private final int maxInFlight;
+  private final RoundTripSampler sampler;
   private final LoginCheck check;
   private final ClusterSession client;
   private long token;
@@ -42,11 +43,13 @@ final class OrderEntry implements Upstream, AnswerListener {
       String name,
       LoginRequest login,
       int maxInFlight,
+      RoundTrips roundTrips,
       Downstream downstream)
       throws RefusedException {
     Position from = Position.of(login);
     this.downstream = downstream;
     this.maxInFlight = maxInFlight;
+    sampler = new RoundTripSampler(roundTrips, maxInFlight);
     requested = from.next();
     isExclusive = login.mode().isExclusive();
     check = new LoginCheck(from, login.mode(), downstream);
@@ -123,6 +126,7 @@ final class OrderEntry implements Upstream, AnswerListener {
     if (nextOperation - downstream.next() >= maxInFlight) {
       return false;
     }
+    sampler.onSending(number);
     try {
       if (client.offer(buffer, offset, length) < 0) {
         return false;
@@ -156,6 +160,7 @@ final class OrderEntry implements Upstream, AnswerListener {
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    sampler.onAnswer(clientSequence);
     requireTurn();
     downstream.send(token, client.checksumOf(clientSequence), buffer, offset, length);
   }

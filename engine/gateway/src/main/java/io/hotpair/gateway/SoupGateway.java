@@ -42,6 +42,7 @@ public final class SoupGateway implements AutoCloseable {
   private final ConnectionQueue connections;
   private final Map<String, RateLimit> rates = new HashMap<>();
   private final GatewayCounts counts = new GatewayCounts();
+  private final RoundTrips roundTrips = new RoundTrips();
   private final AtomicReference<@Nullable CompletableFuture<GatewayStatus>> wantedStatus =
       new AtomicReference<>();
   private final Reloader<GatewayConfig> reloader;
@@ -239,7 +240,12 @@ public final class SoupGateway implements AutoCloseable {
       ClientContext context = new ClientContext().settings(settings).driver(driver).wakeUp(wakeUp);
       int maxInFlight = settings.getInt(Setting.GATEWAY_IN_FLIGHT_MAX);
       return new OrderEntry(
-          ClusterSession.opener(context), target.value(), login, maxInFlight, downstream);
+          ClusterSession.opener(context),
+          target.value(),
+          login,
+          maxInFlight,
+          roundTrips,
+          downstream);
     }
     FollowerContext context =
         new FollowerContext().settings(settings).driver(driver).wakeUp(wakeUp);
@@ -268,6 +274,11 @@ public final class SoupGateway implements AutoCloseable {
             wantedStatus.updateAndGet(
                 wanted -> wanted == null ? new CompletableFuture<>() : wanted))
         .copy();
+  }
+
+  /** Returns the histogram of round trips to the cluster. Thread-safe. */
+  public RoundTrips roundTrips() {
+    return roundTrips;
   }
 
   /**

@@ -73,7 +73,7 @@ final class SimulatedGateway implements AutoCloseable {
           return link;
         };
     Downstream downstream = new Downstream(socket, login.mode().isExclusive());
-    Upstream upstream = new OrderEntry(opener, "alice", login, 4, downstream);
+    Upstream upstream = new OrderEntry(opener, "alice", login, 4, new RoundTrips(), downstream);
     SelectionKey key = socket.register(selector, 0);
     Accepted<LoginRequest> accepted = new Accepted<>(socket, socket, login);
     Connection connection =

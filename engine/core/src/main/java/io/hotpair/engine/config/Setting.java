@@ -382,6 +382,12 @@ public enum Setting {
       "If true, and the first configured watchdog has no register, it creates a cluster once every"
           + " node reports a directory that has never belonged to one. If all of these volumes"
           + " are missing, that creates an EMPTY cluster, even if an observer has the data."),
+  CLOCK_NOTICE_US(
+      Task.EXPERT,
+      "hotpair.clock.notice.us",
+      time(MICROSECONDS, 1, 2_000_000),
+      "2000000",
+      "A node raises `CLOCK_SKEW` if another node's clock differs from its own by more than this plus the measurement's uncertainty. The setting does not affect timestamps."),
   STATUS_LISTEN(
       Task.EXPERT,
       "hotpair.status.listen",

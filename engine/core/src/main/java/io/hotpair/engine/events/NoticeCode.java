@@ -455,8 +455,8 @@ public enum NoticeCode {
 
   // Clocks, settings and upgrades
   CLOCK_SKEW(
-      "One host's clock differs from the majority's by more than 2 seconds.",
-      "None yet: timestamps and timers follow the majority.",
+      "One host's clock differs from the majority's by more than 2 seconds, or two nodes' clocks differ by more than `hotpair.clock.notice.us`.",
+      "Above 2 seconds, timestamps and timers follow the majority. Below that, they follow the primary's clock, which may be the wrong one.",
       "Correct that clock, and keep it synchronized with NTP. No restart is needed."),
   CLOCKS_DISAGREE(
       "The hosts' clocks differ by more than 2 seconds, and no majority agrees.",

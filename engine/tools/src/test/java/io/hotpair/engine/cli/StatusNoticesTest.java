@@ -51,7 +51,9 @@ class StatusNoticesTest {
     Settings settings = Settings.defaults().with(Setting.DIR, directory);
     log = ProcessLog.open(settings, "node-0");
     driver = MediaDriverLauncher.launch(new MediaDriverContext().errorHandler(error -> {}));
-    counters = new NodeCounters(driver.aeron(), 0, "", 2, new LinkHolds(List.of("trades -> a.b")));
+    counters =
+        new NodeCounters(
+            driver.aeron(), 0, "", List.of(0, 1), new LinkHolds(List.of("trades -> a.b")));
     counters.progress(7, 7, 7, Long.MAX_VALUE);
     file = ProcessFile.write(settings, "node-0", driver.directory(), "", log.events());
   }

@@ -113,6 +113,7 @@ public final class HeartbeatSender {
           .silentNs(heard.silentNs(peerId, nowNs))
           .heardBeat(heard.beat(peerId));
     }
+    clocks.measured().onSending(beats, nowNs);
     return publisher.send();
   }
 }

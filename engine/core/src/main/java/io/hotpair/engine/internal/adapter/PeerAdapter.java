@@ -42,6 +42,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   private final Node node;
   private final WatchdogMessages watchdog;
   private final PeerHeartbeats peers;
+  private final HostClocks hostClocks;
   private final NanoClock clock;
   private final TimelineField timelines = new TimelineField();
   private final WatchdogMessages.ViewHeader header = new WatchdogMessages.ViewHeader();
@@ -62,6 +63,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     watchdog =
         new WatchdogMessages(node, register, ns -> hostClocks.onHeard(Topology.WATCHDOG_ID, ns));
     peers = new PeerHeartbeats(node, hostClocks::onHeard, onDivergence);
+    this.hostClocks = hostClocks;
     clock = hostClocks.monotonic();
   }
 
@@ -137,7 +139,18 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     peer.hostTimeNs = heartbeat.hostTimeNs();
     peer.digestSequence = heartbeat.digestSequence();
     peer.digest = heartbeat.digest();
-    peers.onHeartbeat(peer, clock.nanoTime());
+    long nowNs = clock.nanoTime();
+    measureClock(heartbeat, nowNs);
+    peers.onHeartbeat(peer, nowNs);
+  }
+
+  private void measureClock(HeartbeatDecoder heartbeat, long nowNs) {
+    HeartbeatDecoder.PeersDecoder heard = heartbeat.peers();
+    while (heard.hasNext()) {
+      if (heard.next().peerId() == nodeId && NodeIds.isValid(peer.nodeId)) {
+        hostClocks.onEcho(peer.nodeId, peer.hostTimeNs, heard.heardBeat(), heard.silentNs(), nowNs);
+      }
+    }
   }
 
   @Override

@@ -54,6 +54,8 @@ public enum CounterName {
   SUSPECTED("suspected"),
   MEMBER("member"),
   HELD_OUTPUTS("held outputs"),
+  CLOCK_AHEAD_NS("clock ahead ns"),
+  CLOCK_UNCERTAINTY_NS("clock uncertainty ns"),
 
   // A reader derives these from the others. Only a link's lag has its own counter.
   LAG("lag"),

@@ -30,7 +30,7 @@ public final class CounterSet implements AutoCloseable {
     return open(typeId, name.label(), notes);
   }
 
-  /** Opens one of a watchdog's counters for a node. */
+  /** Opens one of the counters that a watchdog or a node keeps for another node. */
   public Counter addForNode(int nodeId, int typeId, CounterName name, String... notes) {
     return open(typeId, "node " + nodeId + " " + name.label(), notes);
   }

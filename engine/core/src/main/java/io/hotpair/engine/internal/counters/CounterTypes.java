@@ -17,5 +17,8 @@ public final class CounterTypes {
   /** The first type id of a node's per-link counters. */
   public static final int LINK = 2_300;
 
+  /** The first type id of a node's counters for another node. */
+  public static final int PEER = 2_400;
+
   private CounterTypes() {}
 }

@@ -2,10 +2,12 @@ package io.hotpair.engine.internal.counters;
 
 import io.aeron.Aeron;
 import io.aeron.Counter;
+import io.hotpair.engine.internal.host.ClockOffsets;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
 import io.hotpair.engine.protocol.View;
+import java.util.Collection;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /** A node's own counters. Allocates nothing after construction. Not thread-safe. */
@@ -42,6 +44,7 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter stalledNs;
   private final Counter taskStalledNs;
   private final LinkCounters[] links;
+  private final PeerCounters[] peers;
 
   /**
    * Opens the counters.
@@ -49,7 +52,8 @@ public final class NodeCounters implements AutoCloseable {
    * @param group distinguishes components that share one Aeron counters file; empty otherwise
    * @param holds the links that read this node's outputs
    */
-  public NodeCounters(Aeron aeron, int nodeId, String group, int nodes, LinkHolds holds) {
+  public NodeCounters(
+      Aeron aeron, int nodeId, String group, Collection<Integer> nodeIds, LinkHolds holds) {
     counters = new CounterSet(aeron, "hotpair node " + nodeId, group);
     int type = CounterTypes.NODE;
     role =
@@ -66,7 +70,7 @@ public final class NodeCounters implements AutoCloseable {
     diskFreeBytes = counters.add(type + 9, CounterName.DISK_FREE_BYTES);
     diskLow = counters.add(type + 10, CounterName.DISK_LOW, "1: nothing is taken from clients");
     members = counters.add(type + 11, CounterName.MEMBERS);
-    counters.add(type + 12, CounterName.CONFIGURED_NODES).setRelease(nodes);
+    counters.add(type + 12, CounterName.CONFIGURED_NODES).setRelease(nodeIds.size());
     turnedAtNs = counters.add(type + 13, CounterName.UPDATED_AT_NS, "monotonic");
     diskWaitsSinceNs =
         counters.add(type + 14, CounterName.DISK_WAITS_SINCE_NS, "monotonic; 0: it does not");
@@ -93,6 +97,18 @@ public final class NodeCounters implements AutoCloseable {
         holds.links().stream()
             .map(link -> new LinkCounters(counters, link))
             .toArray(LinkCounters[]::new);
+    peers =
+        nodeIds.stream()
+            .filter(id -> id != nodeId)
+            .map(id -> new PeerCounters(counters, id))
+            .toArray(PeerCounters[]::new);
+  }
+
+  /** Publishes the measurements of the other nodes' clocks. */
+  public void clocks(ClockOffsets offsets) {
+    for (PeerCounters peer : peers) {
+      peer.publish(offsets);
+    }
   }
 
   /** Publishes the node's role and view. */

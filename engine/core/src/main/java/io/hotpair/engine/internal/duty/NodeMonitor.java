@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.duty;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
@@ -17,6 +18,7 @@ import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.Journal;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Checks a node's health on the sequencing thread, and publishes it as counters and notices. */
 public final class NodeMonitor {
@@ -32,6 +34,7 @@ public final class NodeMonitor {
   private final Journal journal;
   private final HostClocks clocks;
   private final ClockNotices clockNotices;
+  private final OffsetMonitor offsets;
   private final NodeCounters counters;
   private final Upkeep upkeep;
   private final RepairTrigger repair;
@@ -54,6 +57,12 @@ public final class NodeMonitor {
     joinNotices = new JoinNotices(plan.log().notices());
     repair = StorageRepair.trigger(node, files);
     clockNotices = new ClockNotices(plan.log().notices(), clocks, plan.settings().host.topology());
+    offsets =
+        new OffsetMonitor(
+            plan.log().notices(),
+            clocks.measured(),
+            plan.settings().host.topology(),
+            TimeUnit.MICROSECONDS.toNanos(plan.settings().all.getLong(Setting.CLOCK_NOTICE_US)));
     notices = new RoleNotices(plan.log().notices(), plan.settings().host.topology().watchdogs());
   }
 
@@ -66,6 +75,9 @@ public final class NodeMonitor {
     RepairNeededException.throwIfDue(repair, nowNs);
     if (registration.isRegistered()) {
       clockNotices.onDuty(nowNs);
+    }
+    if (offsets.onDuty(nowNs)) {
+      counters.clocks(clocks.measured());
     }
     counters.cluster(membersSilentNs(protocol, nowNs), protocol.announced(), clocks.offsetNs());
     counters.primarySilent(protocol.primarySilentNs(nowNs));

@@ -43,6 +43,7 @@ public final class HostClocks implements EpochNanoClock {
   private final EpochNanoClock hostClock;
   private final NanoClock nanoClock;
   private final long[] offsetsNs = new long[Topology.WATCHDOG_ID + 1];
+  private final ClockOffsets measured = new ClockOffsets();
   private long refreshedAtNs;
   private volatile long offsetNs;
 
@@ -108,6 +109,19 @@ public final class HostClocks implements EpochNanoClock {
       // Correct the time before a record gets a timestamp that this report shows to be wrong.
       refresh();
     }
+  }
+
+  /**
+   * Records a peer's time together with its confirmation of this node's heartbeat. This serves only
+   * {@link #measured}, and does not affect the time used for records.
+   */
+  public void onEcho(int peerId, long hostTimeNs, long heardBeat, long heldNs, long nowNs) {
+    measured.onEcho(peerId, heardBeat, heldNs, hostTimeNs - (nowNs + offsetsNs[ownId]), nowNs);
+  }
+
+  /** Returns the two-way measurements of the other nodes' clocks. */
+  public ClockOffsets measured() {
+    return measured;
   }
 
   private void refresh() {

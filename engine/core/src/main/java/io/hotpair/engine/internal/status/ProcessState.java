@@ -26,17 +26,19 @@ import java.util.regex.Pattern;
  * @param own the process's own counters and, for a node, its role
  * @param nodes for a watchdog, the status of each node by id; empty for a node
  * @param links for a node, the backlog of each link that reads its outputs, by the link's name
+ * @param clocks for a node, the measured clocks of the other nodes, by id
  */
 public record ProcessState(
     ProcessFile.Entry process,
     NodeStatus own,
     SortedMap<Integer, NodeStatus> nodes,
-    SortedMap<String, LinkBacklog> links) {
+    SortedMap<String, LinkBacklog> links,
+    SortedMap<Integer, PeerClock> clocks) {
   /** The key of the notice of a node whose snapshots have failed their proof (S3). */
   public static final String FAILED_PROOF_NOTICE = "snapshotProof";
 
   private static final Pattern OWN = Pattern.compile("(?:node \\d+|watchdog) (.+)");
-  private static final Pattern NODE = Pattern.compile("watchdog node (\\d+) (.+)");
+  private static final Pattern NODE = Pattern.compile("(?:node \\d+|watchdog) node (\\d+) (.+)");
   private static final Pattern LINK = Pattern.compile("node \\d+ link (.+): (.+)");
   private static final double NS_PER_S = 1e9;
 
@@ -55,6 +57,7 @@ public record ProcessState(
   public ProcessState {
     nodes = Collections.unmodifiableSortedMap(nodes);
     links = Collections.unmodifiableSortedMap(links);
+    clocks = Collections.unmodifiableSortedMap(clocks);
   }
 
   /**
@@ -140,8 +143,13 @@ public record ProcessState(
           CounterName.LAG,
           Math.max(0, own.get(CounterName.APPENDED) - own.get(CounterName.APPLIED)));
     }
+    SortedMap<Integer, PeerClock> clocks = new TreeMap<>();
+    if (isNode(process)) {
+      nodes.forEach((id, row) -> PeerClock.of(row).ifPresent(clock -> clocks.put(id, clock)));
+      nodes.clear();
+    }
     return new ProcessState(
-        process, NodeStatus.ofItself(own), heard(nodes, ageNs), backlogs(links));
+        process, NodeStatus.ofItself(own), heard(nodes, ageNs), backlogs(links), clocks);
   }
 
   private static SortedMap<String, LinkBacklog> backlogs(
@@ -208,6 +216,10 @@ public record ProcessState(
 
   /** Returns true for a node and false for a watchdog. */
   public boolean isNode() {
+    return isNode(process);
+  }
+
+  private static boolean isNode(ProcessFile.Entry process) {
     return !process.name().equals("watchdog");
   }
 
@@ -326,6 +338,9 @@ public record ProcessState(
       Map<String, Object> rows = new TreeMap<>();
       links.forEach((name, backlog) -> rows.put(name, backlog.toJson()));
       object.put("links", rows);
+      Map<String, Object> peers = new TreeMap<>();
+      clocks.forEach((id, clock) -> peers.put(Integer.toString(id), clock.toJson()));
+      object.put("clocks", peers);
     } else {
       object.remove("role");
       Map<String, Object> rows = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.warmup;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
@@ -62,7 +63,8 @@ public final class LaunchWarmUp implements AutoCloseable {
             new NodeWarmUp(
                 directory.resolve("nodes"),
                 new HostClocks(0),
-                new LoggedNodeEvents(scratch, sequence -> {}, StageObserver.NONE, ns -> {}, null),
+                new LoggedNodeEvents(
+                    scratch, sequence -> {}, StageObserver.NONE, NodeTimes.unpublished(), null),
                 () -> {},
                 SegmentQueues.MAX_RECORDS)) {
       return nodes.trade(OPERATIONS, () -> isCancelled);

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.warmup;
 
 import io.hotpair.engine.config.WarmUpMode;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.wiring.LoggedNodeEvents;
@@ -112,7 +113,8 @@ public final class WarmUpAgent implements Agent {
     long fromNs = System.nanoTime();
     try (EventLog rehearsedLog = EventLog.open(directory.resolve("events"), "rehearsal")) {
       LoggedNodeEvents events =
-          new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
+          new LoggedNodeEvents(
+              rehearsedLog, sequence -> {}, StageObserver.NONE, NodeTimes.unpublished(), null);
       Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
       WarmUpPauses pauses = new WarmUpPauses(appended, SystemNanoClock.INSTANCE);
       try (NodeWarmUp rehearsal =

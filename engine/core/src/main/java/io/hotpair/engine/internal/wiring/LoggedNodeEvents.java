@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.wiring;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.kernel.model.NodeRole;
 import io.hotpair.engine.kernel.model.RuleVersions;
@@ -10,6 +11,7 @@ import io.hotpair.engine.kernel.node.membership.BlockedUpgrade;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import io.hotpair.engine.kernel.node.ports.NodeEvents;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +30,7 @@ public final class LoggedNodeEvents implements NodeEvents {
   private final EventLog log;
   private final LongConsumer onSnapshotInstalled;
   private final StageObserver observer;
-  private final LongConsumer waits;
+  private final NodeTimes times;
   private final BiConsumer<NodeRole, View> roles;
   private View known = View.NONE;
   private Member diverged;
@@ -38,12 +40,12 @@ public final class LoggedNodeEvents implements NodeEvents {
       EventLog log,
       LongConsumer onSnapshotInstalled,
       StageObserver observer,
-      LongConsumer waits,
+      NodeTimes times,
       BiConsumer<NodeRole, View> roles) {
     this.log = log;
     this.onSnapshotInstalled = onSnapshotInstalled;
     this.observer = observer;
-    this.waits = waits;
+    this.times = times;
     this.roles = roles;
   }
 
@@ -54,7 +56,12 @@ public final class LoggedNodeEvents implements NodeEvents {
 
   @Override
   public LongConsumer waits() {
-    return waits;
+    return times::addOperation;
+  }
+
+  @Override
+  public StageTimes stageTimes() {
+    return times;
   }
 
   @Override

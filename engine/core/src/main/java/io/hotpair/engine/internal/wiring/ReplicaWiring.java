@@ -9,7 +9,7 @@ import io.hotpair.engine.internal.adapter.NodeAdapters;
 import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
-import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.duty.ApplyAgent;
 import io.hotpair.engine.internal.duty.FailureLatch;
 import io.hotpair.engine.internal.duty.NodeMonitor;
@@ -67,7 +67,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochNanoClock;
@@ -196,7 +195,7 @@ public final class ReplicaWiring {
             journal,
             snapshots.transfers(),
             output,
-            new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
+            new LoggedNodeEvents(log, snapshots::onInstalled, stages, times(), roles),
             new NodeClocks(epochClock, SystemNanoClock.INSTANCE)),
         new NodeSetup(
             settings.isObserver, settings.host.topology().nodeIds(), openRegister(), outputPorts));
@@ -222,10 +221,11 @@ public final class ReplicaWiring {
     MembershipKeeper keeper = new MembershipKeeper(directory, node, cluster);
     NodeAdapters adapters = opened(newAdapters(keeper, onDivergence));
     NodeTransport transport = connect(adapters.handlers(), cluster);
-    int nodes = topology.nodeIds().size();
     NodeCounters counters =
         openOnDriver(
-            () -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes, holds));
+            () ->
+                new NodeCounters(
+                    driver.aeron(), settings.nodeId, group(), topology.nodeIds(), holds));
     Upkeep upkeep = new Upkeep(settings, files, node, log);
     NodeMonitor monitor = new NodeMonitor(plan, node, files, clocks, counters, upkeep);
     Agent sequencing = new ReplicaAgent(driver, transport, node, adapters, monitor, failure);
@@ -321,13 +321,13 @@ public final class ReplicaWiring {
     threads.startJournalTasks(journal);
   }
 
-  /** Opens the file that publishes wait times. If that fails, the node serves without the file. */
-  private LongConsumer waitTimes() {
+  /** Opens the file that publishes latencies. If that fails, the node serves without the file. */
+  private NodeTimes times() {
     try {
-      return opened(WaitTimes.create(Path.of(driver.directory()), name(), group()))::add;
+      return opened(NodeTimes.create(Path.of(driver.directory()), name(), group()));
     } catch (IOException e) {
       log.event("notShown", "file", e.getMessage());
-      return ns -> {};
+      return NodeTimes.unpublished();
     }
   }
 

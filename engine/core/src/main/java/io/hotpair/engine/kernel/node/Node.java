@@ -113,7 +113,12 @@ public final class Node implements AutoCloseable {
     applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
     protocol =
         new ReplicaProtocol(nodeSettings.nodeId(), journal.epochs(), nodeSettings.protocol());
-    ring = new OperationRing(settings.ringSize(), settings.configuration().operationMaxLength());
+    ring =
+        new OperationRing(
+            settings.ringSize(),
+            settings.configuration().operationMaxLength(),
+            ports.clocks().monotonic(),
+            ports.events().stageTimes());
     producers = new ProducerQueues(ring);
 
     NanoClock clock = ports.clocks().monotonic();

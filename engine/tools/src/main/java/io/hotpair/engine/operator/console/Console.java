@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.report.Json;
@@ -10,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -67,6 +68,7 @@ final class Console {
     Json all =
         new Json()
             .put("consoles", consoles)
+            .put("kernelClock", KernelClock.read().map(KernelClock::toJson).orElse(null))
             .put("pairs", pairs.stream().map(pair -> pair.toJson(seen)).toList())
             .put("processes", found.stream().map(this::toJson).toList());
     return all.toString().getBytes(StandardCharsets.UTF_8);
@@ -78,25 +80,33 @@ final class Console {
     object.put("process", process.name());
     object.put("cluster", shown.settings().get(Setting.CLUSTER));
     object.put("failovers", failovers(process).steps());
-    waits(shown).ifPresent(waits -> object.put("waits", toJson(waits)));
+    times(shown).ifPresent(times -> put(times, object));
     return object;
   }
 
-  private static Map<String, Object> toJson(WaitTimes.Counted waits) {
-    DoubleStream bounds =
-        IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds);
-    return Map.of(
-        "boundsSeconds", bounds.boxed().toList(),
-        "counts", LongStream.of(waits.counts()).boxed().toList());
+  private static void put(NodeTimes.Reading times, Map<String, Object> object) {
+    Map<String, Object> stages = new LinkedHashMap<>();
+    times
+        .stages()
+        .forEach((span, counted) -> stages.put(HostMetrics.nameOf(span), toJson(counted)));
+    object.put("waits", toJson(times.operations()));
+    object.put("stages", stages);
   }
 
-  private static Optional<WaitTimes.Counted> waits(ShownProcess shown) {
+  private static Map<String, Object> toJson(WaitTimes.Counted waits) {
+    return Map.of(
+        "boundsSeconds", DoubleStream.of(waits.boundsSeconds()).boxed().toList(),
+        "counts", LongStream.of(waits.counts()).boxed().toList(),
+        "sumNs", waits.sumNs());
+  }
+
+  private static Optional<NodeTimes.Reading> times(ShownProcess shown) {
     ProcessFile.Entry process = shown.state().process();
     if (!shown.state().isNode() || !process.isAlive()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(WaitTimes.read(process.counters(), process.name(), process.group()));
+      return Optional.of(NodeTimes.read(process.counters(), process.name(), process.group()));
     } catch (IOException e) {
       return Optional.empty(); // The process has just exited, or is an older build.
     }
@@ -106,8 +116,9 @@ final class Console {
   byte[] metrics() {
     HostMetrics metrics = new HostMetrics();
     pairs.forEach(metrics::add);
+    KernelClock.read().ifPresent(clock -> pairs.forEach(pair -> metrics.add(clock, pair)));
     for (ShownProcess shown : find()) {
-      metrics.add(shown, storage(shown), waits(shown), failovers(shown.state().process()));
+      metrics.add(shown, storage(shown), times(shown), failovers(shown.state().process()));
     }
     return metrics.text();
   }

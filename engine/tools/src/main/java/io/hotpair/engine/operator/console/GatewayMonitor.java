@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.report.Json;
 import io.hotpair.gateway.GatewayStatus;
+import io.hotpair.gateway.RoundTrips;
 import io.hotpair.gateway.SoupGateway;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +83,13 @@ public final class GatewayMonitor {
     metrics.add(Metric.GATEWAY_UNAUTHENTICATED, labels, (double) status.unauthenticated());
     metrics.add(Metric.GATEWAY_OPERATIONS, labels, (double) status.operations());
     metrics.add(Metric.GATEWAY_MESSAGES, labels, (double) status.messages());
+    RoundTrips trips = gateway.roundTrips();
+    metrics.histogram(
+        Metric.GATEWAY_ROUND_TRIP,
+        labels,
+        trips.boundsSeconds(),
+        trips.counts(),
+        trips.sumSeconds());
     status
         .endings()
         .forEach(

@@ -2,24 +2,28 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.counters.CounterName;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.status.LinkBacklog;
 import io.hotpair.engine.internal.status.NodeStatus;
+import io.hotpair.engine.internal.status.PeerClock;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
+import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.engine.operator.inspect.DiskUsage;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /** Converts the status of this host's processes to Prometheus metrics. Not thread-safe. */
 final class HostMetrics {
   private static final double NS_PER_S = 1e9;
+  private static final double US_PER_S = 1e6;
   private static final List<String> ROLES =
       List.of("primary", "hot", "catching up", "recovering", "observer", "silent", "unknown");
 
@@ -35,10 +39,18 @@ final class HostMetrics {
     metrics.add(Metric.CLUSTER_WATCHDOGS, of, pair.watchdogHosts().size());
   }
 
+  /** Adds the state of this host's clock, with the label of a cluster that depends on it. */
+  void add(KernelClock clock, ShownPair pair) {
+    Labels of = Labels.of("cluster", pair.cluster());
+    metrics.add(Metric.CLOCK_SYNCHRONIZED, of, clock.isSynchronized() ? 1 : 0);
+    metrics.add(Metric.CLOCK_MAX_ERROR, of, clock.maxErrorUs() / US_PER_S);
+    metrics.add(Metric.CLOCK_ESTIMATED_ERROR, of, clock.estimatedErrorUs() / US_PER_S);
+  }
+
   void add(
       ShownProcess shown,
       Optional<StorageStatus> storage,
-      Optional<WaitTimes.Counted> waits,
+      Optional<NodeTimes.Reading> times,
       FailoverSteps.Known failovers) {
     ProcessState state = shown.state();
     ProcessFile.Entry process = state.process();
@@ -60,7 +72,7 @@ final class HostMetrics {
     if (state.isNode()) {
       addNode(state, of);
       storage.ifPresent(kept -> addStorage(kept, of));
-      waits.ifPresent(counted -> addWaits(counted, of));
+      times.ifPresent(reading -> addTimes(reading, of));
     } else {
       addWatchdog(state, of, labels);
       metrics.summary(
@@ -94,6 +106,12 @@ final class HostMetrics {
     seconds(Metric.NODE_TASK_STALLED, of, own, CounterName.TASK_STALLED_NS);
     seconds(Metric.NODE_WATCHDOG_SILENT, of, own, CounterName.WATCHDOG_SILENT_NS);
     state.links().forEach((name, link) -> addLink(link, of.add("link", name)));
+    state.clocks().forEach((id, clock) -> addClock(clock, of.add("peer", "node-" + id)));
+  }
+
+  private void addClock(PeerClock clock, Labels of) {
+    metrics.add(Metric.CLOCK_OFFSET, of, clock.aheadNs() / NS_PER_S);
+    metrics.add(Metric.CLOCK_UNCERTAINTY, of, clock.uncertaintyNs() / NS_PER_S);
   }
 
   private void addLink(LinkBacklog link, Labels of) {
@@ -112,13 +130,21 @@ final class HostMetrics {
     }
   }
 
-  private void addWaits(WaitTimes.Counted waits, Labels of) {
-    metrics.histogram(
-        Metric.OPERATION_LATENCY,
-        of,
-        IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds).toArray(),
-        waits.counts(),
-        waits.sumNs() / NS_PER_S);
+  private void addTimes(NodeTimes.Reading times, Labels of) {
+    histogram(Metric.OPERATION_LATENCY, of, times.operations());
+    times
+        .stages()
+        .forEach(
+            (span, counted) ->
+                histogram(Metric.STAGE_LATENCY, of.add("stage", nameOf(span)), counted));
+  }
+
+  static String nameOf(StageTimes.Span span) {
+    return span.name().toLowerCase(Locale.ROOT);
+  }
+
+  private void histogram(Metric metric, Labels of, WaitTimes.Counted waits) {
+    metrics.histogram(metric, of, waits.boundsSeconds(), waits.counts(), waits.sumNs() / NS_PER_S);
   }
 
   private void addWatchdog(ProcessState state, Labels of, Labels pair) {

@@ -107,6 +107,36 @@ public enum Metric {
       Type.HISTOGRAM,
       "hotpair_operation_seconds",
       "Time from sequencing an operation to answering it, on the primary."),
+  STAGE_LATENCY(
+      Type.HISTOGRAM,
+      "hotpair_stage_seconds",
+      "Time that one in 64 operations has spent in each stage on the primary: waiting, journal, commit, service and answer.",
+      List.of("cluster", "process", "stage")),
+  CLOCK_OFFSET(
+      Type.GAUGE,
+      "hotpair_clock_offset_seconds",
+      "How far the peer's clock is ahead of this node's. Absent unless heartbeats pass both ways.",
+      List.of("cluster", "process", "peer")),
+  CLOCK_UNCERTAINTY(
+      Type.GAUGE,
+      "hotpair_clock_offset_uncertainty_seconds",
+      "The true offset differs from the measured offset by at most this much.",
+      List.of("cluster", "process", "peer")),
+  CLOCK_SYNCHRONIZED(
+      Type.GAUGE,
+      "hotpair_clock_synchronized",
+      "1 if this host's kernel considers its clock synchronized.",
+      List.of("cluster")),
+  CLOCK_MAX_ERROR(
+      Type.GAUGE,
+      "hotpair_clock_max_error_seconds",
+      "The kernel's upper bound for the error of this host's clock.",
+      List.of("cluster")),
+  CLOCK_ESTIMATED_ERROR(
+      Type.GAUGE,
+      "hotpair_clock_estimated_error_seconds",
+      "The error of this host's clock, as its time daemon last estimated it.",
+      List.of("cluster")),
   JOURNAL_BYTES(Type.GAUGE, "hotpair_journal_bytes", "Disk space that the node's journal uses."),
   SNAPSHOTS(Type.GAUGE, "hotpair_snapshots", "Snapshots on the node's disk."),
   SNAPSHOT_AGE(
@@ -198,6 +228,11 @@ public enum Metric {
       Type.COUNTER,
       "hotpair_gateway_messages",
       "Answers and outputs that the gateway has passed to clients.",
+      List.of("cluster")),
+  GATEWAY_ROUND_TRIP(
+      Type.HISTOGRAM,
+      "hotpair_gateway_round_trip_seconds",
+      "Time from passing an operation to the cluster until its answer arrives, for one in 7 operations.",
       List.of("cluster")),
   GATEWAY_ENDINGS(
       Type.COUNTER,

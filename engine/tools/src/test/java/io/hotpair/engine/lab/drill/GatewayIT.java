@@ -116,6 +116,12 @@ class GatewayIT {
           get(status.replace("/status", "/metrics")),
           "hotpair_gateway_connections{cluster=\"hotpair\"} 4",
           "hotpair_gateway_logins_total{cluster=\"hotpair\"} 4");
+      Matcher trips =
+          Pattern.compile("hotpair_gateway_round_trip_seconds_count\\S* (\\d+)")
+              .matcher(get(status.replace("/status", "/metrics")));
+      assertTrue(trips.find());
+      int samples = Integer.parseInt(trips.group(1));
+      assertTrue(samples > 20_000 / 7 && samples <= 100_000 / 7, trips.group());
     }
     processes.awaitSuccess("python");
     assertContains(

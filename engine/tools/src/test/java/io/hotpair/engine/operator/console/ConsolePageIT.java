@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the console's page in a browser on another host while processes fail. */
 class ConsolePageIT {
   private static final Pattern HEADLINE = Pattern.compile("<h1>(.*?)</h1>");
+  private static final Pattern START = Pattern.compile("<code[^>]*>[^<]*?hotpair[ -](\\w+)");
 
   @TempDir private Path directory;
   private ShownSystem system;
@@ -51,8 +53,69 @@ class ConsolePageIT {
     return matcher.find() ? matcher.group(1) : "no headline";
   }
 
+  /** Returns the kinds of process that the page advises starting. */
+  private List<String> advice(String host) {
+    return START.matcher(page(host)).results().map(command -> command.group(1)).toList();
+  }
+
   private void awaitHeadline(String expected, String host) {
     Await.COMMANDS.state(() -> headline(host), expected::equals);
+  }
+
+  @Test
+  void shouldShowTheStagesAndTheClocks() {
+    awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
+    system.load(64 * 30);
+
+    String page = page("a");
+    Matcher samples = find("matching: (\\d+) sampled operations since a started", page);
+    assertEquals(30, Integer.parseInt(samples.group(1)), 3);
+    for (String stage : List.of("waiting", "journal", "commit", "service", "answer")) {
+      find(">" + stage + "</th><td data-name=\"Mean\"[^>]*>[\\d.,]*[1-9][\\d.,]* µs", page);
+    }
+    // The namespaces share one clock.
+    Matcher clock = find("matching: b is ([\\d.,]+) µs ± ([\\d.,]+) µs (ahead of|behind) a", page);
+    assertTrue(number(clock.group(1)) <= number(clock.group(2)), clock.group());
+    find("the kernel's clock is (NOT )?synchronized", page);
+  }
+
+  private static Matcher find(String regex, String page) {
+    Matcher matcher = Pattern.compile(regex).matcher(page);
+    assertTrue(matcher.find(), () -> regex + " is not in " + page);
+    return matcher;
+  }
+
+  private static double number(String text) {
+    return Double.parseDouble(text.replace(",", ""));
+  }
+
+  @Test
+  void shouldReportNoOutageThatItCannotSee() throws Exception {
+    String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
+    awaitHeadline(whole, ShownSystem.WATCHDOG);
+
+    system.kill("console on " + ShownSystem.WATCHDOG);
+    system.kill("console on b");
+    assertEquals(whole, headline("a"), "the primary's view has both nodes");
+
+    system.kill("console on a");
+    system.startConsole("b");
+    awaitHeadline(whole, "b");
+    assertEquals(List.of(), advice("b"));
+
+    system.kill(ShownSystem.WATCHDOG);
+    awaitHeadline(
+        "matching: b is a hot standby. b receives heartbeats from the rest of its view. No console"
+            + " reports on a. No watchdog is reachable: there is no failover.",
+        "b");
+    assertEquals(List.of("watchdog"), advice("b"));
+
+    system.kill("a");
+    awaitHeadline(
+        "matching: No primary is in sight, so clients may be waiting: b is a hot standby. No"
+            + " console reports on a.",
+        "b");
+    assertEquals(List.of("node", "watchdog"), advice("b"));
   }
 
   @Test

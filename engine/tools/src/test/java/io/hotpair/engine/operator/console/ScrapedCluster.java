@@ -3,6 +3,7 @@ package io.hotpair.engine.operator.console;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.counters.NodeTimes;
 import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.ProcessFile;
@@ -43,7 +44,8 @@ final class ScrapedCluster {
   private static final long JUST_NOW_NS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long HOT = 3;
   private static final long PRIMARY = 4;
-  private static final int BUCKETS = 18;
+  private static final double[] BOUNDS_SECONDS = {0.001, 5, 10, Double.POSITIVE_INFINITY};
+  private static final int BUCKETS = BOUNDS_SECONDS.length;
 
   private final String name;
   private final List<String> hosts;
@@ -164,7 +166,8 @@ final class ScrapedCluster {
       metrics.add(
           new ShownProcess(host, state(host), settings),
           Optional.ofNullable(storage.get(host)),
-          Optional.of(new WaitTimes.Counted(waits, 0)),
+          Optional.of(
+              new NodeTimes.Reading(new WaitTimes.Counted(BOUNDS_SECONDS, waits, 0), Map.of())),
           FailoverSteps.Known.NOTHING);
     }
     return new String(metrics.text(), StandardCharsets.UTF_8);

@@ -81,6 +81,21 @@ final class ShownSystem implements AutoCloseable {
     startJava(host, host, arguments);
   }
 
+  /** Sends operations from the viewer host, and waits for their answers. */
+  void load(int count) {
+    Program.of(
+            lab.prefix(VIEWER),
+            CommandRun.launcher(),
+            List.of(
+                "load",
+                "--system=" + file,
+                "--component=matching",
+                "--set=hotpair.interface=" + lab.address(VIEWER),
+                "--rate=2000",
+                "--count=" + count))
+        .expect(0);
+  }
+
   void startConsole(String host) throws IOException {
     List<String> options =
         List.of("--host", host, "--listen", lab.address(host), "--port", "" + PORT);

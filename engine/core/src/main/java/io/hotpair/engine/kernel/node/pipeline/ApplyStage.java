@@ -103,6 +103,7 @@ public final class ApplyStage {
       if (egress.sendAnswers() > 0) {
         network.flushAnswers();
       }
+      ring.sampler().onAnswered();
       logOutputs();
       ring.applied().set(position);
     }
@@ -217,6 +218,7 @@ public final class ApplyStage {
     }
     if (slot.kind() == RecordKind.OPERATION) {
       waits.onAnswered(slot.timestampNs());
+      ring.sampler().onApplied(position + 1);
       observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
     } else if (slot.kind() == RecordKind.QUERY && !slot.possibleRepeat()) {
       // A replayed query could hang the service at every start. A waiting client asks again.

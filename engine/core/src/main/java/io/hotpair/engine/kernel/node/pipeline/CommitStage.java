@@ -48,6 +48,7 @@ final class CommitStage {
     }
     if (position != first) {
       ring.report(observer, StageObserver.Stage.COMMITTED, first, position);
+      ring.sampler().onCommitted(first, position);
       ring.committed().set(position);
     }
     return (int) (position - first);

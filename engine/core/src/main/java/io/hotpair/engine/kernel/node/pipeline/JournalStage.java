@@ -98,6 +98,7 @@ final class JournalStage {
         journal.force();
       }
       ring.report(observer, StageObserver.Stage.JOURNALED, first, position);
+      ring.sampler().onJournaled(first, position);
       ring.journaled().set(position);
       protocol.onJournaled();
     }
@@ -154,6 +155,7 @@ final class JournalStage {
     timestampNs = Math.max(timeNs, slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
+    ring.sampler().onSequenced(position + 1);
     append(slot);
     protocol.onTaken(slot.epoch(), sequence);
   }

@@ -25,6 +25,11 @@ public interface NodeEvents {
     return ns -> {};
   }
 
+  /** Returns the consumer of sampled stage times. The node calls this once. */
+  default StageTimes stageTimes() {
+    return StageTimes.NONE;
+  }
+
   /**
    * Called on the apply thread when the service has thrown from {@code onQuery} and the query was
    * refused.

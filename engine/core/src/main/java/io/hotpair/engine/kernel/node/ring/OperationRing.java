@@ -6,10 +6,13 @@ import com.lmax.disruptor.Sequencer;
 import com.lmax.disruptor.SingleProducerSequencer;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.journal.record.RecordLayout;
 import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -46,9 +49,16 @@ public final class OperationRing {
   private final int keptFree;
   private final int keptFreeOfRecords;
   private final RequestShare requests;
+  private final StageSampler sampler;
 
   /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
+    this(size, maxPayloadLength, SystemNanoClock.INSTANCE, StageTimes.NONE);
+  }
+
+  /** Creates a ring that samples the times of its stages. */
+  public OperationRing(int size, int maxPayloadLength, NanoClock clock, StageTimes times) {
+    sampler = new StageSampler(size, clock, times);
     linkPositions = new LinkPositions(size);
     this.maxPayloadLength = maxPayloadLength;
     keptFree = size / 4;
@@ -176,7 +186,12 @@ public final class OperationRing {
     }
   }
 
+  public StageSampler sampler() {
+    return sampler;
+  }
+
   void publish(long position) {
+    sampler.onPublished(position, slot(position));
     ring.publish(position);
   }
 

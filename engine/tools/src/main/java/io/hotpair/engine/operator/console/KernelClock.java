@@ -1,0 +1,53 @@
+package io.hotpair.engine.operator.console;
+
+import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The kernel's view of this host's time synchronization, which the NTP or PTP daemon maintains. See
+ * adjtimex(2).
+ *
+ * @param maxErrorUs the kernel adds 500 µs for each second since the daemon's last update
+ */
+record KernelClock(boolean isSynchronized, long maxErrorUs, long estimatedErrorUs) {
+  // The length of struct timex and the positions of two fields, in 64-bit words.
+  private static final int TIMEX_WORDS = 26;
+  private static final int MAX_ERROR = 3;
+  private static final int ESTIMATED_ERROR = 4;
+
+  private static final int TIME_ERROR = 5;
+
+  /** The result is empty if a sandbox or the platform prevents the call. */
+  static Optional<KernelClock> read() {
+    // The field for the modes is 0, so the call only reads, and needs no privilege.
+    long[] timex = new long[TIMEX_WORDS];
+    try {
+      if (Native.LONG_SIZE != Long.BYTES) {
+        return Optional.empty();
+      }
+      int state =
+          NativeLibrary.getInstance(Platform.C_LIBRARY_NAME)
+              .getFunction("adjtimex")
+              .invokeInt(new Object[] {timex});
+      return state < 0
+          ? Optional.empty()
+          : Optional.of(
+              new KernelClock(state != TIME_ERROR, timex[MAX_ERROR], timex[ESTIMATED_ERROR]));
+    } catch (LinkageError e) {
+      return Optional.empty(); // A console works without JNA's native library.
+    }
+  }
+
+  Map<String, Object> toJson() {
+    return Map.of(
+        "synchronized",
+        isSynchronized,
+        "maxErrorUs",
+        maxErrorUs,
+        "estimatedErrorUs",
+        estimatedErrorUs);
+  }
+}
