@@ -40,7 +40,7 @@ public final class NodeTimes implements StageTimes, AutoCloseable {
   private final @Nullable Path file;
   private final ByteBuffer memory;
   private final WaitTimes operations;
-  private final WaitTimes[] stages = new WaitTimes[Span.values().length];
+  private final Map<Span, WaitTimes> stages = new EnumMap<>(Span.class);
 
   /**
    * A reading of the histograms.
@@ -54,8 +54,10 @@ public final class NodeTimes implements StageTimes, AutoCloseable {
     this.memory = memory;
     UnsafeBuffer buffer = new UnsafeBuffer(memory);
     operations = new WaitTimes(OPERATION_BOUNDS_US, buffer, 0);
-    Arrays.setAll(
-        stages, i -> new WaitTimes(STAGE_BOUNDS_US, buffer, OPERATIONS_LENGTH + i * STAGE_LENGTH));
+    for (Span span : Span.values()) {
+      int offset = OPERATIONS_LENGTH + stages.size() * STAGE_LENGTH;
+      stages.put(span, new WaitTimes(STAGE_BOUNDS_US, buffer, offset));
+    }
   }
 
   /**
@@ -92,7 +94,7 @@ public final class NodeTimes implements StageTimes, AutoCloseable {
 
   @Override
   public void add(Span span, long ns) {
-    stages[span.ordinal()].add(ns);
+    stages.get(span).add(ns);
   }
 
   /** Reads another process's histograms. */
@@ -104,9 +106,7 @@ public final class NodeTimes implements StageTimes, AutoCloseable {
     NodeTimes times = new NodeTimes(null, ByteBuffer.wrap(Arrays.copyOf(bytes, LENGTH)));
     Map<Span, WaitTimes.Counted> stages = new EnumMap<>(Span.class);
     if (bytes.length == LENGTH) {
-      for (Span span : Span.values()) {
-        stages.put(span, times.stages[span.ordinal()].read());
-      }
+      times.stages.forEach((span, histogram) -> stages.put(span, histogram.read()));
     }
     return new Reading(times.operations.read(), stages);
   }

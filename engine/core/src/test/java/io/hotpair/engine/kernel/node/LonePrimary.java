@@ -15,6 +15,7 @@ import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.protocol.Member;
@@ -170,7 +171,12 @@ public final class LonePrimary implements AutoCloseable {
         (stage, sessionId, clientSequence, sequence) ->
             nowNs += IN_BULK.contains(stage) ? 0 : stageNs;
     LongConsumer nobody = ns -> {};
-    return event.equals("stages") ? slow : event.equals("waits") ? nobody : null;
+    return switch (event) {
+      case "stages" -> slow;
+      case "waits" -> nobody;
+      case "stageTimes" -> StageTimes.NONE;
+      default -> null;
+    };
   }
 
   private Object send(String message, Object... parts) {

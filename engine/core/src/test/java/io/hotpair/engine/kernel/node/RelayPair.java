@@ -13,6 +13,7 @@ import io.hotpair.engine.kernel.node.ports.PeerOutput;
 import io.hotpair.engine.kernel.node.ports.PipelineSettings;
 import io.hotpair.engine.kernel.node.ports.SnapshotTransfers;
 import io.hotpair.engine.kernel.node.ports.StageObserver;
+import io.hotpair.engine.kernel.node.ports.StageTimes;
 import io.hotpair.engine.kernel.node.sessions.IngressFeed;
 import io.hotpair.engine.kernel.state.AnswerChannel;
 import io.hotpair.engine.kernel.state.NameRequest;
@@ -120,6 +121,9 @@ public final class RelayPair implements AutoCloseable {
     switch (event) {
       case "stages" -> {
         return StageObserver.NONE;
+      }
+      case "stageTimes" -> {
+        return StageTimes.NONE;
       }
       case "waits" -> {
         return (LongConsumer) ns -> {};

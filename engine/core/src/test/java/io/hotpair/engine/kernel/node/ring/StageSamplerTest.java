@@ -15,9 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StageSamplerTest {
-  private static final Consumer<SlotPublisher> OPERATION =
-      publisher -> publisher.operation(1, 1, new UnsafeBuffer(new byte[1]), 0, 1);
-
   private final Map<Span, List<Long>> times = new EnumMap<>(Span.class);
   private long nowNs;
 
@@ -27,6 +24,10 @@ class StageSamplerTest {
         64,
         () -> nowNs,
         (span, ns) -> times.computeIfAbsent(span, it -> new ArrayList<>()).add(ns));
+  }
+
+  private static void operation(SlotPublisher publisher) {
+    publisher.operation(1, 1, new UnsafeBuffer(new byte[1]), 0, 1);
   }
 
   /** Passes a batch through stages that take 1, 10, 100, 1,000 and 10,000 ns. */
@@ -61,7 +62,7 @@ class StageSamplerTest {
   void shouldTimeOneOperationIn64WhateverTheBatchSize(int ringSize, int batch) {
     OperationRing ring = ring(ringSize);
     for (int sent = 0; sent < 6_400; sent += batch) {
-      pass(ring, batch, OPERATION);
+      pass(ring, batch, StageSamplerTest::operation);
     }
 
     long ns = 1;
@@ -74,7 +75,7 @@ class StageSamplerTest {
   @Test
   void shouldNotTakeAnOldSampleForASlotThatWasNotSampled() {
     OperationRing ring = ring(128);
-    pass(ring, 64, OPERATION);
+    pass(ring, 64, StageSamplerTest::operation);
     for (int i = 0; i < 1_000; i++) {
       pass(ring, 1, publisher -> publisher.timer(1, 0));
     }
