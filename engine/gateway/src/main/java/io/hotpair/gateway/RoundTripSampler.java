@@ -5,13 +5,16 @@ final class RoundTripSampler {
   /** A prime, so that the samples do not fall on the same operation of a client's every batch. */
   private static final int INTERVAL = 7;
 
+  /** Beyond this many samples, a new one replaces the oldest. */
+  private static final int MAX_IN_FLIGHT = 1024;
+
   private final RoundTrips histogram;
   private final long[] numbers;
   private final long[] sentNs;
 
   RoundTripSampler(RoundTrips histogram, int maxInFlight) {
     this.histogram = histogram;
-    numbers = new long[maxInFlight / INTERVAL + 1];
+    numbers = new long[Math.min(maxInFlight / INTERVAL + 1, MAX_IN_FLIGHT)];
     sentNs = new long[numbers.length];
   }
 

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latencies that a node measures while it is primary: a histogram of all operations, and one
+ * The latencies that a node measures: a histogram of all operations while it is primary, and one
  * for each sampled stage. They are stored in a small file in the media driver's directory, because
  * Aeron has too few counters for all buckets. The apply thread writes the file, and other processes
  * read it.

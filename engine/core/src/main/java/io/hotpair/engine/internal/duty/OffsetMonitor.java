@@ -10,11 +10,14 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends each period of the clock measurement, and raises a notice while a peer's clock certainly
+ * Ends each period of the clock measurement, and raises a notice if a peer's clock certainly
  * differs by more than the threshold. Allocates only when a notice changes.
  */
 final class OffsetMonitor {
   private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A busy period is measured less precisely, which must not end a notice. */
+  private static final int PERIODS_IN_DOUBT = 30;
 
   private final Notices notices;
   private final ClockOffsets offsets;
@@ -25,6 +28,9 @@ final class OffsetMonitor {
   /** For each entry of {@link #ids}, the offset in its notice, or 0 if there is no notice. */
   private final long[] reportedNs;
 
+  /** For each entry of {@link #ids}, the periods since the offset last exceeded the threshold. */
+  private final int[] periodsInDoubt;
+
   private long nextNs = System.nanoTime();
 
   OffsetMonitor(Notices notices, ClockOffsets offsets, Topology topology, long thresholdNs) {
@@ -34,6 +40,7 @@ final class OffsetMonitor {
     this.thresholdNs = thresholdNs;
     ids = topology.nodeIds().stream().mapToInt(id -> id).toArray();
     reportedNs = new long[ids.length];
+    periodsInDoubt = new int[ids.length];
   }
 
   /** Returns whether there are new measurements. */
@@ -50,16 +57,19 @@ final class OffsetMonitor {
   }
 
   private void check(int index, long aheadNs, long uncertaintyNs) {
+    boolean isKnown = aheadNs != ClockOffsets.UNKNOWN;
     long sizeNs = Math.abs(aheadNs);
     // A larger offset changes the time used for records, and ClockNotices reports it.
-    boolean isOff = sizeNs - uncertaintyNs > thresholdNs && sizeNs <= HostClocks.AGREEING_NS;
-    if (isOff) {
+    boolean isOver =
+        isKnown && (sizeNs > HostClocks.AGREEING_NS || sizeNs + uncertaintyNs <= thresholdNs);
+    if (isKnown && !isOver && sizeNs - uncertaintyNs > thresholdNs) {
+      periodsInDoubt[index] = 0;
       // The text stays the same until the offset has changed by half.
       if (Math.abs(aheadNs - reportedNs[index]) > Math.abs(reportedNs[index]) / 2) {
         reportedNs[index] = aheadNs;
         raise(ids[index], aheadNs, uncertaintyNs);
       }
-    } else if (reportedNs[index] != 0) {
+    } else if (reportedNs[index] != 0 && (isOver || ++periodsInDoubt[index] >= PERIODS_IN_DOUBT)) {
       reportedNs[index] = 0;
       notices.clear(keyOf(ids[index]));
     }

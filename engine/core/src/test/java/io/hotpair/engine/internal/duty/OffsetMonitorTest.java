@@ -35,7 +35,7 @@ class OffsetMonitorTest {
   }
 
   @Test
-  void shouldRaiseANoticeOnlyWhileTheOffsetCertainlyExceedsTheThreshold() {
+  void shouldRaiseANoticeOnlyIfTheOffsetCertainlyExceedsTheThreshold() {
     assertEquals(List.of(), after(120, 20));
     List<String> behind =
         List.of(
@@ -50,5 +50,15 @@ class OffsetMonitorTest {
     assertEquals(List.of(), after(3_000_000, 20));
     assertEquals(behind, after(-121, 20));
     assertEquals(List.of(), after(30, 20));
+  }
+
+  @Test
+  void shouldKeepTheNoticeThroughImpreciseMeasurements() {
+    List<String> notice = after(300, 20);
+    assertEquals(1, notice.size());
+    for (int period = 1; period < 30; period++) {
+      assertEquals(notice, after(300, 900));
+    }
+    assertEquals(List.of(), after(300, 900));
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.commands;
 
 import io.hotpair.engine.lab.harness.load.LoadObserver;
+import io.hotpair.engine.lab.harness.load.OpenLoop;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -29,7 +30,7 @@ final class Gaps implements LoadObserver {
   private final long warmUpNs;
   private final PriorityQueue<Gap> listed =
       new PriorityQueue<>(Comparator.comparingLong(Gap::lengthNs));
-  private final Histogram outside = new Histogram(DIGITS);
+  private final Histogram outside = new Histogram(OpenLoop.LONGEST_LATENCY_NS, DIGITS);
   private long offered;
   private long answered;
   private long lastAnswerNs;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.commands;
 
 import io.hotpair.engine.lab.harness.load.LoadObserver;
+import io.hotpair.engine.lab.harness.load.OpenLoop;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,7 +44,7 @@ final class HistogramLog implements LoadObserver, AutoCloseable {
     writer.outputBaseTime(nowMs);
     writer.setBaseTime(nowMs);
     writer.outputLegend();
-    recorder = new SingleWriterRecorder(DIGITS);
+    recorder = new SingleWriterRecorder(OpenLoop.LONGEST_LATENCY_NS, DIGITS);
   }
 
   private static PrintStream create(Path file) {

@@ -3,6 +3,10 @@ package io.hotpair.engine.operator.console;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,7 +29,7 @@ record KernelClock(boolean isSynchronized, long maxErrorUs, long estimatedErrorU
     // The field for the modes is 0, so the call only reads, and needs no privilege.
     long[] timex = new long[TIMEX_WORDS];
     try {
-      if (Native.LONG_SIZE != Long.BYTES) {
+      if (hasSystemCallFilter() || Native.LONG_SIZE != Long.BYTES) {
         return Optional.empty();
       }
       int state =
@@ -36,9 +40,15 @@ record KernelClock(boolean isSynchronized, long maxErrorUs, long estimatedErrorU
           ? Optional.empty()
           : Optional.of(
               new KernelClock(state != TIME_ERROR, timex[MAX_ERROR], timex[ESTIMATED_ERROR]));
-    } catch (LinkageError e) {
-      return Optional.empty(); // A console works without JNA's native library.
+    } catch (IOException | LinkageError e) {
+      return Optional.empty(); // A console works without /proc, and without JNA's native library.
     }
+  }
+
+  /** A filter may kill the caller, as systemd's {@code SystemCallFilter=@system-service} does. */
+  private static boolean hasSystemCallFilter() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1).stream()
+        .anyMatch(line -> line.startsWith("Seccomp:") && !line.endsWith("0"));
   }
 
   Map<String, Object> toJson() {

@@ -110,7 +110,7 @@ public enum Metric {
   STAGE_LATENCY(
       Type.HISTOGRAM,
       "hotpair_stage_seconds",
-      "Time that one in 64 operations has spent in each stage on the primary: waiting, journal, commit, service and answer.",
+      "Time that one in 64 operations has spent in each of the node's stages: waiting, journal, commit, service and answer.",
       List.of("cluster", "process", "stage")),
   CLOCK_OFFSET(
       Type.GAUGE,

@@ -68,15 +68,21 @@ class ConsolePageIT {
     system.load(64 * 30);
 
     String page = page("a");
-    Matcher samples = find("matching: (\\d+) sampled operations since a started", page);
-    assertEquals(30, Integer.parseInt(samples.group(1)), 3);
+    for (String node : List.of("a", "b")) {
+      Matcher samples =
+          find("matching: (\\d+) sampled operations since " + node + " started", page);
+      assertEquals(30, Integer.parseInt(samples.group(1)), 3);
+    }
     for (String stage : List.of("waiting", "journal", "commit", "service", "answer")) {
       find(">" + stage + "</th><td data-name=\"Mean\"[^>]*>[\\d.,]*[1-9][\\d.,]* µs", page);
     }
     // The namespaces share one clock.
     Matcher clock = find("matching: b is ([\\d.,]+) µs ± ([\\d.,]+) µs (ahead of|behind) a", page);
     assertTrue(number(clock.group(1)) <= number(clock.group(2)), clock.group());
-    find("the kernel's clock is (NOT )?synchronized", page);
+    assertEquals(
+        KernelClock.read().isPresent(),
+        page.contains("the kernel's clock is"),
+        "unless it is sandboxed");
   }
 
   private static Matcher find(String regex, String page) {

@@ -155,7 +155,6 @@ final class JournalStage {
     timestampNs = Math.max(timeNs, slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
-    ring.sampler().onSequenced(position + 1);
     append(slot);
     protocol.onTaken(slot.epoch(), sequence);
   }
@@ -172,6 +171,7 @@ final class JournalStage {
 
   private void append(RingSlot slot) {
     assert slot.sequence() > protocol.committed() : "a committed record is never written again";
+    ring.sampler().onAppending(position + 1);
     if (!sequenced.rules().isBatched(slot)) {
       appendBatch();
       writer.complete(slot.buffer(), slot);

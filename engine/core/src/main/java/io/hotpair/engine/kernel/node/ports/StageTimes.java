@@ -1,11 +1,11 @@
 package io.hotpair.engine.kernel.node.ports;
 
-/** Receives the time that sampled operations have spent in each stage on the primary. */
+/** Receives the time that sampled operations have spent in each of a node's stages. */
 @FunctionalInterface
 public interface StageTimes {
   /** The consecutive parts of an operation's path. Each begins where the one before it ends. */
   enum Span {
-    /** From entering the ring until it is sequenced. */
+    /** From entering the ring until its turn to be journaled. */
     WAITING,
     /** Until it is appended to the journal, and fsynced if the durability mode requires that. */
     JOURNAL,
@@ -13,7 +13,7 @@ public interface StageTimes {
     COMMIT,
     /** Until the service has applied it, and the committed operations before it. */
     SERVICE,
-    /** Until its answer is passed to the network. */
+    /** Until its answer is passed to the network, or held back for another node to send. */
     ANSWER
   }
 

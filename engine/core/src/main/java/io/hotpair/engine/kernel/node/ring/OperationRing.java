@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -53,7 +52,7 @@ public final class OperationRing {
 
   /** Creates a ring with {@code size} slots. The size must be a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
-    this(size, maxPayloadLength, SystemNanoClock.INSTANCE, StageTimes.NONE);
+    this(size, maxPayloadLength, () -> 0, StageTimes.NONE);
   }
 
   /** Creates a ring that samples the times of its stages. */

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Times one of every 64 ring slots through the pipeline, if it holds an operation that this node
- * sequences. Sampling by position, and not by time, gives a burst its true weight.
+ * Times one of every 64 ring slots through the pipeline, if it holds an operation that is not being
+ * replayed. Sampling by position, and not by time, gives a burst its true weight.
  *
  * <p>The sequencing thread stamps a sample until it commits. The apply thread then reads the
  * stamps, which the ring's commit position publishes together with the slot.
@@ -26,7 +26,7 @@ public final class StageSampler {
   private static final class Sample {
     long position = NO_SAMPLE;
     long publishedNs;
-    long sequencedNs;
+    long appendingNs;
     long journaledNs;
     long committedNs;
   }
@@ -64,7 +64,7 @@ public final class StageSampler {
 
   void onPublished(long position, RingSlot slot) {
     if (isSampled(position)
-        && slot.state() == SlotState.UNSEQUENCED
+        && (slot.state() == SlotState.UNSEQUENCED || slot.state() == SlotState.SEQUENCED)
         && slot.kind() == RecordKind.OPERATION) {
       Sample sample = sampleOf(position >> BLOCK_SHIFT);
       sample.position = position;
@@ -72,9 +72,9 @@ public final class StageSampler {
     }
   }
 
-  public void onSequenced(long position) {
+  public void onAppending(long position) {
     if (isSampled(position)) {
-      sampleOf(position >> BLOCK_SHIFT).sequencedNs = clock.nanoTime();
+      sampleOf(position >> BLOCK_SHIFT).appendingNs = clock.nanoTime();
     }
   }
 
@@ -112,8 +112,8 @@ public final class StageSampler {
     if (unanswered < MAX_UNANSWERED) {
       long nowNs = clock.nanoTime();
       appliedNs[unanswered++] = nowNs;
-      times.add(Span.WAITING, sample.sequencedNs - sample.publishedNs);
-      times.add(Span.JOURNAL, sample.journaledNs - sample.sequencedNs);
+      times.add(Span.WAITING, sample.appendingNs - sample.publishedNs);
+      times.add(Span.JOURNAL, sample.journaledNs - sample.appendingNs);
       times.add(Span.COMMIT, sample.committedNs - sample.journaledNs);
       times.add(Span.SERVICE, nowNs - sample.committedNs);
     }

@@ -41,7 +41,7 @@ class StageSamplerTest {
     assertEquals(last, ring.lastPublished());
     nowNs += 1;
     for (long at = after + 1; at <= last; at++) {
-      sampler.onSequenced(at);
+      sampler.onAppending(at);
     }
     nowNs += 10;
     sampler.onJournaled(after, last);

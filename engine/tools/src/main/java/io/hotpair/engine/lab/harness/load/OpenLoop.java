@@ -28,7 +28,9 @@ public class OpenLoop implements AutoCloseable {
     ENDING
   }
 
-  private static final long LONGEST_LATENCY_NS = TimeUnit.HOURS.toNanos(1);
+  /** A longer latency is reported as this one. */
+  public static final long LONGEST_LATENCY_NS = TimeUnit.HOURS.toNanos(1);
+
   private static final int DIGITS = 3;
   private static final int BURST_LIMIT = 16;
   private static final double NS_PER_SECOND = 1e9;
