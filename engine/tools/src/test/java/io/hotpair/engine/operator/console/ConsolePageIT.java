@@ -81,7 +81,8 @@ class ConsolePageIT {
     assertTrue(number(clock.group(1)) <= number(clock.group(2)), clock.group());
     assertEquals(
         KernelClock.read().isPresent(),
-        page.contains("the kernel's clock is"),
+        page.contains(
+            "<li>" + system.address("a").replaceFirst(":.*", "") + ": the kernel's clock is"),
         "unless it is sandboxed");
   }
 
