@@ -57,6 +57,7 @@ final class NodeThreadsAllocationTest {
                     settings ->
                         settings
                             .with(Setting.THREADS, "dedicated")
+                            .with(Setting.CPU_SENDER, 0) // gives the drivers their own threads
                             .with(Setting.WARM_UP, "failover"))
                 .startAll();
         HotpairClient client = connect(pair, nodesOfClient)) {
