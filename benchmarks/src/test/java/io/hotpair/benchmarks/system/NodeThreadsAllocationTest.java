@@ -15,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import net.openhft.affinity.Affinity;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,7 @@ final class NodeThreadsAllocationTest {
   @ParameterizedTest
   @ValueSource(strings = {"0=127.0.0.1,1=127.0.0.1", "0=127.0.0.9,1=127.0.0.1"})
   void shouldAllocateNothingPerOperationOnTheThreadsOfTheNodes(String nodesOfClient) {
+    int core = Affinity.getAffinity().nextSetBit(0);
     try (PairHarness pair =
             new PairHarness(
                     directory,
@@ -57,7 +59,7 @@ final class NodeThreadsAllocationTest {
                     settings ->
                         settings
                             .with(Setting.THREADS, "dedicated")
-                            .with(Setting.CPU_SENDER, 0) // gives the drivers their own threads
+                            .with(Setting.CPU_SENDER, core) // gives the drivers their own threads
                             .with(Setting.WARM_UP, "failover"))
                 .startAll();
         HotpairClient client = connect(pair, nodesOfClient)) {
