@@ -355,6 +355,12 @@ public enum Setting {
       TEXT,
       "127.0.0.1:9871",
       "Address and port for `/live`, `/ready`, `/status` and `/metrics` over HTTP, which has no login. With `off`, there is no HTTP server."),
+  CONSOLE_GATEWAYS(
+      Task.GATEWAY,
+      "hotpair.console.gateways",
+      TEXT,
+      "",
+      "Status addresses of the gateways whose round trips the console shows, as in `10.0.0.4:9871, 10.0.0.5:9871`. Only the console reads this setting."),
   VOLUME_SINGLE(
       Task.EXPERT,
       "hotpair.volume.single",

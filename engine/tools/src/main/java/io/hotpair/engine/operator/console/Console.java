@@ -28,16 +28,22 @@ final class Console {
   private final Map<String, Settings> processes;
   private final List<ShownPair> pairs;
   private final Collection<String> consoles;
+  private final Collection<String> gateways;
   private final Map<String, DiskReadCache<StorageStatus>> storages = new HashMap<>();
   private final Map<Path, DiskReadCache<FailoverSteps.Known>> failovers = new HashMap<>();
 
   /** Names of the processes that have run in this console's directories, such as node-0. */
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
-  Console(Map<String, Settings> processes, List<ShownPair> pairs, Collection<String> consoles) {
+  Console(
+      Map<String, Settings> processes,
+      List<ShownPair> pairs,
+      Collection<String> consoles,
+      Collection<String> gateways) {
     this.processes = processes;
     this.pairs = pairs;
     this.consoles = consoles;
+    this.gateways = gateways;
   }
 
   private List<ShownProcess> find() {
@@ -68,6 +74,7 @@ final class Console {
     Json all =
         new Json()
             .put("consoles", consoles)
+            .put("gateways", gateways)
             .put("kernelClock", KernelClock.read().map(KernelClock::toJson).orElse(null))
             .put("pairs", pairs.stream().map(pair -> pair.toJson(seen)).toList())
             .put("processes", found.stream().map(this::toJson).toList());
@@ -93,7 +100,7 @@ final class Console {
     object.put("stages", stages);
   }
 
-  private static Map<String, Object> toJson(WaitTimes.Counted waits) {
+  static Map<String, Object> toJson(WaitTimes.Counted waits) {
     return Map.of(
         "boundsSeconds", DoubleStream.of(waits.boundsSeconds()).boxed().toList(),
         "counts", LongStream.of(waits.counts()).boxed().toList(),

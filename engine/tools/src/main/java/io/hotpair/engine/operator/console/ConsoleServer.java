@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A read-only HTTP server that shows this host's processes to browsers and to Prometheus. It uses a
@@ -52,10 +54,14 @@ public final class ConsoleServer implements AutoCloseable {
   /** The expected URLs of the consoles on the clusters' hosts. */
   private final List<String> consoles;
 
+  /** The paths that a response to an unknown path lists first. */
+  private volatile String firstPaths;
+
   private ConsoleServer(HttpServer server, List<String> hosts, boolean hasProbes) {
     this.server = server;
     this.hasProbes = hasProbes;
     this.hosts = hosts;
+    firstPaths = hasProbes ? "/live, /ready" : "/";
     int port = server.getAddress().getPort();
     consoles = hosts.stream().map(host -> "http://" + bracketed(host) + ":" + port).toList();
   }
@@ -74,6 +80,8 @@ public final class ConsoleServer implements AutoCloseable {
    */
   public static ConsoleServer start(
       InetSocketAddress address, Map<String, Settings> processes, List<ShownPair> pairs) {
+    List<String> gateways =
+        pairs.stream().flatMap(pair -> pair.gateways().stream()).distinct().toList();
     ConsoleServer console =
         new ConsoleServer(
             listen(
@@ -85,9 +93,9 @@ public final class ConsoleServer implements AutoCloseable {
                 .distinct()
                 .toList(),
             false);
-    Console answers = new Console(processes, pairs, console.consoles);
+    Console answers = new Console(processes, pairs, console.consoles, gateways);
     byte[] page = PageParts.read(ConsoleServer.class, "console.html");
-    console.serve("/", "text/html; charset=utf-8", () -> page, console.policyOf(page));
+    console.serve("/", "text/html; charset=utf-8", () -> page, console.policyOf(page, gateways));
     console.serve("/plots.js", "text/javascript; charset=utf-8", PageParts::plots, "");
     return console.start(answers::status, answers::metrics);
   }
@@ -126,6 +134,26 @@ public final class ConsoleServer implements AutoCloseable {
     return console.start(status, metrics);
   }
 
+  /**
+   * Serves JSON that the page of a console may read. This process does not know the consoles' port,
+   * so it accepts any port on the cluster's hosts, and on the browser's own host.
+   */
+  void serveToConsoles(String path, Supplier<byte[]> json) {
+    List<String> origins =
+        Stream.concat(hosts.stream(), Stream.of("localhost", "127.0.0.1"))
+            .map(host -> "http://" + bracketed(host))
+            .toList();
+    serve(
+        path,
+        List.of("GET", "HEAD"),
+        exchange -> {
+          allowReading(exchange, origin -> origins.contains(withoutPort(origin)));
+          send(exchange, OK, "application/json", json.get());
+        });
+    String others = firstPaths;
+    firstPaths = others + ", " + path;
+  }
+
   /** Returns whether a setting with the address of a status server turns that server off. */
   public static boolean isOff(Settings settings, Setting setting) {
     return settings.get(setting).equalsIgnoreCase("off");
@@ -154,9 +182,9 @@ public final class ConsoleServer implements AutoCloseable {
 
   /**
    * Returns a Content Security Policy that lets the page run its own script and query the clusters'
-   * consoles.
+   * consoles and gateways.
    */
-  private String policyOf(byte[] bytes) {
+  private String policyOf(byte[] bytes, List<String> gateways) {
     String page = new String(bytes, StandardCharsets.UTF_8);
     int begin = page.lastIndexOf(SCRIPT) + SCRIPT.length();
     String script = page.substring(begin, page.indexOf("</script>", begin));
@@ -164,7 +192,7 @@ public final class ConsoleServer implements AutoCloseable {
         + " img-src data:; style-src 'unsafe-inline'; script-src 'self' 'sha256-"
         + sha256(script)
         + "'; connect-src 'self' "
-        + String.join(" ", consoles);
+        + String.join(" ", Stream.concat(consoles.stream(), gateways.stream()).toList());
   }
 
   private static String sha256(String script) {
@@ -202,8 +230,8 @@ public final class ConsoleServer implements AutoCloseable {
     } else if (!methods.contains(exchange.getRequestMethod())) {
       sendText(exchange, WRONG_METHOD, "this console is read-only");
     } else if (!exchange.getRequestURI().getPath().equals(path)) {
-      String first = hasProbes ? "/live, /ready" : "/";
-      sendText(exchange, NOT_FOUND, "the available paths are " + first + ", /status and /metrics");
+      sendText(
+          exchange, NOT_FOUND, "the available paths are " + firstPaths + ", /status and /metrics");
     } else {
       page.handle(exchange);
     }
@@ -211,23 +239,31 @@ public final class ConsoleServer implements AutoCloseable {
 
   private void sendPage(HttpExchange exchange, String type, byte[] body, String policy)
       throws IOException {
+    allowReading(exchange, consoles::contains);
+    if (!policy.isEmpty()) {
+      exchange.getResponseHeaders().set("Content-Security-Policy", policy);
+    }
+    send(exchange, OK, type, body);
+  }
+
+  private static void allowReading(HttpExchange exchange, Predicate<String> isAllowedOrigin) {
     Headers response = exchange.getResponseHeaders();
     String origin = exchange.getRequestHeaders().getFirst("Origin");
-    if (origin != null && consoles.contains(origin)) {
+    if (origin != null && isAllowedOrigin.test(origin)) {
       response.set("Access-Control-Allow-Origin", origin);
     }
     response.set("Vary", "Origin");
-    if (!policy.isEmpty()) {
-      response.set("Content-Security-Policy", policy);
-    }
-    send(exchange, OK, type, body);
+  }
+
+  private static String withoutPort(String address) {
+    return address.replaceFirst(":\\d+$", "");
   }
 
   private boolean isAllowedHost(String called) {
     if (called == null) {
       return hasProbes;
     }
-    String host = called.replaceFirst(":\\d+$", "");
+    String host = withoutPort(called);
     return host.equals("localhost")
         || host.startsWith("[")
         || host.matches("[0-9.]+")

@@ -2,6 +2,7 @@ package io.hotpair.engine.operator.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.counters.WaitTimes;
 import io.hotpair.engine.internal.text.Build;
 import io.hotpair.engine.report.Json;
 import io.hotpair.gateway.GatewayStatus;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Shows a gateway's readiness, status and metrics over HTTP. */
 public final class GatewayMonitor {
   private static final long TIMEOUT_S = 5;
+  private static final double NS_PER_S = 1e9;
 
   private final SoupGateway gateway;
   private final String cluster;
@@ -30,12 +32,25 @@ public final class GatewayMonitor {
       return null;
     }
     GatewayMonitor monitor = new GatewayMonitor(gateway, settings.get(Setting.CLUSTER));
-    return ConsoleServer.startWithProbes(
-        settings,
-        Setting.GATEWAY_STATUS_LISTEN,
-        gateway::whyNotReady,
-        monitor::json,
-        monitor::metrics);
+    ConsoleServer server =
+        ConsoleServer.startWithProbes(
+            settings,
+            Setting.GATEWAY_STATUS_LISTEN,
+            gateway::whyNotReady,
+            monitor::json,
+            monitor::metrics);
+    server.serveToConsoles("/latency", monitor::latency);
+    return server;
+  }
+
+  /** Unlike the status, this names no user, and does not involve the gateway's thread. */
+  private byte[] latency() {
+    RoundTrips trips = gateway.roundTrips();
+    WaitTimes.Counted counted =
+        new WaitTimes.Counted(
+            trips.boundsSeconds(), trips.counts(), Math.round(trips.sumSeconds() * NS_PER_S));
+    Json json = new Json().put("cluster", cluster).put("roundTrip", Console.toJson(counted));
+    return (json + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /** Fails if the gateway's thread hangs, so that a health check notices. */

@@ -38,7 +38,7 @@ public final class ServerMonitor implements AutoCloseable {
     }
     Map<String, Settings> processes = new LinkedHashMap<>();
     servers.forEach(each -> processes.put(servers.size() == 1 ? "" : clusterOf(each), each));
-    Console console = new Console(processes, ShownPair.of(options), List.of());
+    Console console = new Console(processes, ShownPair.of(options), List.of(), List.of());
     console.metrics(); // loads its classes before any heartbeat is due
     http =
         ConsoleServer.startWithProbes(

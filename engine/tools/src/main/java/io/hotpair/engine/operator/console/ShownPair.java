@@ -12,6 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A cluster that the console displays.
@@ -22,6 +25,11 @@ import java.util.Set;
  * @param start the console's command-line options, quoted for a shell
  */
 public record ShownPair(String component, Settings settings, List<String> hostNames, String start) {
+  /** A Content Security Policy can list only these hosts, and no IPv6 address. */
+  private static final Pattern GATEWAY = Pattern.compile("[A-Za-z0-9.-]+:([1-9][0-9]{0,4})");
+
+  private static final int MAX_PORT = 0xFFFF;
+
   /** Returns the clusters that a command's options select. */
   public static List<ShownPair> of(SettingsOptions options) {
     String start = options.toString();
@@ -48,6 +56,25 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
 
   List<String> watchdogHosts() {
     return WatchdogHosts.of(settings).stream().map(InetSocketAddress::getHostString).toList();
+  }
+
+  /** Returns the URLs of the configured gateways' status servers. No name is resolved. */
+  List<String> gateways() {
+    return Stream.of(settings.get(Setting.CONSOLE_GATEWAYS).split(",", -1))
+        .map(String::strip)
+        .filter(address -> !address.isEmpty())
+        .map(this::gatewayUrl)
+        .toList();
+  }
+
+  private String gatewayUrl(String address) {
+    Matcher parts = GATEWAY.matcher(address);
+    if (!parts.matches() || Integer.parseInt(parts.group(1)) > MAX_PORT) {
+      throw settings.refuse(
+          Setting.CONSOLE_GATEWAYS,
+          "each entry must be an IPv4 address or a host name, and a port, such as 10.0.0.4:9871");
+    }
+    return "http://" + address;
   }
 
   /**

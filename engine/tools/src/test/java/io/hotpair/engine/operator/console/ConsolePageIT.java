@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsolePageIT {
   private static final Pattern HEADLINE = Pattern.compile("<h1>(.*?)</h1>");
   private static final Pattern START = Pattern.compile("<code[^>]*>[^<]*?hotpair[ -](\\w+)");
+  private static final Pattern ROW =
+      Pattern.compile(">([a-z ]+)</th>" + "<td[^>]*>([\\d.,]+) µs</td>".repeat(3));
 
   @TempDir private Path directory;
   private ShownSystem system;
@@ -37,6 +40,10 @@ class ConsolePageIT {
   }
 
   private String page(String host) {
+    return browse(system.address(host) + "/");
+  }
+
+  private String browse(String address) {
     return system.see(
         "chromium",
         "--headless=new",
@@ -45,7 +52,7 @@ class ConsolePageIT {
         "--user-data-dir=" + directory.resolve("browser"),
         "--virtual-time-budget=6000",
         "--dump-dom",
-        "http://" + system.address(host) + "/");
+        "http://" + address);
   }
 
   private String headline(String host) {
@@ -63,18 +70,16 @@ class ConsolePageIT {
   }
 
   @Test
-  void shouldShowTheStagesAndTheClocks() {
+  void shouldShowTheClocksButNoOperationsFromBeforeTheWindow() {
     awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
     system.load(64 * 30);
 
     String page = page("a");
     for (String node : List.of("a", "b")) {
-      Matcher samples =
-          find("matching: (\\d+) sampled operations since " + node + " started", page);
+      String metrics = browse(system.address(node) + "/metrics");
+      Matcher samples = find("hotpair_stage_seconds_count\\S*\"waiting\"} (\\d+)", metrics);
       assertEquals(30, Integer.parseInt(samples.group(1)), 3);
-    }
-    for (String stage : List.of("waiting", "journal", "commit", "service", "answer")) {
-      find(">" + stage + "</th><td data-name=\"Mean\"[^>]*>[\\d.,]*[1-9][\\d.,]* µs", page);
+      find("matching: no sampled operations on " + node + " in the last [1-6] s", page);
     }
     // The namespaces share one clock.
     Matcher clock = find("matching: b is ([\\d.,]+) µs ± ([\\d.,]+) µs (ahead of|behind) a", page);
@@ -84,6 +89,40 @@ class ConsolePageIT {
         page.contains(
             "<li>" + system.address("a").replaceFirst(":.*", "") + ": the kernel's clock is"),
         "unless it is sandboxed");
+  }
+
+  @Test
+  void shouldShowTheStagesAndTheRoundTripOfAGateway() throws IOException {
+    ShownSystem.assumeInstalled("python3");
+    awaitHeadline("matching: a is primary, b is a hot standby: either host can fail safely.", "a");
+    system.startGateway();
+    system.startGatewayClient();
+
+    String page = Await.COMMANDS.state(() -> page("a"), it -> it.split(">Stage<", -1).length == 4);
+    List<String> stages = List.of("waiting", "journal", "commit", "service", "answer");
+    for (String node : List.of("a", "b")) {
+      assertEquals(stages, rowsOf("on " + node, page));
+    }
+    assertEquals(List.of("round trip"), rowsOf("at gateway " + system.gatewayAddress(), page));
+
+    system.kill("gateway");
+    find("Gateway " + system.gatewayAddress() + ": unreachable", page("a"));
+  }
+
+  /** Returns the names of a table's rows, and checks that their times are consistent. */
+  private static List<String> rowsOf(String where, String page) {
+    String caption = "matching: ([\\d,]+) sampled operations " + where + " in the last [1-6] s";
+    Matcher table = find(caption + "(.*?)</table>", page);
+    List<String> names = new ArrayList<>();
+    for (Matcher row = ROW.matcher(table.group(2)); row.find(); ) {
+      names.add(row.group(1));
+      double mean = number(row.group(2));
+      double median = number(row.group(3));
+      assertTrue(median <= number(row.group(4)), row.group());
+      // Half of the samples exceed the lower bound of the median's bucket, if it is not the first.
+      assertTrue(mean > 0 && (median <= 10 || mean >= median / 5), row.group());
+    }
+    return names;
   }
 
   private static Matcher find(String regex, String page) {

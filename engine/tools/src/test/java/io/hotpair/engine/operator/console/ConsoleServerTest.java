@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -120,6 +121,65 @@ class ConsoleServerTest {
       assertContains(askWithoutHost("GET /status"), "HTTP/1.1 200");
       assertContains(ask("GET /status", "evil.example"), "HTTP/1.1 403");
       assertContains(ask("GET /ready", "evil.example"), "HTTP/1.1 403");
+    }
+  }
+
+  @Test
+  void shouldLetConsolesReadOnlyTheSharedPathOfAGateway() throws IOException {
+    Settings any =
+        Settings.defaults()
+            .with(Setting.NODES, "0=10.0.0.1,1=node-b.example")
+            .with(Setting.GATEWAY_STATUS_LISTEN, "127.0.0.1:0");
+    try (ConsoleServer gateway =
+        ConsoleServer.startWithProbes(
+            any, Setting.GATEWAY_STATUS_LISTEN, () -> null, () -> new byte[1], () -> new byte[1])) {
+      gateway.serveToConsoles("/latency", () -> new byte[1]);
+      port = gateway.address().getPort();
+      for (String origin :
+          List.of("http://10.0.0.1:8420", "http://node-b.example", "http://localhost:9")) {
+        assertTrue(mayRead("/latency", origin), origin);
+        assertFalse(mayRead("/status", origin), origin);
+      }
+      for (String origin :
+          List.of("http://10.0.0.11:8420", "http://node-b.example.evil.example:8420", "null")) {
+        assertFalse(mayRead("/latency", origin), origin);
+      }
+      assertContains(askWithoutHost("GET /other"), "/ready, /latency, /status and /metrics");
+    }
+  }
+
+  private boolean mayRead(String path, String origin) throws IOException {
+    String answer = ask("GET " + path, "localhost", "Origin: " + origin);
+    return answer.toLowerCase(Locale.ROOT).contains("access-control-allow-origin: " + origin);
+  }
+
+  private static ConsoleServer startWithGateways(String gateways) {
+    Settings settings = Settings.defaults().with(Setting.CONSOLE_GATEWAYS, gateways);
+    ShownPair pair = new ShownPair("", settings, List.of(), "");
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    return ConsoleServer.start(any, Map.of(), List.of(pair, pair));
+  }
+
+  @Test
+  void shouldLetThePageContactEachConfiguredGateway() throws IOException {
+    try (ConsoleServer console = startWithGateways("10.0.0.4:9871 , gw.example:65535")) {
+      port = console.address().getPort();
+      assertContains(
+          ask("GET /", "localhost"),
+          ":" + port + " http://10.0.0.4:9871 http://gw.example:65535\r\n");
+      assertContains(
+          ask("GET /status", "localhost"),
+          "\"gateways\":[\"http://10.0.0.4:9871\",\"http://gw.example:65535\"]");
+    }
+  }
+
+  @Test
+  void shouldRefuseAGatewayThatIsNotAHostAndAPort() {
+    for (String bad :
+        List.of("gw", "gw:0", "gw:65536", "*:1", "http://gw:1", "gw:1/x", "a:1 b:1", "[::1]:1")) {
+      SettingsException refused =
+          assertThrows(SettingsException.class, () -> startWithGateways(bad), bad);
+      assertContains(refused.getMessage(), "hotpair.console.gateways", "such as 10.0.0.4:9871");
     }
   }
 

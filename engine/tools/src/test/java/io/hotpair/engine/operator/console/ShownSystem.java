@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.cli.CommandRun;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
+import io.hotpair.testing.Await;
 import io.hotpair.testing.Processes;
 import io.hotpair.testing.Program;
+import io.hotpair.testing.TestFiles;
 import io.hotpair.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +26,7 @@ final class ShownSystem implements AutoCloseable {
   static final String WATCHDOG = "watchdog";
   private static final String VIEWER = "viewer";
   private static final int PORT = 8420;
+  private static final int GATEWAY_PORT = 9871;
 
   private final NetworkLab lab;
   private final Path file;
@@ -41,6 +44,7 @@ final class ShownSystem implements AutoCloseable {
             "system.components = matching",
             "component.matching.service = orderbook",
             "hotpair.watchdog.host = " + lab.address(WATCHDOG),
+            "hotpair.console.gateways = " + gatewayAddress(),
             "hotpair.idle = wait",
             "hotpair.patience.floor.us = " + TestTimeouts.FAILURE_DETECTION_US,
             "hotpair.dir = " + directory.resolve("data")));
@@ -94,6 +98,41 @@ final class ShownSystem implements AutoCloseable {
                 "--rate=2000",
                 "--count=" + count))
         .expect(0);
+  }
+
+  /** Starts a gateway on the watchdog's host. */
+  void startGateway() throws IOException {
+    startJava(
+        "gateway",
+        WATCHDOG,
+        List.of(
+            "gateway",
+            "--system=" + file,
+            "--component=matching",
+            "--set=hotpair.interface=" + lab.address(WATCHDOG),
+            "--set=hotpair.gateway.users=alice=session:alice",
+            "--set=hotpair.gateway.status.listen=" + gatewayAddress()));
+    Await.PROCESSES.state(() -> processes.output("gateway"), text -> text.contains("/status"));
+  }
+
+  /** Starts a client that sends one operation after another through the gateway. */
+  void startGatewayClient() throws IOException {
+    String script =
+        """
+        from hotpair_client import Client, Login
+        client = Client([("127.0.0.1", 9870)], Login("alice"))
+        while True:
+            client.send(bytes(8))
+            client.receive()
+        """;
+    processes.start(
+        "client",
+        Program.of(lab.prefix(WATCHDOG), "python3", "-B", "-c", script)
+            .env("PYTHONPATH", TestFiles.HOME.resolve("docs/gateway")));
+  }
+
+  String gatewayAddress() {
+    return lab.address(WATCHDOG) + ":" + GATEWAY_PORT;
   }
 
   void startConsole(String host) throws IOException {
