@@ -1,22 +1,10 @@
 # shellcheck shell=bash
 # Sourced by the hotpair script in a source checkout. Builds the jars if they are missing or out of
-# date, and sets class_path and options. For "hotpair bench" it also sets main and wrapper.
+# date, and sets class_path and options.
 
 module=engine/dist
-# The benchmarks are not part of the archive, so they have their own class path.
-if [ "${1:-}" = bench ]; then
-  shift
-  module=benchmarks
-  main=io.hotpair.benchmarks.Bench
-  # Puts the Aeron buffers of every measured system on huge pages, in a private /dev/shm. Mounting
-  # needs root. A file that the command line names in /dev/shm would be lost with the mount.
-  # The crowd's thousands of sparse buffers would fill the mount if each took whole huge pages.
-  if [[ "${1:-}" != crowd && "$* ${HOTPAIR_JAVA_OPTIONS:-} $home" != */dev/shm* ]] &&
-    unshare --mount true 2>/dev/null; then
-    wrapper=(unshare --mount sh -c
-      'mount -t tmpfs -o huge=always,mode=1777 hotpair-bench /dev/shm 2>/dev/null; exec "$@"' hotpair)
-  fi
-fi
+# The benchmarks are not part of the main archive, so they have their own class path.
+[ "$command" != bench ] || module=benchmarks
 target="$home/$module/target"
 # Commands run from a copy of the jars, so that Maven can clean and build meanwhile.
 copy="$home/.hotpair/${module##*/}"

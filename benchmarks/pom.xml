@@ -88,6 +88,22 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>unpack-licenses</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>io.hotpair</excludeGroupIds>
+              <includes>**/LICENSE*,**/NOTICE*,META-INF/AL2.0,META-INF/LGPL2.1</includes>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
           <!-- Copies the libraries for the hotpair script's class path. -->
           <execution>
             <id>copy-libraries</id>
@@ -103,6 +119,31 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Builds the second archive. It must run after the libraries are copied. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/assembly/archive.xml</descriptor>
+              </descriptors>
+              <finalName>${project.build.finalName}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <!-- Not a fixed time, because a class data archive recognizes new jars by their time. -->
+              <outputTimestamp>${commit.time}</outputTimestamp>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -114,9 +155,19 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <exportAntProperties>true</exportAntProperties>
               <target>
                 <delete file="${project.build.directory}/hotpair-built"/>
                 <delete dir="${project.build.directory}/lib"/>
+                <delete dir="${project.build.directory}/licenses"/>
+                <delete file="${project.build.directory}/bom.json"/>
+                <delete>
+                  <fileset dir="${project.basedir}" includes="target/hotpair-*" excludes="target/*-${project.version}* target/*.log"/>
+                </delete>
+                <exec executable="sh" outputproperty="commit.time">
+                  <arg value="-c"/>
+                  <arg value="git log -1 --no-show-signature --format=%ct 2>/dev/null || echo ${project.build.outputTimestamp}"/>
+                </exec>
               </target>
             </configuration>
           </execution>
@@ -139,6 +190,38 @@
   </build>
 
   <profiles>
+    <!-- The hotpair script builds no archive, and should not wait for this plugin. -->
+    <profile>
+      <id>bill-of-materials</id>
+      <activation>
+        <property>
+          <name>!assembly.skipAssembly</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The jar with the test fixtures exists only if tests are built. -->
     <profile>
       <id>fixtures</id>

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "hotpair bench",
     description =
-        "Measures Hotpair's performance on this machine, and compares it with other systems.",
+        "Measures Hotpair's performance on this machine or on your hosts, and compares it with other systems.",
     mixinStandardHelpOptions = true,
     versionProvider = BuildVersion.class,
     synopsisSubcommandLabel = "COMMAND",
@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
       RigCommand.Burst.class,
       RigCommand.Idle.class,
       CompareCommand.class,
+      HostsCommand.class,
       RateCommand.Cost.class,
       RigCommand.Stages.class,
       RateCommand.Outputs.class,

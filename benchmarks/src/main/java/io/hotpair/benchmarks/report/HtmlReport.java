@@ -19,12 +19,17 @@ public final class HtmlReport {
       page.heading("./hotpair " + result.command());
       page.text(result.machine().line());
       Plots.of(result).forEach(page::plot);
-      StringBuilder figures = new StringBuilder(Markdown.of(result)).append('\n');
-      result
-          .settings()
-          .forEach((system, own) -> figures.append(system).append(": ").append(own).append('\n'));
-      page.details("Results and settings", figures.toString());
+      page.details("Results and settings", figures(result));
     }
     return page.html();
+  }
+
+  /** Returns all figures of a result, and each system's settings. */
+  static String figures(BenchResult result) {
+    StringBuilder figures = new StringBuilder(Markdown.of(result)).append('\n');
+    result
+        .settings()
+        .forEach((system, own) -> figures.append(system).append(": ").append(own).append('\n'));
+    return figures.toString();
   }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Creates the plots for a result. Plots that do not apply to the result remain empty. */
 final class Plots {
@@ -34,19 +35,39 @@ final class Plots {
 
   static List<Plot> of(BenchResult result) {
     List<Plot> plots = new ArrayList<>();
-    for (String label : result.runs().stream().map(RunResult::label).distinct().toList()) {
-      List<RunResult> runs = result.runs().stream().filter(r -> r.label().equals(label)).toList();
-      plots.add(curves(label, runs));
-      plots.add(gaps(label, runs));
-      plots.add(aroundFirstFault(label, runs));
-      plots.add(overTime(label, runs));
-    }
+    byLoad(result)
+        .forEach(
+            (label, runs) -> {
+              plots.add(curves(label, runs));
+              plots.add(gaps(label, runs));
+              plots.add(aroundFirstFault(label, runs));
+              plots.add(overTime(label, runs));
+            });
     plots.add(steps(result));
     plots.add(stages(result));
     for (String figure : BARS) {
       plots.add(bars(result, figure));
     }
     return plots;
+  }
+
+  /** Plots latency by percentile, for each load. */
+  static List<Plot> percentiles(BenchResult result) {
+    return byLoad(result).entrySet().stream()
+        .map(load -> curves(load.getKey(), load.getValue()))
+        .toList();
+  }
+
+  /** Plots latency around the first fault, for each kind of fault. */
+  static List<Plot> timelines(BenchResult result) {
+    return byLoad(result).entrySet().stream()
+        .map(load -> aroundFirstFault(load.getKey(), load.getValue()))
+        .toList();
+  }
+
+  private static Map<String, List<RunResult>> byLoad(BenchResult result) {
+    return result.runs().stream()
+        .collect(Collectors.groupingBy(RunResult::label, LinkedHashMap::new, Collectors.toList()));
   }
 
   /** Adds one line per system, computed from that system's runs. */
@@ -110,7 +131,13 @@ final class Plots {
     return withLines(
         plot,
         runs.stream().filter(run -> run.figures().containsKey("first blow at s")).toList(),
-        own -> TimeLine.around(own.get(0).figures().get("first blow at s"), own.get(0).series()));
+        own -> aroundFirstFault(own.get(0)));
+  }
+
+  /** Extends the plot for a long gap, which would otherwise be cut off. */
+  private static List<double[]> aroundFirstFault(RunResult run) {
+    double gapSeconds = run.figures().getOrDefault("gap p100 µs", 0.0) / 1e6;
+    return TimeLine.around(run.figures().get("first blow at s"), gapSeconds, run.series());
   }
 
   private static Plot overTime(String label, List<RunResult> runs) {

@@ -39,9 +39,14 @@ final class TimeLine {
 
   /** Returns the points around a given time, as relative seconds and latency in milliseconds. */
   static List<double[]> around(double moment, List<double[]> rows) {
+    return around(moment, 0, rows);
+  }
+
+  /** Like {@link #around(double, List)}, for an outage that lasts the given seconds. */
+  static List<double[]> around(double moment, double seconds, List<double[]> rows) {
     return of(rows, rows.size() + 1).stream()
         .map(point -> new double[] {point[0] - moment, point[1] / US_PER_MS})
-        .filter(point -> point[0] >= -BEFORE_S && point[0] <= AFTER_S)
+        .filter(point -> point[0] >= -BEFORE_S && point[0] <= seconds + AFTER_S)
         .toList();
   }
 

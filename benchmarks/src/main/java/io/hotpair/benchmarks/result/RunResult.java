@@ -23,6 +23,9 @@ public record RunResult(
   /** The figure that is 1 if a node worked on a snapshot during the run, and otherwise 0. */
   public static final String SNAPSHOT_RAN = "snapshot ran";
 
+  /** The figure for the total time in which the client's machine did not run at all. */
+  public static final String STALLED = "machine stood still ms";
+
   /** Copies the collections, preserving their order. */
   public RunResult {
     figures = new LinkedHashMap<>(figures);

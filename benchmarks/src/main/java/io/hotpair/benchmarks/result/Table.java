@@ -30,7 +30,8 @@ public final class Table {
     cells.computeIfAbsent(key, any -> new HashMap<>()).putIfAbsent(column, text);
   }
 
-  private List<List<String>> rows() {
+  /** Returns the header, followed by the rows. */
+  public List<List<String>> rows() {
     List<List<String>> rows = new ArrayList<>(List.of(List.copyOf(columns)));
     cells.forEach(
         (key, own) -> {

@@ -27,7 +27,7 @@ public record CrowdRig(LoadOptions options, int count) implements Rig {
 
   @Override
   public void run(BenchSystem system, int run, ResultCollector findings) {
-    try (Scratch scratch = Scratch.create(options.parent(), system.name());
+    try (Scratch scratch = options.newScratch(system);
         RunningSystem pair = system.start(scratch);
         Crowd crowd = crowdOf(pair)) {
       Map<String, Double> figures = new LinkedHashMap<>();

@@ -9,7 +9,6 @@ import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.lab.harness.ChildProcess;
-import io.hotpair.engine.lab.harness.Signals;
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.lab.harness.load.LoadResult;
@@ -78,6 +77,7 @@ public final class FailoverRig implements Rig {
   private final int repeat;
   private final Victim target;
   private final Fault fault;
+  private final boolean isRejoining;
   private final Random random;
 
   /** The node that the fault targets. */
@@ -115,6 +115,16 @@ public final class FailoverRig implements Rig {
 
   /** Creates a rig that injects {@code repeat} faults per run. */
   public FailoverRig(LoadOptions options, long rate, int repeat, Victim target, Fault fault) {
+    this(options, rate, repeat, target, fault, true);
+  }
+
+  /** Returns a rig that hits the primary once in each run, and does not bring that node back. */
+  public static FailoverRig withoutRejoin(LoadOptions options, long rate, Fault fault) {
+    return new FailoverRig(options, rate, 1, Victim.PRIMARY, fault, false);
+  }
+
+  private FailoverRig(
+      LoadOptions options, long rate, int repeat, Victim target, Fault fault, boolean isRejoining) {
     if (rate < 1 || repeat < 1 || repeat > 10_000) {
       throw new IllegalArgumentException("rate must be 1 or more, repeat 1 to 10,000");
     }
@@ -123,6 +133,7 @@ public final class FailoverRig implements Rig {
     this.repeat = repeat;
     this.target = target;
     this.fault = fault;
+    this.isRejoining = isRejoining;
     random = new Random(options.seed());
   }
 
@@ -157,6 +168,8 @@ public final class FailoverRig implements Rig {
         trial.loop().finish();
       }
       LoadResult all = result(figures);
+      double seconds = (System.nanoTime() - trial.loop().startNs()) / 1e9;
+      options.histograms().add(system.name(), label(), all.latencies(), seconds);
       findings.add(summary(system, run, all, gaps, trial, faultsNs));
       if (trouble != null) {
         throw trouble;
@@ -181,7 +194,7 @@ public final class FailoverRig implements Rig {
     Runnable injection = prepare(running, victim);
     RunQueueLatency runQueue;
     long killedAtNs;
-    try (RunQueueSampler sampler = Trial.watch(others, () -> true)) {
+    try (RunQueueSampler sampler = trial.watch(others, () -> true)) {
       killedAtNs = System.nanoTime();
       injection.run();
       pause(LEAST_AFTER_MS);
@@ -191,7 +204,10 @@ public final class FailoverRig implements Rig {
           () -> System.nanoTime() - gaps.lastAnswerNs() < FLOWING_NS);
       runQueue = sampler.stop();
     }
-    Map<String, Double> steps = running.steps(killedAtNs, victim, gaps::answerAfter);
+    // Other hosts' events and signals pass through ssh, so only the answers have exact times.
+    boolean isLocal = running.hosts().isLocal();
+    Map<String, Double> steps =
+        isLocal ? running.steps(killedAtNs, victim, gaps::answerAfter) : Map.of();
     double all = steps.values().stream().mapToDouble(Double::doubleValue).sum();
     // A switchover starts when the old primary receives the order. An earlier gap has another
     // cause.
@@ -199,7 +215,8 @@ public final class FailoverRig implements Rig {
     long toNs =
         steps.containsKey(ORDER) ? killedAtNs + (long) (all * NS_PER_US) : System.nanoTime();
     Map<String, Double> figures = new LinkedHashMap<>();
-    long gapNs = gaps.longestNs(fromNs, toNs);
+    GapLog.Gap gap = gaps.longest(fromNs, toNs);
+    long gapNs = gap.lengthNs();
     figures.put(GAP, gapNs / NS_PER_US);
     figures.put(Measurement.RUN_QUEUE_MAX, runQueue.maxMicros());
     steps.forEach((step, micros) -> figures.put(step + " µs", micros));
@@ -211,15 +228,20 @@ public final class FailoverRig implements Rig {
     histogram.recordValue(gapNs);
     long returnsAtNs = System.nanoTime();
     try {
-      figures.put("rejoin ms", rejoin(running, victim, load) / NS_PER_MS);
-      pause(SETTLED_MS);
-      long silenceNs = gaps.longestNs(returnsAtNs, System.nanoTime());
-      figures.put("silence while it returns ms", silenceNs / NS_PER_MS);
+      if (isRejoining) {
+        figures.put("rejoin ms", rejoin(running, victim, load) / NS_PER_MS);
+        pause(SETTLED_MS);
+        long silenceNs = gaps.longestNs(returnsAtNs, System.nanoTime());
+        figures.put("silence while it returns ms", silenceNs / NS_PER_MS);
+      } else {
+        pause(SETTLED_MS);
+        running.node(victim).kill(); // a stopped process would delay the end of the run
+      }
     } finally {
       // If the node did not rejoin, the result lacks the rejoin metrics.
       findings.add(new RunResult(system.name(), label(), number, figures, List.of(), List.of()));
     }
-    return killedAtNs;
+    return isLocal ? killedAtNs : gap.fromNs();
   }
 
   /**
@@ -243,7 +265,7 @@ public final class FailoverRig implements Rig {
   private Runnable prepare(RunningSystem running, int victim) {
     return switch (fault) {
       case KILL -> running.node(victim)::kill;
-      case STOP -> Signals.prepareStop(running.node(victim));
+      case STOP -> running.hosts().prepareStop(running.node(victim));
       case CUT -> () -> running.cut(victim, false);
       case LINK -> () -> running.cut(victim, true);
       case MOVE -> () -> running.move(victim);
@@ -254,7 +276,7 @@ public final class FailoverRig implements Rig {
     long fromNs = System.nanoTime();
     switch (fault) {
       case KILL -> running.start(victim);
-      case STOP -> Signals.resume(List.of(running.node(victim)));
+      case STOP -> running.hosts().resume(running.node(victim));
       case CUT, LINK -> running.heal();
       case MOVE -> {
         // The node never left the view.

@@ -1,6 +1,7 @@
 package io.hotpair.benchmarks.rig;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Records the long gaps between answers. Thread-safe. */
@@ -49,11 +50,15 @@ public final class GapLog {
    * Returns the length of the longest gap that overlaps an interval, or the threshold if no
    * recorded gap overlaps it.
    */
-  public synchronized long longestNs(long startNs, long endNs) {
+  public long longestNs(long startNs, long endNs) {
+    return longest(startNs, endNs).lengthNs();
+  }
+
+  /** Returns the gap whose length {@link #longestNs} reports. */
+  public synchronized Gap longest(long startNs, long endNs) {
     return gaps.stream()
         .filter(gap -> gap.toNs() >= startNs && gap.fromNs() <= endNs)
-        .mapToLong(Gap::lengthNs)
-        .max()
-        .orElse(thresholdNs);
+        .max(Comparator.comparingLong(Gap::lengthNs))
+        .orElse(new Gap(startNs, startNs + thresholdNs));
   }
 }

@@ -1,10 +1,11 @@
 package io.hotpair.benchmarks.rig;
 
+import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.internal.warmup.CompilerThreads;
 import io.hotpair.engine.internal.warmup.CompilerWatch;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** Observes the JIT compilers of some JVMs, in the same way for every system. Not thread-safe. */
 final class JitActivity {
@@ -15,8 +16,8 @@ final class JitActivity {
   private final long startMs;
   private final CompilerWatch watch;
 
-  JitActivity(Stream<Long> pids) {
-    cpuMs = CompilerThreads.cpuMs(pids.map(pid -> Path.of("/proc/" + pid)).toList());
+  JitActivity(LongSupplier cpuMs) {
+    this.cpuMs = cpuMs;
     startMs = cpuMs.getAsLong();
     watch = new CompilerWatch(cpuMs, QUIET_SECONDS);
     watch.onTime(System.nanoTime());
@@ -24,7 +25,23 @@ final class JitActivity {
 
   /** Starts observing this process, which runs the clients. */
   static JitActivity ofClient() {
-    return new JitActivity(Stream.of(ProcessHandle.current().pid()));
+    return new JitActivity(clientMs());
+  }
+
+  /** Starts observing a system's processes. */
+  static JitActivity of(RunningSystem system) {
+    return new JitActivity(system.cpuMs(CompilerThreads.ANY));
+  }
+
+  /** Starts observing both. */
+  static JitActivity ofClientAnd(RunningSystem system) {
+    LongSupplier client = clientMs();
+    LongSupplier servers = system.cpuMs(CompilerThreads.ANY);
+    return new JitActivity(() -> client.getAsLong() + servers.getAsLong());
+  }
+
+  private static LongSupplier clientMs() {
+    return CompilerThreads.cpuMs(List.of(Path.of("/proc/self")));
   }
 
   /** Returns the compilers' CPU time since the start. */

@@ -52,7 +52,7 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
 
   @Override
   public void run(BenchSystem system, int run, ResultCollector findings) {
-    try (Scratch scratch = Scratch.create(options.parent(), system.name());
+    try (Scratch scratch = options.newScratch(system);
         BackupProcesses pair = (BackupProcesses) system.start(scratch)) {
       beginSecondSegment(pair);
       LoadRunner load =

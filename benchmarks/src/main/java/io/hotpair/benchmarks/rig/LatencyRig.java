@@ -104,6 +104,7 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
         warmUpSeconds = 0; // further slices have no warm-up of their own
       }
       String label = rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate);
+      options.histograms().add(name, label, measured.load().latencies(), seconds);
       return new RunResult(name, label, run, figures, measured.curve(), measured.series());
     }
 

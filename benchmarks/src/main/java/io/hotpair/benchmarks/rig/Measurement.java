@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
+import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.Map;
  */
 record Measurement(
     LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stalledNs) {
-  static final String STALLED = "machine stood still ms";
   static final String RUN_QUEUE_MAX = RunQueueLatency.NAME + " max µs";
 
   private static final double NS_PER_MS = 1e6;
@@ -35,7 +35,7 @@ record Measurement(
     }
     figures.put(RunQueueLatency.NAME + " p99 µs", runQueue.p99Micros());
     figures.put(RUN_QUEUE_MAX, runQueue.maxMicros());
-    figures.put(STALLED, stalledNs / NS_PER_MS);
+    figures.put(RunResult.STALLED, stalledNs / NS_PER_MS);
     figures.put("answers/s", load.answersPerSecond());
     figures.put("late %", load.offered() == 0 ? 0 : 100.0 * load.late() / load.offered());
     figures.put("unanswered", (double) load.lost());

@@ -33,7 +33,7 @@ public record ReplayRig(LoadOptions options, long rate) implements Rig {
 
   @Override
   public void run(BenchSystem kind, int run, ResultCollector findings) {
-    try (Scratch scratch = Scratch.create(options.parent(), kind.name())) {
+    try (Scratch scratch = options.newScratch(kind)) {
       Path directory = HotpairSystem.directoryOf(scratch, record(kind, scratch));
       List<String> own =
           JavaCommand.of(

@@ -63,7 +63,7 @@ public final class ResultCollector {
   }
 
   private static boolean hasStalled(RunResult result) {
-    return result.figures().getOrDefault(Measurement.STALLED, 0.0) > 0;
+    return result.figures().getOrDefault(RunResult.STALLED, 0.0) > 0;
   }
 
   /** Stores a result without printing it. */
@@ -113,6 +113,11 @@ public final class ResultCollector {
   /** Returns the results of all runs, including partial results of aborted runs. */
   public List<RunResult> results() {
     return results;
+  }
+
+  /** Returns the errors of the aborted runs. */
+  public List<String> troubles() {
+    return List.copyOf(troubles);
   }
 
   /** Throws an exception that lists the aborted runs and their errors, if there are any. */

@@ -52,7 +52,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
 
   @Override
   public Contender start(BenchSystem kind) {
-    Scratch scratch = Scratch.create(options.parent(), kind.name());
+    Scratch scratch = options.newScratch(kind);
     try {
       RunningSystem system = kind.start(scratch);
       if (options.warmUpSeconds() > 0) {
@@ -74,7 +74,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
     private final Optional<OutputCheck> outputs =
         options.headline().map(day -> new OutputCheck(day, SystemNanoClock.INSTANCE));
     private int connected = 1;
-    private ResourceUse atLastOutput;
+    private Optional<ResourceUse> atLastOutput = Optional.empty();
 
     Saturated(String name, Scratch scratch, RunningSystem system) {
       this.name = name;
@@ -114,7 +114,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       if (leadSeconds > 0) {
         saturate(leadSeconds);
       }
-      ResourceUse before = resources();
+      Optional<ResourceUse> before = resources();
       SnapshotActivity snapshots = new SnapshotActivity(system);
       long offeredBefore = loop.offered();
       long receivedBefore = received();
@@ -124,7 +124,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       Map<String, Double> figures = new LinkedHashMap<>();
       figures.put("answers/s", count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs);
       figures.put("outputs/op", (received() - receivedBefore) / (double) count);
-      figures.putAll(atLastOutput.costSince(before, count));
+      before.ifPresent(start -> figures.putAll(atLastOutput.orElseThrow().costSince(start, count)));
       figures.putAll(snapshots.figures());
       if (!system.isFullyRedundant()) {
         throw new CommandException("a node left the cluster under load, so the run is invalid");
@@ -162,8 +162,10 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       return outputs.map(OutputCheck::received).orElse(0L);
     }
 
-    private ResourceUse resources() {
-      return ResourceUse.read(system.processes(), scratch.directory());
+    private Optional<ResourceUse> resources() {
+      return system.hosts().isLocal()
+          ? Optional.of(ResourceUse.read(system.processes(), scratch.directory()))
+          : Optional.empty();
     }
 
     @Override

@@ -2,8 +2,6 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.RunningSystem;
-import io.hotpair.engine.internal.warmup.CompilerThreads;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -26,10 +24,7 @@ final class SnapshotActivity {
   private final long startNs = System.nanoTime();
 
   SnapshotActivity(RunningSystem system) {
-    cpuMs =
-        CompilerThreads.cpuMs(
-            system.processes().stream().map(child -> Path.of("/proc/" + child.pid())).toList(),
-            THREAD);
+    cpuMs = system.cpuMs(THREAD);
     startMs = cpuMs.getAsLong();
   }
 

@@ -64,7 +64,7 @@ final class Trial implements LoadObserver, AutoCloseable {
     this.idle = idle;
     outputs = options.headline().map(day -> new OutputCheck(day, SystemNanoClock.INSTANCE));
     loop = new OpenLoop(options.operations(), this, SystemNanoClock.INSTANCE);
-    scratch = Scratch.create(options.parent(), kind.name());
+    scratch = options.newScratch(kind);
     try {
       launchNs = System.nanoTime();
       system = kind.start(scratch);
@@ -121,7 +121,7 @@ final class Trial implements LoadObserver, AutoCloseable {
    * options allow. Returns the seconds that it took.
    */
   double warmUp(long rate) {
-    return loadUntilQuiet(rate, options.warmUpSeconds(), jitActivity());
+    return loadUntilQuiet(rate, options.warmUpSeconds(), JitActivity.ofClientAnd(system));
   }
 
   double loadUntilQuiet(long rate, double maxSeconds, JitActivity jit) {
@@ -133,7 +133,7 @@ final class Trial implements LoadObserver, AutoCloseable {
 
   /** Sends nothing until the JIT compilers of all processes are quiet, or the time is up. */
   void idleUntilQuiet(double maxSeconds) {
-    untilQuiet(maxSeconds, jitActivity(), this::idle);
+    untilQuiet(maxSeconds, JitActivity.ofClientAnd(system), this::idle);
   }
 
   private static double untilQuiet(double maxSeconds, JitActivity jit, DoubleConsumer step) {
@@ -147,15 +147,6 @@ final class Trial implements LoadObserver, AutoCloseable {
       }
     }
     return seconds;
-  }
-
-  private JitActivity jitActivity() {
-    return new JitActivity(Stream.concat(Stream.of(ProcessHandle.current().pid()), pids()));
-  }
-
-  /** Returns the process ids of the nodes and watchdogs. */
-  Stream<Long> pids() {
-    return system.processes().stream().map(ChildProcess::pid);
   }
 
   /** Sends no operations for the given time, but keeps the sessions alive. */
@@ -241,8 +232,14 @@ final class Trial implements LoadObserver, AutoCloseable {
     }
   }
 
-  /** Starts sampling the run queue latency of the client and the given processes. */
-  static RunQueueSampler watch(List<ChildProcess> processes, BooleanSupplier isMeasured) {
+  /**
+   * Starts sampling the run queue latency of the client and the given processes. The result is
+   * unknown if they run on other hosts.
+   */
+  RunQueueSampler watch(List<ChildProcess> processes, BooleanSupplier isMeasured) {
+    if (!system.hosts().isLocal()) {
+      return RunQueueSampler.start(List::of, () -> false);
+    }
     List<Long> pids = processes.stream().map(ChildProcess::pid).toList();
     return RunQueueSampler.start(() -> pids, isMeasured);
   }

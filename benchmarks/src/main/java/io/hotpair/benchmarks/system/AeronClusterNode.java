@@ -16,6 +16,9 @@ import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
@@ -41,7 +44,8 @@ public final class AeronClusterNode {
    *
    * @param arguments the node id, base port, data directory, shared-memory directory, service,
    *     heartbeat timeout in ms (0 for the default), idle strategy, MTU, core (negative for any
-   *     core), threading mode, and whether to fsync
+   *     core), threading mode, whether to fsync, all nodes' addresses, and a core for each busy
+   *     thread (or none)
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -79,7 +83,9 @@ public final class AeronClusterNode {
   private static void run(String[] arguments, Lifetime lifetime)
       throws IOException, InterruptedException {
     int nodeId = Integer.parseInt(arguments[0]);
-    AeronClusterPorts ports = new AeronClusterPorts(Integer.parseInt(arguments[1]));
+    AeronClusterPorts ports =
+        new AeronClusterPorts(
+            List.of(arguments[11].split(",", -1)), Integer.parseInt(arguments[1]));
     Path directory = Path.of(arguments[2]);
     String aeron = Path.of(arguments[3]).resolve("node-" + nodeId).toString();
     ServiceKind service = ServiceKind.of(arguments[4], "");
@@ -90,6 +96,7 @@ public final class AeronClusterNode {
             AeronClusterTuning.Threads.valueOf(arguments[9]),
             Boolean.parseBoolean(arguments[10]));
     Supplier<IdleStrategy> idle = tuning.idle()::newStrategy;
+    ThreadFactory threads = pinning(arguments[12]);
     Path home = directory.resolve("node-" + nodeId);
     // Threads started after this call inherit the affinity.
     PinnedAgent.pin(Integer.parseInt(arguments[8]));
@@ -97,18 +104,21 @@ public final class AeronClusterNode {
       AeronArchive.Context archive = archiveClient(aeron);
       ConsensusModule.Context consensus =
           consensus(nodeId, ports, home, idle, archive.clone())
+              .threadFactory(threads)
               .fileSyncLevel(tuning.fileSyncLevel());
       if (heartbeatTimeoutMs != AeronClusterSystem.DEFAULT_TIMEOUT) {
         new AeronClusterTimeouts(heartbeatTimeoutMs).apply(consensus);
       }
       try (MediaDriver driver =
-              MediaDriver.launch(driver(aeron, tuning, Integer.parseInt(arguments[7])));
+              MediaDriver.launch(driver(aeron, tuning, Integer.parseInt(arguments[7]), threads));
           Archive recorder =
               Archive.launch(
                   archive(driver, ports.archive(nodeId), home, idle)
+                      .replicationChannel(UDP + ports.ephemeral(nodeId))
+                      .threadFactory(threads)
                       .fileSyncLevel(tuning.fileSyncLevel())
                       .catalogFileSyncLevel(tuning.fileSyncLevel()));
-          AgentRunner invoker = invokeIfNeeded(recorder, idle.get());
+          AgentRunner invoker = invokeIfNeeded(recorder, idle.get(), threads);
           ConsensusModule module = ConsensusModule.launch(consensus.aeronDirectoryName(aeron));
           ClusteredServiceContainer container =
               ClusteredServiceContainer.launch(
@@ -117,11 +127,25 @@ public final class AeronClusterNode {
                       .archiveContext(archive.clone())
                       .clusterDir(home.resolve("cluster").toFile())
                       .idleStrategySupplier(idle)
+                      .threadFactory(threads)
                       .clusteredService(new AeronClusterService(service.newService(), events))
                       .errorHandler(errors("service")))) {
         watch(module.context().electionStateCounter(), events, lifetime);
       }
     }
+  }
+
+  /** Returns a factory that pins successive threads to the listed cores, if there are any. */
+  private static ThreadFactory pinning(String list) {
+    Iterator<Integer> cores = (list.isEmpty() ? Cores.ANY : Cores.parse(list)).numbers().iterator();
+    return work -> {
+      int core = cores.hasNext() ? cores.next() : PinnedAgent.ANY_CORE;
+      return new Thread(
+          () -> {
+            PinnedAgent.pin(core);
+            work.run();
+          });
+    };
   }
 
   /**
@@ -139,10 +163,14 @@ public final class AeronClusterNode {
   }
 
   private static MediaDriver.Context driver(
-      String aeron, AeronClusterTuning tuning, int mtuLength) {
+      String aeron, AeronClusterTuning tuning, int mtuLength, ThreadFactory threads) {
     return tuning
         .nodeDriver(mtuLength)
         .aeronDirectoryName(aeron)
+        .sharedThreadFactory(threads)
+        .conductorThreadFactory(threads)
+        .senderThreadFactory(threads)
+        .receiverThreadFactory(threads)
         .multicastFlowControlSupplier(new MinMulticastFlowControlSupplier())
         .errorHandler(errors("driver"));
   }
@@ -156,7 +184,6 @@ public final class AeronClusterNode {
         .archiveDir(home.resolve("archive").toFile())
         .controlChannel(UDP + endpoint)
         .localControlChannel("aeron:ipc?term-length=64k")
-        .replicationChannel(UDP + "127.0.0.1:0")
         .recordingEventsEnabled(false)
         .threadingMode(invoker == null ? ArchiveThreadingMode.SHARED : ArchiveThreadingMode.INVOKER)
         .idleStrategySupplier(idle)
@@ -167,7 +194,8 @@ public final class AeronClusterNode {
    * Starts one thread for an archive in invoker mode, which also runs the media driver. Returns
    * null if both have their own threads.
    */
-  private static AgentRunner invokeIfNeeded(Archive archive, IdleStrategy idle) {
+  private static AgentRunner invokeIfNeeded(
+      Archive archive, IdleStrategy idle, ThreadFactory threads) {
     AgentInvoker invoker = archive.invoker();
     if (invoker == null) {
       return null;
@@ -185,7 +213,7 @@ public final class AeronClusterNode {
           }
         };
     AgentRunner runner = new AgentRunner(idle, errors("archive"), null, agent);
-    AgentRunner.startOnThread(runner);
+    AgentRunner.startOnThread(runner, threads);
     return runner;
   }
 
@@ -218,7 +246,7 @@ public final class AeronClusterNode {
         .ingressChannel("aeron:udp?term-length=16m")
         .egressChannel("aeron:udp?term-length=16m")
         .logChannel(log)
-        .replicationChannel(UDP + "127.0.0.1:0")
+        .replicationChannel(UDP + ports.ephemeral(nodeId))
         .archiveContext(archive)
         .idleStrategySupplier(idle)
         .errorHandler(errors("consensus module"));

@@ -2,11 +2,11 @@ package io.hotpair.benchmarks.system;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.List;
 import java.util.stream.IntStream;
 
-/** The endpoints of an Aeron Cluster's nodes, derived from a base port. */
-record AeronClusterPorts(int base) {
-  private static final String HOST = "127.0.0.1:";
+/** The endpoints of an Aeron Cluster's nodes, derived from their addresses and a base port. */
+record AeronClusterPorts(List<String> addresses, int base) {
   private static final int PER_NODE = 10;
   private static final int ARCHIVE = 1;
   private static final int INGRESS = 2;
@@ -16,7 +16,12 @@ record AeronClusterPorts(int base) {
   private static final int LOG_CONTROL = 6;
 
   private String endpoint(int nodeId, int offset) {
-    return HOST + (base + nodeId * PER_NODE + offset);
+    return addresses.get(nodeId) + ":" + (base + nodeId * PER_NODE + offset);
+  }
+
+  /** Returns an endpoint whose port the operating system chooses. */
+  String ephemeral(int nodeId) {
+    return addresses.get(nodeId) + ":0";
   }
 
   String archive(int nodeId) {

@@ -1,12 +1,14 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
-import io.hotpair.engine.process.FreePorts;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
@@ -47,7 +49,7 @@ public record AeronClusterSystem(
     shown.put("service", Workload.service(size).name());
     shown.put("idle strategy", tuning.idle().toString());
     shown.put("threads", tuning.describeThreads());
-    shown.put("channels", "udp on loopback, log by multi-destination-cast");
+    shown.put("channels", "udp, log by multi-destination-cast");
     shown.put("mtu", Integer.toString(mtuLength));
     shown.put("file sync level", Integer.toString(tuning.fileSyncLevel()));
     shown.put(
@@ -60,30 +62,46 @@ public record AeronClusterSystem(
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    AeronClusterPorts ports = new AeronClusterPorts(FreePorts.findBase());
-    IntFunction<List<String>> commands =
-        nodeId ->
-            PeerJava.command(
-                AeronClusterNode.class,
-                nodeId,
-                ports.base(),
-                scratch.directory(),
-                scratch.memory(),
-                Workload.service(size).name(),
-                heartbeatTimeoutMs,
-                tuning.idle().name(),
-                mtuLength,
-                cores.coreOf(nodeId),
-                tuning.threads().name(),
-                tuning.isFsyncing());
+    Hosts hosts = scratch.hosts();
+    List<String> addresses =
+        IntStream.range(0, RaftProcesses.NODES).mapToObj(Site::nameOf).map(hosts::address).toList();
+    AeronClusterPorts ports = new AeronClusterPorts(addresses, hosts.portBase());
+    String client = hosts.address(Testbed.CLIENT);
     Function<LoadTarget.AnswerSink, AeronClusterTarget> connector =
-        sink -> new AeronClusterTarget(ports, scratch.memory(), mtuLength, sink);
-    return new RaftProcesses(scratch, commands, connector::apply) {
-      @Override
-      public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
-        return connectWithSubscriber(connector, sink, recipients);
-      }
-    }.launch();
+        sink -> new AeronClusterTarget(ports, client, scratch.memory(), mtuLength, sink);
+    RaftProcesses cluster =
+        new RaftProcesses(scratch, nodeId -> command(nodeId, ports, scratch), connector::apply) {
+          @Override
+          public LoadTarget connect(LoadTarget.AnswerSink sink, Recipients recipients) {
+            return connectWithSubscriber(connector, sink, recipients);
+          }
+        };
+    cluster.launch();
+    cluster.keepLeaderFromClient();
+    return cluster;
+  }
+
+  private List<String> command(int nodeId, AeronClusterPorts ports, Scratch scratch) {
+    Cores given = scratch.hosts().cores(Site.nameOf(nodeId));
+    int busyThreads = tuning.threads().count();
+    List<String> command = new ArrayList<>(given.rest(busyThreads).prefix());
+    command.addAll(
+        PeerJava.command(
+            AeronClusterNode.class,
+            nodeId,
+            ports.base(),
+            scratch.directory(),
+            scratch.memory(),
+            Workload.service(size).name(),
+            heartbeatTimeoutMs,
+            tuning.idle().name(),
+            mtuLength,
+            cores.coreOf(nodeId),
+            tuning.threads().name(),
+            tuning.isFsyncing(),
+            String.join(",", ports.addresses()),
+            given.busy(busyThreads)));
+    return command;
   }
 
   private static LoadTarget connectWithSubscriber(

@@ -31,6 +31,7 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
 
   private final AnswerSink sink;
   private final AeronClusterPorts ports;
+  private final String address;
   private final MediaDriver driver;
   private final Aeron aeron;
   private final UnsafeBuffer message = new UnsafeBuffer(new byte[LONGEST]);
@@ -45,9 +46,11 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
   private boolean isSubscriptionDue;
   private boolean isSubscribed;
 
-  AeronClusterTarget(AeronClusterPorts ports, Path memory, int mtuLength, AnswerSink sink) {
+  AeronClusterTarget(
+      AeronClusterPorts ports, String address, Path memory, int mtuLength, AnswerSink sink) {
     this.sink = sink;
     this.ports = ports;
+    this.address = address;
     driver =
         MediaDriver.launch(
             AeronClusterTuning.driver(mtuLength)
@@ -160,7 +163,7 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
                     .egressListener(this)
                     // The default, twice the leader's timeout, can end the session in an election.
                     .newLeaderTimeoutNs(CONNECT_TIMEOUT_NS)
-                    .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=16m")
+                    .egressChannel("aeron:udp?endpoint=" + address + ":0|term-length=16m")
                     .ingressChannel("aeron:udp?term-length=16m")
                     .ingressEndpoints(ports.ingress())
                     .errorHandler(AeronClusterTarget::onError));

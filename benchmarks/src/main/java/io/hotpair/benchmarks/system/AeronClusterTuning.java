@@ -43,18 +43,25 @@ public record AeronClusterTuning(Idle idle, Threads threads, boolean isFsyncing)
   /** The threading mode of a node's media driver. */
   public enum Threads {
     /** The driver shares one thread with the archive. */
-    INVOKER(ThreadingMode.INVOKER, "driver and archive INVOKER on one thread"),
+    INVOKER(ThreadingMode.INVOKER, 3, "driver and archive INVOKER on one thread"),
     /** The driver has one thread. */
-    SHARED(ThreadingMode.SHARED, "driver SHARED, archive SHARED"),
+    SHARED(ThreadingMode.SHARED, 4, "driver SHARED, archive SHARED"),
     /** The driver has three threads. */
-    DEDICATED(ThreadingMode.DEDICATED, "driver DEDICATED, archive SHARED");
+    DEDICATED(ThreadingMode.DEDICATED, 6, "driver DEDICATED, archive SHARED");
 
     private final ThreadingMode mode;
+    private final int count;
     private final String description;
 
-    Threads(ThreadingMode mode, String description) {
+    Threads(ThreadingMode mode, int count, String description) {
+      this.count = count;
       this.mode = mode;
       this.description = description;
+    }
+
+    /** Returns the number of a node's threads that handle operations. */
+    public int count() {
+      return count;
     }
 
     @Override

@@ -8,10 +8,7 @@ import io.hotpair.engine.lab.harness.ProcessFleet;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.lab.harness.network.LinkState;
-import io.hotpair.engine.operator.inspect.Records;
 import io.hotpair.engine.process.LoggedEvent;
-import io.hotpair.journal.directory.JournalReader;
-import io.hotpair.journal.sbe.RecordKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -39,6 +36,7 @@ class HotpairProcesses extends RunningSystem {
     super(scratch, site.processes(), commands, sink -> connect(site, sink));
     this.site = site;
     observer = new PairObserver(site.pair());
+    site.processes().forEach(name -> hosts().follow(name, site.pair().eventsOf(name)));
   }
 
   @Override
@@ -182,11 +180,8 @@ class HotpairProcesses extends RunningSystem {
 
   @Override
   public long operationsKept() {
-    long[] count = {0};
-    Records.forEach(
-        JournalReader.open(site.pair().directoryOf(leader())),
-        record -> count[0] += record.kind() == RecordKind.OPERATION ? 1 : 0);
-    return count[0];
+    int nodeId = leader();
+    return hosts().countOperations(Site.nameOf(nodeId), site.pair().directoryOf(nodeId));
   }
 
   @Override

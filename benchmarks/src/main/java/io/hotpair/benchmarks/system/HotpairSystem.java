@@ -2,12 +2,12 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.lab.harness.JavaCommand;
 import io.hotpair.engine.lab.harness.Site;
 import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -129,8 +129,15 @@ public record HotpairSystem(
   /** Returns the settings with free ports, and with the media drivers in the scratch directory. */
   static Settings in(Scratch scratch, Settings settings) {
     return settings
-        .with(Setting.PORT_BASE, FreePorts.findBase())
+        .with(Setting.PORT_BASE, scratch.hosts().portBase())
         .with(Setting.AERON_DIR, scratch.memory());
+  }
+
+  /** Returns the number of a node's threads that handle operations. */
+  public static int dutyThreadsOf(Settings settings) {
+    return settings.getEnum(Setting.THREADS, ThreadingMode.class) == ThreadingMode.DEDICATED
+        ? 2
+        : 1;
   }
 
   /** Returns a node's {@code hotpair.dir}. */
@@ -185,12 +192,15 @@ public record HotpairSystem(
   }
 
   /** Sets up the cluster in the same way as a drill. */
-  Site site(Scratch scratch) {
+  public Site site(Scratch scratch) {
     Settings own = in(scratch, pair);
     NetworkLab lab = isInLab ? NetworkLab.create(Testbed.hostsOf(own), SEED) : null;
     try {
       Optional<Path> home = Optional.of(scratch.directory().resolve(HOME));
-      return Site.ofPair(home, own, new BenchTestbed(lab, nodeClass, cores));
+      Hosts hosts = scratch.hosts();
+      Testbed testbed =
+          hosts.isLocal() ? new BenchTestbed(lab, nodeClass, cores) : new HostsTestbed(hosts, own);
+      return Site.ofPair(home, own, testbed);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

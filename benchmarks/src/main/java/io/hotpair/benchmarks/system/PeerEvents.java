@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The event log of an Aeron Cluster or Ratis node. The events are {@code processStarted}, {@code
- * role}, {@code settled} and {@code electing}.
+ * The event log of an Aeron Cluster or Ratis node. The events are {@code role}, {@code settled} and
+ * {@code electing}.
  */
 final class PeerEvents implements AutoCloseable {
   private final EventLog log;
@@ -17,7 +17,6 @@ final class PeerEvents implements AutoCloseable {
   PeerEvents(Path directory, int nodeId) throws IOException {
     String name = Site.nameOf(nodeId);
     log = EventLog.open(ProcessLog.file(directory, name), name);
-    log.event("processStarted", "pid", ProcessHandle.current().pid());
   }
 
   void role(String role) {

@@ -3,9 +3,12 @@ package io.hotpair.benchmarks.system;
 import io.hotpair.engine.lab.harness.EventLogs;
 import io.hotpair.engine.lab.harness.PairObserver;
 import io.hotpair.engine.lab.harness.Site;
+import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.load.LoadTarget;
 import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.ProcessLog;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +25,7 @@ class RaftProcesses extends RunningSystem {
       IntStream.range(0, NODES).mapToObj(Site::nameOf).toList();
 
   private final EventLogs events;
+  private final Map<Integer, Long> restartedNs = new HashMap<>();
 
   /** Creates the cluster. {@code commands} maps a node id to its command line. */
   RaftProcesses(
@@ -29,7 +33,35 @@ class RaftProcesses extends RunningSystem {
       IntFunction<List<String>> commands,
       Function<LoadTarget.AnswerSink, LoadTarget> connector) {
     super(scratch, NAMES, (name, isFirst) -> commands.apply(PairObserver.nodeOf(name)), connector);
-    events = new EventLogs(NAMES, name -> ProcessLog.file(scratch.directory(), name));
+    Function<String, Path> logs = name -> ProcessLog.file(scratch.directory(), name);
+    events = new EventLogs(NAMES, logs);
+    NAMES.forEach(name -> hosts().follow(name, logs.apply(name)));
+  }
+
+  @Override
+  public void start(int nodeId) {
+    restartedNs.put(nodeId, System.nanoTime());
+    super.start(nodeId);
+  }
+
+  /**
+   * Replaces a leader that shares the client's host, because that leader would save two of the four
+   * network hops.
+   */
+  void keepLeaderFromClient() {
+    int nodeId = leader();
+    if (hosts().isLocal()
+        || !hosts().address(Site.nameOf(nodeId)).equals(hosts().address(Testbed.CLIENT))) {
+      return;
+    }
+    node(nodeId).kill();
+    await("the election of another leader", START_TIMEOUT_S, () -> leader() != nodeId, () -> {});
+    start(nodeId);
+    await(
+        "the return of node " + nodeId,
+        START_TIMEOUT_S,
+        this::isFullyRedundant,
+        fleet::requireAlive);
   }
 
   @Override
@@ -54,16 +86,24 @@ class RaftProcesses extends RunningSystem {
 
   @Override
   public boolean isFullyRedundant() {
-    return leader() >= 0 && IntStream.range(0, NODES).allMatch(this::isSettled);
+    int leader = leader();
+    return leader >= 0
+        && IntStream.range(0, NODES)
+            .allMatch(id -> isSettled(id) && (id == leader || !isLeading(id)));
+  }
+
+  /** A leader that has been stopped and resumed looks settled until it learns of its successor. */
+  private boolean isLeading(int nodeId) {
+    LoggedEvent role = events.last(e -> e.isFrom(nodeId) && e.is("role"));
+    return role != null && isOfLeader(role);
   }
 
   /** Returns whether a node's latest process has completed its latest election. */
   private boolean isSettled(int nodeId) {
-    long pid = node(nodeId).pid();
-    LoggedEvent started =
-        events.last(e -> e.isFrom(nodeId) && e.is("processStarted") && e.number("pid") == pid);
     LoggedEvent last = events.last(e -> e.isFrom(nodeId) && (e.is("settled") || e.is("electing")));
-    return started != null && last != null && last.is("settled") && last.atNs() > started.atNs();
+    return last != null
+        && last.is("settled")
+        && last.atNs() > restartedNs.getOrDefault(nodeId, Long.MIN_VALUE);
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -24,6 +25,7 @@ public class RunningSystem implements AutoCloseable {
   private static final long STEP_MS = 1;
 
   final ProcessFleet fleet;
+  private final Hosts hosts;
   private final List<String> names;
   private final Function<LoadTarget.AnswerSink, LoadTarget> connector;
 
@@ -37,8 +39,18 @@ public class RunningSystem implements AutoCloseable {
       ProcessFleet.Commands commands,
       Function<LoadTarget.AnswerSink, LoadTarget> connector) {
     fleet = scratch.newFleet(commands);
+    hosts = scratch.hosts();
     this.names = names;
     this.connector = connector;
+  }
+
+  public Hosts hosts() {
+    return hosts;
+  }
+
+  /** Returns the CPU time of the current processes' threads whose names contain the given text. */
+  public LongSupplier cpuMs(String thread) {
+    return hosts.cpuMs(processes(), thread);
   }
 
   /** Connects a client and waits until operations can be offered. */

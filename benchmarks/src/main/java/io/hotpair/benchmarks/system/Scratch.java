@@ -8,35 +8,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.agrona.IoUtil;
 
 /**
  * The temporary directories and the processes of one system instance. They are cleaned up on close,
  * or when this process exits. Not thread-safe.
  */
 public final class Scratch implements AutoCloseable {
-  private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+  private final Hosts hosts;
 
   private final Path directory;
   private final Path memory;
   private final List<ProcessFleet> fleets = new CopyOnWriteArrayList<>();
   private final Thread cleaner = new Thread(this::clean, "bench-cleaner");
 
-  private Scratch(Path directory, Path memory) {
+  private Scratch(Hosts hosts, Path directory, Path memory) {
+    this.hosts = hosts;
     this.directory = directory;
     this.memory = memory;
   }
 
   /** Creates the directories for a system. The data directory is created in {@code parent}. */
   public static Scratch create(Path parent, String systemName) {
+    return create(Hosts.LOCAL, parent, systemName);
+  }
+
+  /** Creates the directories for a system that runs on the given hosts. */
+  public static Scratch create(Hosts hosts, Path parent, String systemName) {
     // The system's name may include a setting whose value is a path.
     String name = systemName.replaceAll("[^A-Za-z0-9.=-]+", "-");
     try {
       Files.createDirectories(parent);
       Path directory = Files.createTempDirectory(parent.toAbsolutePath(), name + "-");
-      Path base = Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : directory;
+      Path base = Files.isWritable(hosts.sharedMemory()) ? hosts.sharedMemory() : directory;
       Scratch scratch =
-          new Scratch(directory, Files.createTempDirectory(base, "hotpair-bench-" + name + "-"));
+          new Scratch(
+              hosts, directory, Files.createTempDirectory(base, "hotpair-bench-" + name + "-"));
       scratch.cleanAtTheEnd();
       return scratch;
     } catch (IOException e) {
@@ -54,10 +60,14 @@ public final class Scratch implements AutoCloseable {
   }
 
   /** Creates a fleet whose processes log to the data directory and are killed on close. */
-  ProcessFleet newFleet(ProcessFleet.Commands commands) {
-    ProcessFleet fleet = new ProcessFleet(directory, commands);
+  public ProcessFleet newFleet(ProcessFleet.Commands commands) {
+    ProcessFleet fleet = new ProcessFleet(directory, commands, hosts);
     fleets.add(fleet);
     return fleet;
+  }
+
+  public Hosts hosts() {
+    return hosts;
   }
 
   /** Returns the data directory, which is on disk. */
@@ -88,8 +98,8 @@ public final class Scratch implements AutoCloseable {
       fleet.all().forEach(ChildProcess::close); // Waits for each process to exit.
     }
     if (System.getenv("HOTPAIR_BENCH_KEEP") == null) {
-      IoUtil.delete(directory.toFile(), true);
+      hosts.delete(directory);
     }
-    IoUtil.delete(memory.toFile(), true);
+    hosts.delete(memory);
   }
 }

@@ -2,7 +2,9 @@ package io.hotpair.benchmarks.rig;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import java.util.stream.Stream;
+import io.hotpair.engine.internal.warmup.CompilerThreads;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class JitActivityTest {
@@ -10,7 +12,7 @@ final class JitActivityTest {
 
   @Test
   void shouldNeverBeQuietIfTheThreadsCannotBeRead() {
-    JitActivity jit = new JitActivity(Stream.of(-1L));
+    JitActivity jit = new JitActivity(CompilerThreads.cpuMs(List.of(Path.of("/proc/-1"))));
     for (int s = 1; s < 10; s++) {
       assertFalse(jit.isQuiet(System.nanoTime() + s * SECOND_NS));
     }

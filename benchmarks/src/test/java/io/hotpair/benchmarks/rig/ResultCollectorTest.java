@@ -40,7 +40,7 @@ class ResultCollectorTest {
                     "a",
                     "1/s",
                     run,
-                    Map.of(Measurement.STALLED, stalls.next()),
+                    Map.of(RunResult.STALLED, stalls.next()),
                     List.of(),
                     List.of()));
 
@@ -48,7 +48,7 @@ class ResultCollectorTest {
 
     assertEquals(
         List.of(0.0, 70.0),
-        findings.results().stream().map(it -> it.figures().get(Measurement.STALLED)).toList());
+        findings.results().stream().map(it -> it.figures().get(RunResult.STALLED)).toList());
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.zip.ZipFile;
 
 /** The jars and directories of {@code hotpair.service.jar}. */
-final class ServiceJars {
+public final class ServiceJars {
   static final String SETTING = "hotpair.service.jar (--jar) = ";
 
   private static final String ALL_JARS = "*";
@@ -22,7 +22,7 @@ final class ServiceJars {
   private final boolean isGiven;
 
   /** Parses a class path. An entry such as {@code lib/*} stands for all jars in that directory. */
-  ServiceJars(String classPath) {
+  public ServiceJars(String classPath) {
     isGiven = !classPath.isEmpty();
     for (String entry : classPath.split(File.pathSeparator, -1)) {
       if (!entry.isEmpty()) {
@@ -58,6 +58,11 @@ final class ServiceJars {
     // class is loaded.
     jars.sort(null);
     return jars;
+  }
+
+  /** Returns the jars and directories, in the order in which they are searched. */
+  public List<Path> files() {
+    return List.copyOf(files);
   }
 
   /** Returns a class loader for the jars. The loader is never closed. */

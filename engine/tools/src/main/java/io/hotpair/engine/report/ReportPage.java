@@ -2,6 +2,7 @@ package io.hotpair.engine.report;
 
 import io.hotpair.engine.internal.text.JsonText;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Builds an HTML page of text and plots, from top to bottom. */
 public final class ReportPage {
@@ -13,6 +14,9 @@ public final class ReportPage {
       h2 { font-size: 1.05em; border-top: 1px solid #8888; padding-top: 1.2em;
         font-family: monospace; overflow-wrap: anywhere }
       .plot { width: 100%; height: 400px; margin: 1em 0; background: #fff }
+      table { border-collapse: collapse; margin: 1em 0 }
+      th, td { border-bottom: 1px solid #8888; padding: .3em .8em; text-align: left;
+        vertical-align: top }
       pre { overflow-x: auto; font-size: 12px; background: #8882; padding: .8em }
       """;
   private static final String DRAW =
@@ -39,6 +43,25 @@ public final class ReportPage {
 
   public void text(String text) {
     page.append("<p>").append(escaped(text)).append("</p>\n");
+  }
+
+  /** Adds a list with bullets. */
+  public void list(List<String> items) {
+    page.append("<ul>\n");
+    items.forEach(item -> page.append("<li>").append(escaped(item)).append("</li>\n"));
+    page.append("</ul>\n");
+  }
+
+  /** Adds a table whose first row is the header. */
+  public void table(List<List<String>> rows) {
+    page.append("<table>\n");
+    for (int i = 0; i < rows.size(); i++) {
+      String tag = i == 0 ? "th>" : "td>";
+      page.append("<tr>");
+      rows.get(i).forEach(cell -> page.append('<' + tag + escaped(cell) + "</" + tag));
+      page.append("</tr>\n");
+    }
+    page.append("</table>\n");
   }
 
   /** Adds a plot, unless it has no series. */

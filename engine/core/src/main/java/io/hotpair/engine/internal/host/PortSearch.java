@@ -38,7 +38,10 @@ public final class PortSearch {
     return OptionalInt.empty();
   }
 
-  private static boolean isFree(int base, int end) {
+  /**
+   * Returns whether all UDP ports from {@code base} up to, but not including, {@code end} are free.
+   */
+  public static boolean isFree(int base, int end) {
     for (int port = base; port < end; port++) {
       try (DatagramSocket socket = new DatagramSocket(null)) {
         socket.setReuseAddress(false);

@@ -178,6 +178,11 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
+  /** Returns all live processes on this host whose files this user can read. */
+  public static List<Entry> running() {
+    return Written.all().stream().filter(Written::isAlive).map(Written::entry).toList();
+  }
+
   /** Returns the live processes that use the given {@code hotpair.dir}, sorted by name. */
   public static List<Entry> running(Path directory) {
     return of(directory).stream().filter(Entry::isAlive).toList();

@@ -18,7 +18,7 @@ public final class CompilerThreads {
   private static final Path SELF = Path.of("/proc/self");
 
   /** Linux keeps 15 characters of a name such as "C2 CompilerThread0". */
-  private static final String ANY = " CompilerThre";
+  public static final String ANY = " CompilerThre";
 
   private static final String C2 = "C2" + ANY;
 

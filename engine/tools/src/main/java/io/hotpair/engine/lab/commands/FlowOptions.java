@@ -8,7 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Options that select the input file for any service, including the order book. */
-final class FlowOptions extends OperationsOption {
+public final class FlowOptions extends OperationsOption {
   @Option(
       names = "--orders",
       paramLabel = "FILE",
@@ -18,7 +18,7 @@ final class FlowOptions extends OperationsOption {
   private Path orders;
 
   @Override
-  Optional<Path> fileFor(ServiceKind service) {
+  public Optional<Path> fileFor(ServiceKind service) {
     if (orders == null) {
       return super.fileFor(service);
     }

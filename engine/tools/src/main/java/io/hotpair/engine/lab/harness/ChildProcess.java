@@ -32,6 +32,11 @@ public final class ChildProcess implements AutoCloseable {
     return new ChildProcess(name, builder.start(), output);
   }
 
+  /** Wraps a process that was started in another way, and whose output reaches the given file. */
+  public static ChildProcess of(String name, Process process, Path output) {
+    return new ChildProcess(name, process, output);
+  }
+
   /** Returns the process's name, such as node-0 or watchdog. */
   public String name() {
     return name;
@@ -59,7 +64,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** Sends SIGTERM. */
-  void terminate() {
+  public void terminate() {
     process.destroy();
   }
 

@@ -19,6 +19,7 @@ public final class ProcessFleet {
 
   private final Path directory;
   private final Commands commands;
+  private final Launcher launcher;
   private final Map<String, ChildProcess> processes = new LinkedHashMap<>();
   private final List<ChildProcess> clients = new ArrayList<>();
   private boolean isOver;
@@ -29,8 +30,20 @@ public final class ProcessFleet {
     List<String> command(String name, boolean isFirst);
   }
 
+  /** A way to start a process. */
+  @FunctionalInterface
+  public interface Launcher {
+    ChildProcess start(String name, List<String> command, Path output) throws IOException;
+  }
+
   /** Creates a fleet that writes its processes' output to files in the given directory. */
   public ProcessFleet(Path directory, Commands commands) {
+    this(directory, commands, ChildProcess::start);
+  }
+
+  /** Creates a fleet whose processes need not run on this host. */
+  public ProcessFleet(Path directory, Commands commands, Launcher launcher) {
+    this.launcher = launcher;
     this.directory = directory;
     this.commands = commands;
   }
@@ -50,7 +63,7 @@ public final class ProcessFleet {
 
   private ChildProcess launch(String name, List<String> command) {
     try {
-      ChildProcess process = ChildProcess.start(name, command, directory.resolve(name + ".out"));
+      ChildProcess process = launcher.start(name, command, directory.resolve(name + ".out"));
       if (isOver) {
         process.kill();
       }

@@ -1,0 +1,128 @@
+package io.hotpair.benchmarks.remote;
+
+import io.hotpair.engine.command.OneLineErrors;
+import io.hotpair.engine.process.CommandException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs on the user's machine. It connects to the hosts, relays the messages between their agents,
+ * and writes the results.
+ */
+public final class Launcher {
+  private static final long CLEAN_UP_MS = TimeUnit.SECONDS.toMillis(HostAgent.SILENCE_S);
+
+  private final Job job;
+  private final ReportFiles files;
+  private final PrintStream out;
+  private final Map<Role, SshSession> sessions = new ConcurrentHashMap<>();
+
+  /** The first reason to stop, which is empty after a complete benchmark. */
+  private final CompletableFuture<String> end = new CompletableFuture<>();
+
+  private boolean isClosed;
+
+  public Launcher(Job job, Path directory, PrintStream out) {
+    this.job = job;
+    this.out = out;
+    files = new ReportFiles(directory, job.parts());
+  }
+
+  /**
+   * Runs the benchmark. Nothing remains on the hosts when this method returns, or this process
+   * exits.
+   *
+   * @throws CommandException if the results are incomplete
+   */
+  public void run(Login login, Payload payload) {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::onExit, "bench-cleaner"));
+    try {
+      for (Role role : Role.values()) {
+        connect(login, role, payload);
+      }
+      sessions.get(Role.CLIENT).send(MessageLines.encode(new Message.Run(job)));
+    } catch (IOException | CommandException e) {
+      end.complete(OneLineErrors.describe(e));
+    }
+    String failure = end.join();
+    close();
+    if (!failure.isEmpty()) {
+      throw new CommandException(failure);
+    }
+  }
+
+  private void connect(Login login, Role role, Payload payload) throws IOException {
+    NamedHost host = job.host(role);
+    out.println("Copying the benchmark to " + host.name() + " (" + role.title() + ").");
+    byte[] script =
+        SessionScript.of(login, role, host.cores(), payload).getBytes(StandardCharsets.UTF_8);
+    SshSession session;
+    synchronized (this) {
+      if (end.isDone()) {
+        throw new CommandException(end.join());
+      }
+      session = SshSession.open(login, host.name(), script);
+      sessions.put(role, session);
+    }
+    session.install(script, payload.filesFor(role).values());
+    session.listen(this::onLine, end::complete);
+  }
+
+  private void onLine(String line) {
+    if (!end.isDone()) {
+      MessageLines.decode(line)
+          .ifPresentOrElse(message -> onMessage(message, line), () -> out.println(line));
+    }
+  }
+
+  private void onMessage(Message message, String line) {
+    try {
+      if (message instanceof Message.Call call) {
+        sessions.get(call.role()).send(line);
+      } else if (message instanceof Message.ToClient) {
+        sessions.get(Role.CLIENT).send(line);
+      } else if (message instanceof Message.Latencies latencies) {
+        files.add(latencies);
+      } else if (message instanceof Message.Results results) {
+        files.write(results.result());
+      } else if (message instanceof Message.Ended ended) {
+        end.complete(ended.failure());
+      }
+    } catch (IOException | RuntimeException e) {
+      end.complete(
+          "cannot write the results to " + files.directory() + ": " + OneLineErrors.describe(e));
+    }
+  }
+
+  private void onExit() {
+    if (end.complete("interrupted")) {
+      out.println("Interrupted. Waiting for the hosts to clean up.");
+    }
+    close();
+  }
+
+  private synchronized void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    sessions.values().forEach(SshSession::hangUp);
+    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLEAN_UP_MS);
+    for (SshSession session : sessions.values()) {
+      if (!session.awaitCleanUp(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {
+        out.println(
+            session.host()
+                + " has not confirmed its cleanup. It cleans up by itself after "
+                + HostAgent.SILENCE_S
+                + " s without a connection.");
+      }
+    }
+    out.print(files.summary());
+  }
+}

@@ -1,0 +1,80 @@
+package io.hotpair.benchmarks.remote;
+
+import io.hotpair.benchmarks.report.HostsReport;
+import io.hotpair.benchmarks.report.Summary;
+import io.hotpair.benchmarks.result.HostsResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory of a benchmark's results. The report is rewritten after each measurement, so that a
+ * later failure loses nothing. Thread-safe.
+ */
+final class ReportFiles {
+  private static final String REPORT = "report.html";
+
+  private final Path directory;
+  private final List<Job.Part> planned;
+  private @Nullable HostsResult latest;
+
+  /** Refuses a directory that is in use, or cannot be created. */
+  ReportFiles(Path directory, List<Job.Part> planned) {
+    this.directory = directory;
+    this.planned = planned;
+    Path existing = directory.toAbsolutePath();
+    while (Files.notExists(existing)) {
+      existing = existing.getParent();
+    }
+    if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+      throw new IllegalArgumentException(
+          existing + " is not a writable directory. Give another --out");
+    }
+    String[] names = directory.toFile().list();
+    if (names != null && names.length > 0) {
+      throw new IllegalArgumentException(
+          directory + " is not empty. Give a new directory as --out");
+    }
+  }
+
+  synchronized void add(Message.Latencies latencies) throws IOException {
+    new HistogramLogs(Files.createDirectories(directory)).append(latencies);
+  }
+
+  synchronized void write(HostsResult result) throws IOException {
+    latest = result;
+    List<String> missing =
+        planned.stream()
+            .map(Job.Part::toString)
+            .filter(part -> !result.parts().containsKey(part))
+            .toList();
+    replace("results.json", MessageLines.toJson(result) + "\n");
+    replace(REPORT, HostsReport.of(result, missing));
+  }
+
+  private void replace(String name, String text) throws IOException {
+    Path draft = Files.createDirectories(directory).resolve(name + ".new");
+    Files.move(
+        Files.writeString(draft, text), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Returns the main results for a terminal, or nothing if there are none. */
+  synchronized String summary() {
+    return latest == null
+        ? ""
+        : "\n"
+            + Summary.of(latest)
+            + "\nThe report has "
+            + latest.warnings().size()
+            + " warnings: "
+            + directory.resolve(REPORT)
+            + "\n";
+  }
+
+  Path directory() {
+    return directory;
+  }
+}

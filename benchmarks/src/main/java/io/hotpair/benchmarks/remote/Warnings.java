@@ -1,0 +1,138 @@
+package io.hotpair.benchmarks.remote;
+
+import io.hotpair.benchmarks.result.HostFacts;
+import io.hotpair.benchmarks.result.HostsResult.Check;
+import io.hotpair.benchmarks.result.RunResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+
+/** Finds what may have spoiled a result. Each warning gives the cause, and its effect or remedy. */
+final class Warnings {
+  private static final double MAX_LOAD = 0.5;
+  private static final double MAX_LATE_PERCENT = 1;
+
+  /** The sign test needs this many pairs of runs. */
+  private static final int MIN_RUNS = 6;
+
+  /** The doctor's warnings that matter in production only. */
+  private static final Set<String> HARMLESS = Set.of("key", "clock");
+
+  private Warnings() {}
+
+  static List<String> aboutHosts(List<HostFacts> hosts) {
+    List<String> warnings = new ArrayList<>();
+    long kernels = hosts.stream().map(HostFacts::kernelId).distinct().count();
+    long addresses = hosts.stream().map(HostFacts::address).distinct().count();
+    if (kernels < addresses) {
+      warnings.add(
+          "Some of the hosts are one machine, so the results say little about a real network.");
+    }
+    if (addresses < hosts.size()) {
+      warnings.add(
+          "The client shares a host with the watchdog and the third node. Their traffic shares its network"
+              + " interface, and that node may lead after a failover. Name a fourth host.");
+    }
+    if (hosts.stream().map(host -> host.machine().jvm()).distinct().count() > 1) {
+      warnings.add("The hosts run different JDKs. Select one with --java-home.");
+    }
+    BiConsumer<Predicate<HostFacts>, String> warn =
+        (isAffected, text) -> {
+          List<String> names =
+              hosts.stream().filter(isAffected).map(HostFacts::name).distinct().toList();
+          if (!names.isEmpty()) {
+            warnings.add(String.join(", ", names) + ": " + text);
+          }
+        };
+    warn.accept(
+        host -> host.hotpairProcesses() > 0,
+        "Another Hotpair process is running. It and the benchmark compete for the host. Use idle hosts.");
+    warn.accept(
+        host -> host.machine().load1() > MAX_LOAD,
+        "The load average was above "
+            + MAX_LOAD
+            + " at the start. Other work raises the tail latency.");
+    warn.accept(
+        HostFacts::isVirtual,
+        "A hypervisor can take the cores away, which raises the tail latency.");
+    warn.accept(
+        host -> host.governors().stream().anyMatch(governor -> !governor.equals("performance")),
+        "The cores change their frequency. Select the governor 'performance'.");
+    warn.accept(
+        host -> Set.of("hpet", "acpi_pm", "xen").contains(host.clockSource()),
+        "The clock source is slow to read. Select 'tsc'.");
+    return warnings;
+  }
+
+  static List<String> aboutChecks(List<Check> checks) {
+    Map<String, Set<String>> hostsByText = new LinkedHashMap<>();
+    for (Check check : checks) {
+      if (check.level().equals("WARN") && !HARMLESS.contains(check.check())) {
+        hostsByText
+            .computeIfAbsent(check.check() + ": " + check.text(), text -> new LinkedHashSet<>())
+            .add(check.host());
+      }
+    }
+    List<String> warnings = new ArrayList<>();
+    hostsByText.forEach((text, names) -> warnings.add(String.join(", ", names) + ": " + text));
+    return warnings;
+  }
+
+  static List<String> aboutSetups(Setups setups) {
+    List<String> warnings = new ArrayList<>();
+    if (!setups.canHotpairSpin()) {
+      warnings.add(
+          "Hotpair has too few cores for its best setup. Give each node one more core than it has duty threads.");
+    }
+    if (setups.isComparison() && !setups.canPeerSpin()) {
+      warnings.add(
+          "Aeron Cluster's threads share cores, which favors Hotpair. Give each of its nodes at least "
+              + (setups.peerThreads().count() + 1)
+              + " cores.");
+    }
+    Job job = setups.job();
+    if (job.host(Role.CLIENT).cores().count() == 1) {
+      warnings.add("The client shares its only core with its JVM's compiler. Give it two cores.");
+    }
+    if (setups.isComparison() && job.runs() < MIN_RUNS) {
+      warnings.add(
+          "With fewer than " + MIN_RUNS + " runs, a difference may be chance. Raise --runs.");
+    }
+    return warnings;
+  }
+
+  static List<String> aboutRuns(List<RunResult> runs, double maxWarmUpSeconds) {
+    Set<String> warnings = new LinkedHashSet<>();
+    for (RunResult run : runs) {
+      String name = run.system() + ", " + run.label() + ": ";
+      ToDoubleFunction<String> figure = key -> run.figures().getOrDefault(key, 0.0);
+      if (figure.applyAsDouble("warm-up s") >= maxWarmUpSeconds && !run.curve().isEmpty()) {
+        warnings.add(run.system() + ": The JIT compilers had not finished. Raise --warm-up.");
+      }
+      if (figure.applyAsDouble("late %") > MAX_LATE_PERCENT
+          || figure.applyAsDouble("unanswered") > 0) {
+        warnings.add(
+            name
+                + "The system did not keep up with the rate, so the latency is that of a backlog.");
+      }
+      if (figure.applyAsDouble("answered and lost") > 0) {
+        warnings.add(name + "ACKNOWLEDGED OPERATIONS WERE LOST. Please report this.");
+      }
+      if (figure.applyAsDouble(RunResult.STALLED) > 0) {
+        warnings.add(name + "The client's host stalled, which the latency includes.");
+      }
+      if (figure.applyAsDouble(RunResult.SNAPSHOT_RAN) > 0) {
+        warnings.add(
+            run.system()
+                + ": A node took a snapshot during a run, as it would in production. Aeron Cluster takes none here.");
+      }
+    }
+    return List.copyOf(warnings);
+  }
+}

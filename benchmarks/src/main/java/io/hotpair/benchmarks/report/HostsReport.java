@@ -1,0 +1,134 @@
+package io.hotpair.benchmarks.report;
+
+import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.HostFacts;
+import io.hotpair.benchmarks.result.HostsResult;
+import io.hotpair.benchmarks.result.Machine;
+import io.hotpair.benchmarks.result.Table;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.report.ReportPage;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Renders a benchmark on several hosts as one HTML page, with the conclusions first. */
+@NullMarked
+public final class HostsReport {
+  private static final String METHOD =
+      "Each value is the median of the runs, with their range. Operations are sent at a fixed rate,"
+          + " and latency counts from the time at which each was due. The client's clock times everything.";
+  private static final String RATIO =
+      "The systems ran in turn. The ratio is Hotpair's value divided by Aeron Cluster's. It is marked unless"
+          + " the pairs of runs pass a sign test at 5%. Only Hotpair's journal is searched for lost operations.";
+  private static final String TIMELINE =
+      "Time 0 is the last answer before the first failover. Each point is the longest wait of the operations"
+          + " that were due within 20 ms. An operation that its client abandoned counts until answers resume.";
+
+  private HostsReport() {}
+
+  /** Returns the page. {@code missing} names the planned measurements that have no result. */
+  public static String of(HostsResult result, List<String> missing) {
+    boolean isComparison =
+        result.parts().values().stream().anyMatch(part -> part.settings().size() > 1);
+    ReportPage page =
+        new ReportPage(
+            isComparison ? "Hotpair and Aeron Cluster" : "Hotpair",
+            "Measured at "
+                + result.hosts().get(0).machine().time()
+                + ", with "
+                + result.workload()
+                + ".");
+    if (!missing.isEmpty()) {
+      page.text(
+          "THIS REPORT IS INCOMPLETE. These measurements are missing: "
+              + String.join(", ", missing)
+              + ".");
+    }
+    page.heading("Results");
+    page.table(Summary.of(result).rows());
+    page.text(isComparison ? METHOD + " " + RATIO : METHOD);
+    page.heading("Warnings");
+    page.list(result.warnings().isEmpty() ? List.of("None.") : result.warnings());
+    addPlots(page, result);
+    page.heading("Hosts");
+    page.table(hosts(result.hosts()).rows());
+    addDetails(page, result);
+    return page.html();
+  }
+
+  private static void addPlots(ReportPage page, HostsResult result) {
+    result
+        .parts()
+        .forEach(
+            (part, results) -> {
+              if (part.equals("latency")) {
+                page.heading("Latency");
+                Plots.percentiles(results).forEach(page::plot);
+              } else if (!part.equals("saturation")) {
+                page.heading("Failover after a " + part);
+                page.text(timeouts(results) + TIMELINE);
+                Plots.timelines(results).forEach(page::plot);
+              }
+            });
+  }
+
+  /** A failover's length depends mostly on the timeouts, so they stand beside its plot. */
+  private static String timeouts(BenchResult result) {
+    StringBuilder text = new StringBuilder();
+    for (Map<String, String> settings : result.settings().values()) {
+      String floor = settings.get(Setting.PATIENCE_FLOOR_US.key());
+      text.append(
+          floor == null
+              ? "Aeron Cluster's timeouts: " + settings.get("time-outs") + ". "
+              : "Hotpair's failure-detection timeout is at least " + floor + " µs. ");
+    }
+    return text.toString();
+  }
+
+  private static Table hosts(List<HostFacts> hosts) {
+    Table table = new Table("Role");
+    for (HostFacts host : hosts) {
+      BiConsumer<String, Object> put =
+          (fact, value) ->
+              table.put(
+                  List.of(fact),
+                  host.role(),
+                  value.toString().isEmpty() ? "none" : value.toString());
+      Machine machine = host.machine();
+      put.accept("Host", host.name());
+      put.accept("Address", host.address());
+      put.accept("Interface", host.network());
+      put.accept("Processor", machine.processor() + (host.isVirtual() ? ", virtual" : ""));
+      put.accept("Cores", machine.cores());
+      put.accept(
+          "Cores used",
+          host.cores().stream().map(String::valueOf).collect(Collectors.joining(", ")));
+      put.accept("Isolated cores", host.isolatedCores());
+      put.accept("Frequency governor", String.join(", ", host.governors()));
+      put.accept("Memory", String.format(Locale.ROOT, "%,d MiB", machine.memoryMb()));
+      put.accept("Kernel", machine.system());
+      put.accept("Clock source", host.clockSource());
+      put.accept("Java", machine.jvm());
+      put.accept("Load average", Table.number(machine.load1()));
+    }
+    return table;
+  }
+
+  private static void addDetails(ReportPage page, HostsResult result) {
+    page.heading("Details");
+    page.lines("./hotpair " + result.command());
+    result
+        .parts()
+        .forEach(
+            (part, results) ->
+                page.details("All figures and settings: " + part, HtmlReport.figures(results)));
+    page.details(
+        "The checks of hotpair doctor",
+        result.checks().stream()
+            .map(check -> check.level() + " " + check)
+            .collect(Collectors.joining("\n")));
+  }
+}

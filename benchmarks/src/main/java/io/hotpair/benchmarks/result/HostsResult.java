@@ -1,0 +1,29 @@
+package io.hotpair.benchmarks.result;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The results of a benchmark on several hosts.
+ *
+ * @param checks the findings of {@code hotpair doctor}
+ * @param warnings whatever may have spoiled the results
+ * @param parts the result of each finished measurement, by its name
+ */
+@NullMarked
+public record HostsResult(
+    String command,
+    String workload,
+    List<HostFacts> hosts,
+    List<Check> checks,
+    List<String> warnings,
+    Map<String, BenchResult> parts) {
+  /** One finding on one host. The level is OK, SKIP, WARN or FAIL. */
+  public record Check(String host, String level, String check, String text) {
+    @Override
+    public String toString() {
+      return host + ": " + check + ": " + text;
+    }
+  }
+}
