@@ -12,6 +12,7 @@ import io.hotpair.engine.command.OptionChecks;
 import io.hotpair.engine.command.ServiceOptions;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsBuilder;
 import io.hotpair.engine.lab.commands.FlowOptions;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.PrintStream;
@@ -258,6 +259,13 @@ final class HostsCommand implements Runnable {
       if (settings.isGiven(setting)) {
         throw new IllegalArgumentException(
             "the benchmark chooses " + setting.key() + " itself. Remove that --set");
+      }
+    }
+    // The builder checks each value, which would otherwise fail only on the hosts.
+    SettingsBuilder checked = settings.toBuilder();
+    for (Setting setting : Setting.values()) {
+      if (settings.isGiven(setting)) {
+        checked.set(setting, settings.get(setting));
       }
     }
     return settings;

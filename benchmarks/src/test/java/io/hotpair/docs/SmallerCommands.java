@@ -34,6 +34,7 @@ final class SmallerCommands {
           ".*hotpair (promote|accept) .*", // need a blocked watchdog: RecoveryWalkTest
           ".* watchdog .*--component .*", // extends a running system
           ".* shadow .*", // ShadowIT
+          ".* bench hosts .*", // HostsIT
           ".* status --system FILE", // runs in system.md, with a file's name
           ".* drill --restore", // RestoreDrillIT
           ".* skip .*", // needs a failed service

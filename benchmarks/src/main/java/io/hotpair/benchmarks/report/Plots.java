@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Creates the plots for a result. Plots that do not apply to the result remain empty. */
 final class Plots {
   private static final double WHOLE = 100.0;
+  private static final List<Double> PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 99.99, WHOLE);
   private static final int MOST_POINTS = 6_000;
   private static final List<String> BARS =
       List.of("all CPU ms/100k", "gap µs", "highest sustained/s", "p50 µs", "p99 µs");
@@ -51,10 +53,30 @@ final class Plots {
     return plots;
   }
 
-  /** Plots latency by percentile, for each load. */
+  /** Plots latency at the usual percentiles, for each load. */
   static List<Plot> percentiles(BenchResult result) {
-    return byLoad(result).entrySet().stream()
-        .map(load -> curves(load.getKey(), load.getValue()))
+    List<Plot> plots = new ArrayList<>();
+    byLoad(result)
+        .forEach(
+            (label, runs) -> {
+              Plot plot =
+                  new Plot("Latency by percentile: " + label)
+                      .categories("xAxis", PERCENTILES.stream().map(Plots::nameOf).toList())
+                      .logAxis("yAxis", "µs");
+              plots.add(withLines(plot, runs, Plots::atPercentiles));
+            });
+    return plots;
+  }
+
+  private static String nameOf(double percentile) {
+    return percentile < WHOLE ? ("p" + percentile).replace(".0", "") : "max";
+  }
+
+  private static List<double[]> atPercentiles(List<RunResult> runs) {
+    Map<Double, List<Double>> values = byPercentile(runs);
+    return IntStream.range(0, PERCENTILES.size())
+        .filter(i -> values.containsKey(PERCENTILES.get(i)))
+        .mapToObj(i -> new double[] {i, Latencies.median(values.get(PERCENTILES.get(i)))})
         .toList();
   }
 
@@ -88,20 +110,25 @@ final class Plots {
     return withLines(plot, runs, Plots::medianCurve);
   }
 
-  static List<double[]> medianCurve(List<RunResult> runs) {
+  private static Map<Double, List<Double>> byPercentile(List<RunResult> runs) {
     Map<Double, List<Double>> byPercentile = new TreeMap<>();
     for (RunResult run : runs) {
       for (double[] point : run.curve()) {
         byPercentile.computeIfAbsent(point[0], p -> new ArrayList<>()).add(point[1]);
       }
     }
+    return byPercentile;
+  }
+
+  static List<double[]> medianCurve(List<RunResult> runs) {
     List<double[]> curve = new ArrayList<>();
-    byPercentile.forEach(
-        (percentile, values) -> {
-          if (percentile < WHOLE) {
-            curve.add(new double[] {WHOLE / (WHOLE - percentile), Latencies.median(values)});
-          }
-        });
+    byPercentile(runs)
+        .forEach(
+            (percentile, values) -> {
+              if (percentile < WHOLE) {
+                curve.add(new double[] {WHOLE / (WHOLE - percentile), Latencies.median(values)});
+              }
+            });
     return curve;
   }
 

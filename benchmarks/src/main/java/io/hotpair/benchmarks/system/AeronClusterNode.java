@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -137,9 +138,10 @@ public final class AeronClusterNode {
 
   /** Returns a factory that pins successive threads to the listed cores, if there are any. */
   private static ThreadFactory pinning(String list) {
-    Iterator<Integer> cores = (list.isEmpty() ? Cores.ANY : Cores.parse(list)).numbers().iterator();
+    Iterator<String> cores =
+        Stream.of(list.split(",", -1)).filter(core -> !core.isEmpty()).iterator();
     return work -> {
-      int core = cores.hasNext() ? cores.next() : PinnedAgent.ANY_CORE;
+      int core = cores.hasNext() ? Integer.parseInt(cores.next()) : PinnedAgent.ANY_CORE;
       return new Thread(
           () -> {
             PinnedAgent.pin(core);

@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks.remote;
 
-import java.util.concurrent.Callable;
 import static io.hotpair.benchmarks.remote.SshHosts.HOSTS;
 import static io.hotpair.benchmarks.remote.SshHosts.LAPTOP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -43,7 +43,7 @@ class HostsIT {
   /**
    * So long that the processes' own time is a small part of a round trip, even on a busy machine.
    */
-  private static final long DELAY_US = 50_000;
+  private static final long DELAY_US = 25_000;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
@@ -75,6 +75,7 @@ class HostsIT {
     String core = options.contains("--cores") ? "" : " --cores " + CorePlacement.SPREAD.coreOf(0);
     return hosts
         .asUser(LAPTOP, hosts.hotpair, (common + options + core).split(" ", -1), more)
+        .env("HOTPAIR_CHILD_OPTIONS", "-XX:TieredStopAtLevel=1")
         .within(TIMEOUT);
   }
 
@@ -89,14 +90,13 @@ class HostsIT {
 
     Process bench = bench("--host a,b,c,d " + BRIEF + cores + cores).start(log);
     awaitWhileAlive(bench, () -> TestFiles.text(log).contains("Measuring: saturation"));
-    hosts.lab.heal(); // the peer's elections would time out
+    hosts.lab.heal();
 
     assertEquals(0, bench.waitFor(), () -> TestFiles.text(log));
     String output = TestFiles.text(log);
 
     assertEquals(before, state());
     String page = render();
-Program.of("cp","-r",report,"/tmp/r/report1").run();
     List<Double> medians = row(page, "Median latency at 100/s, µs");
     assertEquals(3, (int) (medians.get(0) / DELAY_US), output);
     assertEquals(4, (int) (medians.get(1) / DELAY_US), output);
@@ -116,7 +116,7 @@ Program.of("cp","-r",report,"/tmp/r/report1").run();
             .map(MatchResult::group)
             .toList();
     assertEquals(3, plots.size());
-    assertTrue(plots.get(0).contains("Latency by percentile"));
+    assertTrue(plots.get(0).contains("Latency by percentile") && plots.get(0).contains(">p99.9<"));
     assertTrue(plots.get(1).contains("SIGKILL") && plots.get(2).contains("SIGSTOP"));
     plots.forEach(
         plot -> assertTrue(plot.contains(">hotpair<") && plot.contains(">aeron-cluster"), plot));
@@ -155,12 +155,19 @@ Program.of("cp","-r",report,"/tmp/r/report1").run();
         bench(
                 "--host a,b,trader@c --measure latency,hang "
                     + BRIEF.replace("=1000000", "=10000000"),
+                "--set",
+                "hotpair.warm.up=off",
                 "--dir",
                 odd,
                 "--jar",
                 ownService())
             .start(log);
-    awaitWhileAlive(bench, () -> HOSTS.stream().flatMap(host -> hosts.processes(host).stream()).anyMatch(stat -> stat.contains("(java) T")));
+    awaitWhileAlive(
+        bench,
+        () ->
+            HOSTS.stream()
+                .flatMap(host -> hosts.processes(host).stream())
+                .anyMatch(stat -> stat.contains("(java) T")));
     long group = bench.children().findAny().orElseThrow().pid();
     Program.of("kill", "-INT", "--", "-" + group).expect(0);
 
@@ -220,7 +227,9 @@ Program.of("cp","-r",report,"/tmp/r/report1").run();
   void shouldLeaveNothingAfterTheConnectionIsLost() throws Exception {
     Map<String, List<String>> before = state();
     Process bench = bench("--host a,b,c,d --seconds 600 --warm-up 1 --rate 100").start(log);
-    awaitWhileAlive(bench, () -> TestFiles.text(log).contains("Measuring: latency") && javaProcessesOn("b") == 2);
+    awaitWhileAlive(
+        bench,
+        () -> TestFiles.text(log).contains("Measuring: latency") && javaProcessesOn("b") == 2);
 
     hosts.lab.links((from, to) -> from.equals(LAPTOP) || to.equals(LAPTOP), LinkState.CUT);
 
@@ -231,7 +240,12 @@ Program.of("cp","-r",report,"/tmp/r/report1").run();
   }
 
   private void awaitWhileAlive(Process bench, Callable<Boolean> condition) {
-    Await.COMMANDS.within(TIMEOUT).until(() -> TestFiles.text(log), () -> assertTrue(bench.isAlive(), () -> TestFiles.text(log)), condition);
+    Await.COMMANDS
+        .within(TIMEOUT)
+        .until(
+            () -> TestFiles.text(log),
+            () -> assertTrue(bench.isAlive(), () -> TestFiles.text(log)),
+            condition);
   }
 
   private long javaProcessesOn(String host) {

@@ -3,11 +3,16 @@ package io.hotpair.benchmarks.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.lab.harness.ChildProcess;
+import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the CPU affinity of the threads in real node processes, as reported by Linux. */
 @EnabledOnOs(OS.LINUX)
@@ -80,6 +87,58 @@ class NodeCoresIT {
       assertEquals(core(1), coresOf(running.node(0), "receiver"));
       assertEquals(
           Set.of(allowed(Path.of("/proc/self"))), coresOf(running.node(0), "driver-conduct"));
+    }
+  }
+
+  @Test
+  void shouldReserveTheLastCoresOfANamedHostForHotpairsDutyThreads() {
+    BenchSystem system =
+        HotpairSystem.of(
+            SIZE,
+            CorePlacement.ANY,
+            Map.of("hotpair.threads", "dedicated", "hotpair.idle", "wait"));
+    assertOnlyBusy(system, "hotpair-sequen", "hotpair-apply");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVOKER, archive-and-dri",
+    "SHARED, archive-conduct /dev/shm/",
+    "DEDICATED, archive-conduct driver-conducto sender receiver"
+  })
+  void shouldReserveTheLastCoresOfANamedHostForThePeersThreads(
+      AeronClusterTuning.Threads threads, String names) {
+    var tuning = new AeronClusterTuning(AeronClusterTuning.Idle.SLEEP, threads, false);
+    assertOnlyBusy(
+        new AeronClusterSystem(
+            SIZE, AeronClusterSystem.DEFAULT_TIMEOUT, tuning, MTU, CorePlacement.ANY, false),
+        (names + " " + PEER_THREAD + " clustered-servi").split(" ", -1));
+  }
+
+  /**
+   * Gives each process this machine's first core, and then its second once for each busy thread.
+   */
+  private void assertOnlyBusy(BenchSystem system, String... threads) {
+    List<Integer> numbers = new ArrayList<>(List.of(CorePlacement.SPREAD.coreOf(0)));
+    numbers.addAll(Collections.nCopies(threads.length, CorePlacement.SPREAD.coreOf(1)));
+    InvocationHandler named =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "isLocal" -> false;
+              case "cores" -> new Cores(numbers);
+              case "address" -> arguments[0].equals(Testbed.CLIENT) ? "127.0.0.2" : "127.0.0.1";
+              default -> method.invoke(Hosts.LOCAL, arguments);
+            };
+    Hosts hosts =
+        (Hosts)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Hosts.class}, named);
+    try (Scratch scratch = Scratch.create(hosts, directory, system.name());
+        RunningSystem running = system.start(scratch)) {
+      for (String thread : threads) {
+        assertEquals(core(1), coresOf(running.node(0), thread), thread);
+      }
+      assertEquals(core(0), coresOf(running.node(0), "C1 Compiler"));
     }
   }
 
