@@ -65,7 +65,10 @@ final class HostsCommand implements Runnable {
           Setting.RETENTION,
           Setting.RETENTION_ARCHIVE_DIR,
           Setting.CPU_SEQUENCER,
-          Setting.CPU_APPLY);
+          Setting.CPU_APPLY,
+          Setting.CPU_RECEIVER,
+          Setting.CPU_SENDER,
+          Setting.CPU_CONDUCTOR);
 
   private static final int MAX_COUNT = 10_000;
   private static final int MAX_SECONDS = 3_600;

@@ -1,10 +1,7 @@
 package io.hotpair.benchmarks.remote;
 
-import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.HostFacts;
-import io.hotpair.benchmarks.result.HostsResult;
 import io.hotpair.benchmarks.result.HostsResult.Check;
-import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.result.Terminal;
 import io.hotpair.benchmarks.rig.FailoverRig;
 import io.hotpair.benchmarks.rig.LatencyRig;
@@ -26,17 +23,11 @@ import io.hotpair.engine.process.FreePorts;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 
 /** Runs on the client's host. It checks the hosts, and then runs the rigs on them. */
 final class Comparison implements Runnable {
@@ -50,9 +41,8 @@ final class Comparison implements Runnable {
   private final RemoteProcesses processes;
   private final PrintStream out;
   private final Consumer<Message> launcher;
-  private final Set<String> warnings = new LinkedHashSet<>();
-  private final List<String> troubles = new ArrayList<>();
-  private final Map<String, BenchResult> parts = new LinkedHashMap<>();
+  private final Progress progress;
+  private final List<String> warnings = new ArrayList<>();
   private List<HostFacts> facts = List.of();
   private List<Check> checks = List.of();
 
@@ -68,15 +58,18 @@ final class Comparison implements Runnable {
     this.out = out;
     this.launcher = launcher;
     setups = new Setups(job);
+    progress = new Progress(job, launcher);
   }
 
   @Override
   public void run() {
+    List<String> troubles = new ArrayList<>();
     try {
       measureAll();
     } catch (RuntimeException e) {
       troubles.add(OneLineErrors.describe(e));
     }
+    troubles.addAll(progress.troubles());
     launcher.accept(new Message.Ended(String.join("; ", troubles)));
   }
 
@@ -85,7 +78,10 @@ final class Comparison implements Runnable {
         Stream.of(Role.values())
             .map(
                 role ->
-                    calls.call(role, new Request.Describe(job.host(role), role), HostFacts.class))
+                    calls.call(
+                        role,
+                        new Request.Describe(job.host(role), job.titleOf(role)),
+                        HostFacts.class))
             .toList();
     RemoteHosts hosts = new RemoteHosts(job, addresses(), portBase(), calls, processes);
     HotpairSystem hotpair = checkHosts(new Doctors(hosts));
@@ -98,14 +94,17 @@ final class Comparison implements Runnable {
     String workload =
         load.headline()
             .map(day -> "the sample order book with a subscriber, and " + day)
-            .orElseGet(() -> "the service " + setups.service());
+            .orElseGet(
+                () ->
+                    "the service "
+                        + setups.service()
+                        + (job.input().isEmpty()
+                            ? ""
+                            : " and " + Path.of(job.input()).getFileName()));
+    progress.begin(workload, facts, checks, warnings);
     for (Job.Part part : job.parts()) {
       print("Measuring: " + part);
       measure(part, hotpair, load);
-      launcher.accept(
-          new Message.Results(
-              new HostsResult(
-                  job.command(), workload, facts, checks, List.copyOf(warnings), parts)));
     }
   }
 
@@ -146,9 +145,13 @@ final class Comparison implements Runnable {
     checks = doctors.check(hotpair);
     List<Check> failures = Doctors.failuresIn(checks);
     if (!failures.isEmpty() && !job.settings().containsKey(Setting.CHANNEL.key())) {
-      print("A check failed with multicast. Trying unicast.");
+      print("Trying unicast, because a check failed with multicast: " + failures.get(0));
       warnings.add(
-          "Hotpair used unicast, because a check failed with multicast: " + failures.get(0));
+          "Hotpair used unicast, because the check '"
+              + failures.get(0).check()
+              + "' failed with multicast on "
+              + failures.get(0).host()
+              + ".");
       hotpair = setups.hotpair("unicast");
       checks = doctors.check(hotpair);
       failures = Doctors.failuresIn(checks);
@@ -166,7 +169,7 @@ final class Comparison implements Runnable {
     Optional<Path> input = Optional.of(job.input()).filter(name -> !name.isEmpty()).map(Path::of);
     Optional<TradingDay> headline = Optional.empty();
     Optional<Supplier<OperationSource>> own = Optional.empty();
-    if (setups.isComparison()) {
+    if (job.isComparison()) {
       headline = input.map(TradingDay::read).or(() -> Optional.of(TradingDay.generate(SEED)));
     } else {
       own = Optional.of(() -> setups.service().open(input, SEED, Long.MAX_VALUE));
@@ -182,7 +185,7 @@ final class Comparison implements Runnable {
         RemoteHosts.MIRROR,
         own,
         hosts,
-        this::sendHistogram);
+        progress);
   }
 
   private void measure(Job.Part part, HotpairSystem hotpair, LoadOptions load) {
@@ -195,28 +198,12 @@ final class Comparison implements Runnable {
         };
     boolean isFailover = rig instanceof FailoverRig;
     List<BenchSystem> systems = new ArrayList<>(List.of(hotpair));
-    if (setups.isComparison()) {
+    if (job.isComparison()) {
       // Under a heavy load, a short timeout would cause elections.
       systems.add(
           setups.peer(isFailover ? job.peerTimeoutMs() : AeronClusterSystem.DEFAULT_TIMEOUT));
     }
-    ResultCollector findings = new ResultCollector(out);
-    findings.gather(
-        (system, run, into) ->
-            into.attempt(system.name() + " run " + run, () -> rig.run(system, run, into)),
-        systems,
-        job.runs());
-
-    Map<String, Map<String, String>> settings = new LinkedHashMap<>();
-    for (BenchSystem system : systems) {
-      settings.put(system.name(), system.settings());
-      settings.get(system.name()).remove("cores"); // the hosts' descriptions have them
-    }
-    Machine client = facts.get(Role.CLIENT.ordinal()).machine();
-    parts.put(part.toString(), BenchResult.of(job.command(), client, settings, findings.results()));
-    warnings.addAll(findings.troubles());
-    warnings.addAll(Warnings.aboutRuns(findings.results(), job.warmUpSeconds()));
-    troubles.addAll(findings.troubles());
+    progress.measure(part, rig, systems, new ResultCollector(out));
   }
 
   /**
@@ -225,12 +212,6 @@ final class Comparison implements Runnable {
    */
   private Rig failover(LoadOptions load, FailoverRig.Fault fault) {
     return FailoverRig.withoutRejoin(load, job.rates().get(0), fault);
-  }
-
-  private void sendHistogram(String system, String load, Histogram latencies, double seconds) {
-    long endMs = System.currentTimeMillis();
-    long startMs = endMs - (long) (seconds * TimeUnit.SECONDS.toMillis(1));
-    launcher.accept(HistogramLogs.encode(system, load, startMs, endMs, latencies));
   }
 
   private void print(String line) {

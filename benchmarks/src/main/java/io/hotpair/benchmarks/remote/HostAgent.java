@@ -22,7 +22,7 @@ public final class HostAgent {
 
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
   private final Workplace workplace = new Workplace(this::send);
-  private final Calls calls = new Calls(this::send);
+  private final Calls calls = new Calls(this::send, HostAgent::fail);
   private final RemoteProcesses processes = new RemoteProcesses(calls);
 
   /** Works apart from the reading thread, which must never wait for the output. */
@@ -42,12 +42,14 @@ public final class HostAgent {
     }
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // both tasks end the process if they fail
+  @SuppressWarnings("FutureReturnValueIgnored") // a task that fails ends the session
   private void serve() throws IOException {
     worker.scheduleWithFixedDelay(this::report, 0, REPORT_MS, TimeUnit.MILLISECONDS);
     Executors.newSingleThreadScheduledExecutor()
         .scheduleWithFixedDelay(this::checkSilence, 1, 1, TimeUnit.SECONDS);
     send(new Message.Ready());
+    Executors.newSingleThreadScheduledExecutor()
+        .scheduleWithFixedDelay(() -> send(new Message.Heartbeat()), 1, 1, TimeUnit.SECONDS);
     var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       heardNs = System.nanoTime();

@@ -23,7 +23,7 @@ final class HostProbe {
 
   private HostProbe() {}
 
-  static HostFacts describe(NamedHost named, Role role) throws IOException {
+  static HostFacts describe(NamedHost named, String role) throws IOException {
     InetAddress address = addressOf(named);
     NetworkInterface device = NetworkInterface.getByInetAddress(address);
     if (device == null || !(address instanceof Inet4Address)) {
@@ -36,7 +36,7 @@ final class HostProbe {
     List<Integer> cores = named.cores().numbers();
     return new HostFacts(
         named.name(),
-        role.title(),
+        role,
         address.getHostAddress(),
         cores,
         machine(),

@@ -1,6 +1,8 @@
 package io.hotpair.benchmarks.remote;
 
 import io.hotpair.benchmarks.system.AeronClusterTuning;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.process.ServiceKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +40,16 @@ public record Job(
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Returns whether the service is the order book, which Aeron Cluster can run too. */
+  boolean isComparison() {
+    String orderBook = ServiceKind.ORDERBOOK.name();
+    return settings.getOrDefault(Setting.SERVICE.key(), orderBook).equals(orderBook);
+  }
+
+  String titleOf(Role role) {
+    return role.title() + (role == Role.THIRD && isComparison() ? " or third node" : "");
   }
 
   NamedHost host(Role role) {

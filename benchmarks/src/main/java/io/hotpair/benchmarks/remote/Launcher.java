@@ -7,6 +7,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +33,7 @@ public final class Launcher {
   public Launcher(Job job, Path directory, PrintStream out) {
     this.job = job;
     this.out = out;
-    files = new ReportFiles(directory, job.parts());
+    files = new ReportFiles(directory);
   }
 
   /**
@@ -59,7 +61,7 @@ public final class Launcher {
 
   private void connect(Login login, Role role, Payload payload) throws IOException {
     NamedHost host = job.host(role);
-    out.println("Copying the benchmark to " + host.name() + " (" + role.title() + ").");
+    out.println("Copying the benchmark to " + host.name() + " (" + job.titleOf(role) + ").");
     byte[] script =
         SessionScript.of(login, role, host.cores(), payload).getBytes(StandardCharsets.UTF_8);
     SshSession session;
@@ -114,14 +116,19 @@ public final class Launcher {
     isClosed = true;
     sessions.values().forEach(SshSession::hangUp);
     long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLEAN_UP_MS);
+    Set<String> silent = new TreeSet<>();
     for (SshSession session : sessions.values()) {
       if (!session.awaitCleanUp(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {
-        out.println(
-            session.host()
-                + " has not confirmed its cleanup. It cleans up by itself after "
-                + HostAgent.SILENCE_S
-                + " s without a connection.");
+        silent.add(session.host());
       }
+    }
+    if (!silent.isEmpty()) {
+      out.println(
+          "The cleanup is not confirmed on "
+              + String.join(", ", silent)
+              + ". A running host cleans up by itself within a minute.");
+      out.println(
+          "If a host has crashed, delete hotpair-bench-* in its home directory, or in --dir.");
     }
     out.print(files.summary());
   }

@@ -27,6 +27,7 @@ public record Login(String sshConfig, String directory, String javaHome) {
             "RequestTTY=no",
             "RemoteCommand=none",
             "ClearAllForwardings=yes",
+            "ControlPath=none", // a shared connection would carry the user's other sessions
             "ConnectTimeout=30",
             "ServerAliveInterval=5",
             "ServerAliveCountMax=4")) {

@@ -7,7 +7,7 @@ import java.util.Map;
 /** A message in an ssh session. Paths are relative to the session's directory. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
 sealed interface Message {
-  /** The launcher is still connected. */
+  /** The launcher, or the agent, is still running and connected. */
   record Heartbeat() implements Message {}
 
   /** The agent has started. */

@@ -19,12 +19,15 @@ public record NamedHost(String name, String address, Cores cores) {
       return hosts;
     }
     NamedHost last = hosts.get(Role.THIRD.ordinal());
-    int taken = last.cores.count() >= ROOMY ? 2 : 1;
-    Cores client = last.cores.haveRoomFor(taken) ? last.cores.busy(taken) : last.cores;
+    List<Integer> all = last.cores.numbers();
+    int taken = all.size() >= ROOMY ? 2 : 1;
+    // The last cores stay with the node, because the user may have isolated them.
+    Cores client = new Cores(all.subList(0, taken));
+    Cores server = all.size() > taken ? new Cores(all.subList(taken, all.size())) : client;
     return List.of(
         hosts.get(0),
         hosts.get(1),
-        new NamedHost(last.name, last.address, last.cores.rest(taken)),
+        new NamedHost(last.name, last.address, server),
         new NamedHost(last.name, last.address, client));
   }
 }

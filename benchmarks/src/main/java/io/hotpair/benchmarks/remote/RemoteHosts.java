@@ -121,8 +121,8 @@ record RemoteHosts(
   }
 
   @Override
-  public LongSupplier cpuMs(List<ChildProcess> children, String thread) {
-    return () -> children.stream().mapToLong(child -> processes.cpuMs(child, thread)).sum();
+  public LongSupplier cpuMs(List<ChildProcess> children, String thread, Runnable poll) {
+    return () -> children.stream().mapToLong(child -> processes.cpuMs(child, thread, poll)).sum();
   }
 
   @Override

@@ -7,24 +7,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a benchmark's results. The report is rewritten after each measurement, so that a
- * later failure loses nothing. Thread-safe.
+ * The directory of a benchmark's results. The report is rewritten after each run, so that a later
+ * failure loses nothing. Thread-safe.
  */
 final class ReportFiles {
   private static final String REPORT = "report.html";
 
   private final Path directory;
-  private final List<Job.Part> planned;
   private @Nullable HostsResult latest;
 
   /** Refuses a directory that is in use, or cannot be created. */
-  ReportFiles(Path directory, List<Job.Part> planned) {
+  ReportFiles(Path directory) {
     this.directory = directory;
-    this.planned = planned;
     Path existing = directory.toAbsolutePath();
     while (Files.notExists(existing)) {
       existing = existing.getParent();
@@ -46,13 +43,8 @@ final class ReportFiles {
 
   synchronized void write(HostsResult result) throws IOException {
     latest = result;
-    List<String> missing =
-        planned.stream()
-            .map(Job.Part::toString)
-            .filter(part -> !result.parts().containsKey(part))
-            .toList();
     replace("results.json", MessageLines.toJson(result) + "\n");
-    replace(REPORT, HostsReport.of(result, missing));
+    replace(REPORT, HostsReport.of(result));
   }
 
   private void replace(String name, String text) throws IOException {

@@ -15,7 +15,7 @@ sealed interface Request {
   /** Does the work, and returns a result that can be written as JSON. */
   Object executeOn(Workplace host) throws IOException, InterruptedException;
 
-  record Describe(NamedHost named, Role role) implements Request {
+  record Describe(NamedHost named, String role) implements Request {
     @Override
     public HostFacts executeOn(Workplace host) throws IOException {
       return HostProbe.describe(named, role);

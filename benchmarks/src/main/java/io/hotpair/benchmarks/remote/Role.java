@@ -7,7 +7,7 @@ import io.hotpair.engine.lab.harness.Testbed;
 enum Role {
   NODE_0("node 0"),
   NODE_1("node 1"),
-  THIRD("watchdog or third node"),
+  THIRD("watchdog"),
   CLIENT("client");
 
   private final String title;

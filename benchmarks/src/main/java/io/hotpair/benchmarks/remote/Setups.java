@@ -25,11 +25,6 @@ import java.util.stream.Stream;
  * own if every node has a further core for its other threads. The user's settings take precedence.
  */
 record Setups(Job job) {
-  /** Returns whether the service is the order book, which Aeron Cluster can run too. */
-  boolean isComparison() {
-    return service() == ServiceKind.ORDERBOOK;
-  }
-
   ServiceKind service() {
     return ServiceKind.of(given());
   }
@@ -53,7 +48,7 @@ record Setups(Job job) {
     settings.put(Setting.MTU.key(), Integer.toString(mtu()));
     settings.put(Setting.IDLE.key(), canHotpairSpin() ? "spin" : "wait");
     settings.put(Setting.WATCHDOG_IDLE.key(), cores(Role.THIRD).haveRoomFor(1) ? "spin" : "wait");
-    if (!isComparison()) {
+    if (!job.isComparison()) {
       // The benchmarks' full warm-up would create further instances of the user's service.
       settings.put(Setting.WARM_UP.key(), "auto");
     }
@@ -62,7 +57,11 @@ record Setups(Job job) {
   }
 
   boolean canHotpairSpin() {
-    return fewest(Role.NODE_0, Role.NODE_1).haveRoomFor(HotpairSystem.dutyThreadsOf(given()));
+    return fewest(Role.NODE_0, Role.NODE_1).haveRoomFor(hotpairThreads());
+  }
+
+  int hotpairThreads() {
+    return HotpairSystem.dutyThreadsOf(given());
   }
 
   AeronClusterSystem peer(long timeoutMs) {

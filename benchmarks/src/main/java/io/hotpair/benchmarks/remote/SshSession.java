@@ -30,6 +30,7 @@ final class SshSession {
   private final Thread errorReader;
   private volatile String lastError = "";
   private volatile boolean isConnected;
+  private volatile long heardNs;
 
   private SshSession(String host, Process ssh) {
     this.host = host;
@@ -59,7 +60,6 @@ final class SshSession {
     } catch (IOException e) {
       throw new CommandException(whyEnded(e.getMessage()), e);
     }
-    daemon(this::sendHeartbeats);
   }
 
   /** Skips whatever the user's login scripts print. */
@@ -73,12 +73,17 @@ final class SshSession {
 
   /** Passes on each line, and finally the reason why the session has ended. */
   void listen(Consumer<String> onLine, Consumer<String> onEnd) {
+    heardNs = System.nanoTime();
+    daemon(() -> exchangeHeartbeats(onEnd));
     daemon(
         () -> {
           try {
-            in.lines().forEach(onLine);
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+              heardNs = System.nanoTime();
+              onLine.accept(line);
+            }
             onEnd.accept(whyEnded("the session has ended"));
-          } catch (UncheckedIOException e) {
+          } catch (IOException | UncheckedIOException e) {
             onEnd.accept(whyEnded(e.getMessage())); // the last line may be incomplete
           }
         });
@@ -94,9 +99,12 @@ final class SshSession {
     }
   }
 
-  private void sendHeartbeats() {
+  private void exchangeHeartbeats(Consumer<String> onSilence) {
     while (!endsWithin(HEARTBEAT_MS)) {
       send(MessageLines.encode(new Message.Heartbeat()));
+      if (System.nanoTime() - heardNs > TimeUnit.SECONDS.toNanos(2 * HostAgent.SILENCE_S)) {
+        onSilence.accept(host + " has stalled, although ssh is still connected. Check that host");
+      }
     }
   }
 

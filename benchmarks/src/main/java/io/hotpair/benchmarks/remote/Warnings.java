@@ -3,7 +3,9 @@ package io.hotpair.benchmarks.remote;
 import io.hotpair.benchmarks.result.HostFacts;
 import io.hotpair.benchmarks.result.HostsResult.Check;
 import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.system.Cores;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Finds what may have spoiled a result. Each warning gives the cause, and its effect or remedy. */
 final class Warnings {
@@ -36,8 +39,15 @@ final class Warnings {
     }
     if (addresses < hosts.size()) {
       warnings.add(
-          "The client shares a host with the watchdog and the third node. Their traffic shares its network"
-              + " interface, and that node may lead after a failover. Name a fourth host.");
+          "The client shares a host, and its network interface, with the "
+              + hosts.get(Role.THIRD.ordinal()).role()
+              + ". Name a fourth host.");
+    }
+    HostFacts client = hosts.get(Role.CLIENT.ordinal());
+    if (!client.isolatedCores().isEmpty()
+        && !Collections.disjoint(client.cores(), Cores.parse(client.isolatedCores()).numbers())) {
+      warnings.add(
+          "The kernel does not spread the client's threads over isolated cores. Give it other cores.");
     }
     if (hosts.stream().map(host -> host.machine().jvm()).distinct().count() > 1) {
       warnings.add("The hosts run different JDKs. Select one with --java-home.");
@@ -70,27 +80,32 @@ final class Warnings {
     return warnings;
   }
 
+  /** Returns one warning for each check, because most apply to several hosts or paths. */
   static List<String> aboutChecks(List<Check> checks) {
-    Map<String, Set<String>> hostsByText = new LinkedHashMap<>();
-    for (Check check : checks) {
-      if (check.level().equals("WARN") && !HARMLESS.contains(check.check())) {
-        hostsByText
-            .computeIfAbsent(check.check() + ": " + check.text(), text -> new LinkedHashSet<>())
-            .add(check.host());
-      }
-    }
-    List<String> warnings = new ArrayList<>();
-    hostsByText.forEach((text, names) -> warnings.add(String.join(", ", names) + ": " + text));
-    return warnings;
+    Map<String, List<Check>> byName =
+        checks.stream()
+            .filter(check -> check.level().equals("WARN") && !HARMLESS.contains(check.check()))
+            .collect(Collectors.groupingBy(Check::check, LinkedHashMap::new, Collectors.toList()));
+    return byName.values().stream()
+        .map(
+            same ->
+                same.get(0)
+                    + (same.get(0).text().contains(" hotpair.") ? " Use --set." : "")
+                    + (same.size() > 1
+                        ? " The report's details have " + (same.size() - 1) + " more like this."
+                        : ""))
+        .toList();
   }
 
   static List<String> aboutSetups(Setups setups) {
     List<String> warnings = new ArrayList<>();
     if (!setups.canHotpairSpin()) {
       warnings.add(
-          "Hotpair has too few cores for its best setup. Give each node one more core than it has duty threads.");
+          "Hotpair has too few cores for its best setup. Give each of its nodes at least "
+              + (setups.hotpairThreads() + 1)
+              + " cores.");
     }
-    if (setups.isComparison() && !setups.canPeerSpin()) {
+    if (setups.job().isComparison() && !setups.canPeerSpin()) {
       warnings.add(
           "Aeron Cluster's threads share cores, which favors Hotpair. Give each of its nodes at least "
               + (setups.peerThreads().count() + 1)
@@ -100,9 +115,8 @@ final class Warnings {
     if (job.host(Role.CLIENT).cores().count() == 1) {
       warnings.add("The client shares its only core with its JVM's compiler. Give it two cores.");
     }
-    if (setups.isComparison() && job.runs() < MIN_RUNS) {
-      warnings.add(
-          "With fewer than " + MIN_RUNS + " runs, a difference may be chance. Raise --runs.");
+    if (job.runs() < MIN_RUNS) {
+      warnings.add("With fewer than " + MIN_RUNS + " runs, a result may be chance. Raise --runs.");
     }
     return warnings;
   }
@@ -115,8 +129,7 @@ final class Warnings {
       if (figure.applyAsDouble("warm-up s") >= maxWarmUpSeconds && !run.curve().isEmpty()) {
         warnings.add(run.system() + ": The JIT compilers had not finished. Raise --warm-up.");
       }
-      if (figure.applyAsDouble("late %") > MAX_LATE_PERCENT
-          || figure.applyAsDouble("unanswered") > 0) {
+      if (figure.applyAsDouble("late %") > MAX_LATE_PERCENT) {
         warnings.add(
             name
                 + "The system did not keep up with the rate, so the latency is that of a backlog.");
@@ -129,8 +142,7 @@ final class Warnings {
       }
       if (figure.applyAsDouble(RunResult.SNAPSHOT_RAN) > 0) {
         warnings.add(
-            run.system()
-                + ": A node took a snapshot during a run, as it would in production. Aeron Cluster takes none here.");
+            run.system() + ": A node took a snapshot during a run, as it would in production.");
       }
     }
     return List.copyOf(warnings);

@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.remote;
 import io.hotpair.benchmarks.system.Hosts;
 import io.hotpair.engine.lab.harness.ChildProcess;
 import io.hotpair.engine.lab.harness.Signals;
+import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EventTail;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,9 @@ final class Workplace {
 
   /** A link to the session's directory in shared memory. */
   static final Path MEMORY = Path.of("memory");
+
+  /** Below this, Hotpair pauses intake, and the peer would go on to fill the user's disk. */
+  private static final long MIN_FREE_BYTES = 1 << 30;
 
   private static final int MAX_OUTPUT_BYTES = 1 << 16;
 
@@ -81,7 +85,8 @@ final class Workplace {
         ? 0
         : running
             .cpuMs
-            .computeIfAbsent(thread, name -> Hosts.LOCAL.cpuMs(List.of(running.child), name))
+            .computeIfAbsent(
+                thread, name -> Hosts.LOCAL.cpuMs(List.of(running.child), name, () -> {}))
             .getAsLong();
   }
 
@@ -95,8 +100,15 @@ final class Workplace {
     Hosts.LOCAL.delete(path);
   }
 
-  /** Reports new events, and then the processes that had exited before those were read. */
+  /**
+   * Reports new events, and then the processes that had exited before those were read. Throws if
+   * the disk is nearly full.
+   */
   void report() throws IOException {
+    if (!logs.isEmpty() && RUNS.toFile().getUsableSpace() < MIN_FREE_BYTES && Files.exists(RUNS)) {
+      throw new CommandException(
+          "less than 1 GiB of disk space is left. Give a larger disk as --dir, or lower --seconds and --warm-up");
+    }
     List<Long> exited =
         processes.keySet().stream().filter(id -> !processes.get(id).child.isAlive()).toList();
     for (Map.Entry<String, EventTail> log : logs.entrySet()) {

@@ -10,6 +10,7 @@ import io.hotpair.engine.report.ReportPage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -18,19 +19,33 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class HostsReport {
   private static final String METHOD =
-      "Each value is the median of the runs, with their range. Operations are sent at a fixed rate,"
+      "With several runs, a value is their median, with their range. Operations are sent at a fixed rate,"
           + " and latency counts from the time at which each was due. The client's clock times everything.";
   private static final String RATIO =
       "The systems ran in turn. The ratio is Hotpair's value divided by Aeron Cluster's. It is marked unless"
           + " the pairs of runs pass a sign test at 5%. Only Hotpair's journal is searched for lost operations.";
   private static final String TIMELINE =
-      "Time 0 is the last answer before the first failover. Each point is the longest wait of the operations"
+      "Each point is the longest wait of the operations"
           + " that were due within 20 ms. An operation that its client abandoned counts until answers resume.";
+
+  /** The settings that matter most. The details have all others. */
+  private static final Set<String> SETUP =
+      Set.of(
+          Setting.CHANNEL.key(),
+          Setting.THREADS.key(),
+          Setting.IDLE.key(),
+          Setting.DURABILITY.key(),
+          Setting.MTU.key(),
+          "version",
+          "idle strategy",
+          "threads",
+          "channels",
+          "mtu",
+          "file sync level");
 
   private HostsReport() {}
 
-  /** Returns the page. {@code missing} names the planned measurements that have no result. */
-  public static String of(HostsResult result, List<String> missing) {
+  public static String of(HostsResult result) {
     boolean isComparison =
         result.parts().values().stream().anyMatch(part -> part.settings().size() > 1);
     ReportPage page =
@@ -41,11 +56,14 @@ public final class HostsReport {
                 + ", with "
                 + result.workload()
                 + ".");
-    if (!missing.isEmpty()) {
-      page.text(
-          "THIS REPORT IS INCOMPLETE. These measurements are missing: "
-              + String.join(", ", missing)
+    if (!result.unfinished().isEmpty()) {
+      page.alert(
+          "This report is incomplete. Runs are missing for: "
+              + String.join(", ", result.unfinished())
               + ".");
+    }
+    if (!result.warnings().isEmpty()) {
+      page.alert("Read the warnings below the results before you rely on them.");
     }
     page.heading("Results");
     page.table(Summary.of(result).rows());
@@ -53,6 +71,8 @@ public final class HostsReport {
     page.heading("Warnings");
     page.list(result.warnings().isEmpty() ? List.of("None.") : result.warnings());
     addPlots(page, result);
+    page.heading("Setups");
+    page.list(setups(result));
     page.heading("Hosts");
     page.table(hosts(result.hosts()).rows());
     addDetails(page, result);
@@ -70,7 +90,7 @@ public final class HostsReport {
               } else if (!part.equals("saturation")) {
                 page.heading("Failover after a " + part);
                 page.text(timeouts(results) + TIMELINE);
-                Plots.timelines(results).forEach(page::plot);
+                page.plot(Plots.timeline(results));
               }
             });
   }
@@ -86,6 +106,19 @@ public final class HostsReport {
               : "Hotpair's failure-detection timeout is at least " + floor + " µs. ");
     }
     return text.toString();
+  }
+
+  private static List<String> setups(HostsResult result) {
+    return result.parts().values().stream()
+        .flatMap(part -> part.settings().entrySet().stream())
+        .map(
+            system ->
+                system.getValue().entrySet().stream()
+                    .filter(setting -> SETUP.contains(setting.getKey()))
+                    .map(setting -> setting.getKey() + " = " + setting.getValue())
+                    .collect(Collectors.joining("; ", Summary.titleOf(system.getKey()) + ": ", "")))
+        .distinct()
+        .toList();
   }
 
   private static Table hosts(List<HostFacts> hosts) {
@@ -124,7 +157,7 @@ public final class HostsReport {
         .parts()
         .forEach(
             (part, results) ->
-                page.details("All figures and settings: " + part, HtmlReport.figures(results)));
+                page.details("All results and settings: " + part, HtmlReport.figures(results)));
     page.details(
         "The checks of hotpair doctor",
         result.checks().stream()

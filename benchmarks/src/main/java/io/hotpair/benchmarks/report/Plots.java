@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -63,7 +64,7 @@ final class Plots {
                   new Plot("Latency by percentile: " + label)
                       .categories("xAxis", PERCENTILES.stream().map(Plots::nameOf).toList())
                       .logAxis("yAxis", "µs");
-              plots.add(withLines(plot, runs, Plots::atPercentiles));
+              plots.add(withLines(plot, runs, Summary::titleOf, Plots::atPercentiles));
             });
     return plots;
   }
@@ -80,11 +81,17 @@ final class Plots {
         .toList();
   }
 
-  /** Plots latency around the first fault, for each kind of fault. */
-  static List<Plot> timelines(BenchResult result) {
-    return byLoad(result).entrySet().stream()
-        .map(load -> aroundFirstFault(load.getKey(), load.getValue()))
-        .toList();
+  /**
+   * Plots latency around each system's first failover, on a scale that shows short and long ones.
+   */
+  static Plot timeline(BenchResult result) {
+    Plot plot =
+        new Plot("Latency during the first failover")
+            .valueAxis("xAxis", "s since the last answer before the failover")
+            .logAxis("yAxis", "ms");
+    List<RunResult> runs =
+        result.runs().stream().filter(run -> run.figures().containsKey("first blow at s")).toList();
+    return withLines(plot, runs, Summary::titleOf, own -> aroundFirstFault(own.get(0)));
   }
 
   private static Map<String, List<RunResult>> byLoad(BenchResult result) {
@@ -95,9 +102,17 @@ final class Plots {
   /** Adds one line per system, computed from that system's runs. */
   private static Plot withLines(
       Plot plot, List<RunResult> runs, Function<List<RunResult>, List<double[]>> points) {
+    return withLines(plot, runs, UnaryOperator.identity(), points);
+  }
+
+  private static Plot withLines(
+      Plot plot,
+      List<RunResult> runs,
+      UnaryOperator<String> titles,
+      Function<List<RunResult>, List<double[]>> points) {
     Map<String, List<RunResult>> systems = new LinkedHashMap<>();
     runs.forEach(run -> systems.computeIfAbsent(run.system(), s -> new ArrayList<>()).add(run));
-    systems.forEach((system, own) -> plot.line(system, points.apply(own)));
+    systems.forEach((system, own) -> plot.line(titles.apply(system), points.apply(own)));
     return plot;
   }
 

@@ -63,8 +63,7 @@ public final class Summary {
         List<String> key = List.of(String.format(Locale.ROOT, row.title, load));
         for (Spread spread : result.spreads()) {
           if (spread.label().equals(load) && spread.figure().equals(row.figure)) {
-            String system = spread.system().startsWith("hotpair") ? HOTPAIR : PEER;
-            table.put(key, system, Markdown.cell(scaled(spread, row.divisor)));
+            table.put(key, titleOf(spread.system()), Markdown.cell(scaled(spread, row.divisor)));
           }
         }
         for (Ratio ratio : result.ratios()) {
@@ -76,6 +75,10 @@ public final class Summary {
         }
       }
     }
+  }
+
+  static String titleOf(String system) {
+    return system.startsWith("hotpair") ? HOTPAIR : PEER;
   }
 
   private static Spread scaled(Spread s, double divisor) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param checks the findings of {@code hotpair doctor}
  * @param warnings whatever may have spoiled the results
- * @param parts the result of each finished measurement, by its name
+ * @param parts the result of each measurement so far, by its name
+ * @param unfinished the measurements that lack some or all of their runs
  */
 @NullMarked
 public record HostsResult(
@@ -18,7 +19,8 @@ public record HostsResult(
     List<HostFacts> hosts,
     List<Check> checks,
     List<String> warnings,
-    Map<String, BenchResult> parts) {
+    Map<String, BenchResult> parts,
+    List<String> unfinished) {
   /** One finding on one host. The level is OK, SKIP, WARN or FAIL. */
   public record Check(String host, String level, String check, String text) {
     @Override

@@ -69,7 +69,7 @@ public record BurstRig(LoadOptions options, long rate, double idleSeconds) imple
       trial.idle(idleSeconds);
       LoadPlan plan = LoadPlan.ofSeconds(rate, 0, BURST_SECONDS);
       LatencyLog log = new LatencyLog(plan);
-      JitActivity nodesJit = JitActivity.of(trial.system());
+      JitActivity nodesJit = JitActivity.of(trial);
       JitActivity clientJit = JitActivity.ofClient();
       LoadResult burst = trial.load(plan, log);
       List<double[]> series = trial.series().rows();

@@ -21,7 +21,7 @@ public record IdleRig(LoadOptions options, long rate) implements Rig {
       trial.warmUp(rate);
       // Idling takes other branches than the load did, which causes further compilation.
       trial.idleUntilQuiet(SETTLING_SHARE * options.warmUpSeconds());
-      JitActivity jit = JitActivity.of(trial.system());
+      JitActivity jit = JitActivity.of(trial);
       ResourceUse before = trial.resources();
       long fromNs = System.nanoTime();
       trial.idle(options.seconds());

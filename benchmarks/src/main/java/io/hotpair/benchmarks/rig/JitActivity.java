@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.internal.warmup.CompilerThreads;
 import io.hotpair.engine.internal.warmup.CompilerWatch;
 import java.nio.file.Path;
@@ -29,15 +28,19 @@ final class JitActivity {
   }
 
   /** Starts observing a system's processes. */
-  static JitActivity of(RunningSystem system) {
-    return new JitActivity(system.cpuMs(CompilerThreads.ANY));
+  static JitActivity of(Trial trial) {
+    return new JitActivity(serversMs(trial));
   }
 
   /** Starts observing both. */
-  static JitActivity ofClientAnd(RunningSystem system) {
+  static JitActivity ofClientAnd(Trial trial) {
     LongSupplier client = clientMs();
-    LongSupplier servers = system.cpuMs(CompilerThreads.ANY);
+    LongSupplier servers = serversMs(trial);
     return new JitActivity(() -> client.getAsLong() + servers.getAsLong());
+  }
+
+  private static LongSupplier serversMs(Trial trial) {
+    return trial.system().cpuMs(CompilerThreads.ANY, trial::poll);
   }
 
   private static LongSupplier clientMs() {

@@ -4,6 +4,8 @@ import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
+import io.hotpair.engine.lab.harness.load.LoadResult;
+import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,11 +84,23 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
       boolean isCold = options.warmUpSeconds() == 0 && trial.answered() == 0;
       ResourceUse before = measuresCost ? trial.resources() : null;
       long heapBytes = trial.system().allocatedBytes().orElse(0);
-      SnapshotActivity snapshots = new SnapshotActivity(trial.system());
+      SnapshotActivity snapshots = new SnapshotActivity(trial.system(), trial::poll);
+      long disruptions = trial.system().disruptions();
+      // The readers of a report on other hosts see only the percentiles.
+      boolean isStrict = !options.hosts().isLocal();
+      if (isStrict) {
+        trial.system().requireUndisrupted(disruptions);
+      }
       Measurement measured = trial.measure(plan(rate, leadSeconds, seconds));
       long count = Math.max(1, measured.load().offered());
       Map<String, Double> figures = measured.figures();
       figures.putAll(snapshots.figures());
+      if (isStrict) {
+        trial.system().requireUndisrupted(disruptions);
+        requireAnswers(measured.load(), rate);
+      } else if (trial.system().disruptions() > disruptions) {
+        figures.put("nodes dropped out", (double) (trial.system().disruptions() - disruptions));
+      }
       if (rate == HIGHEST) {
         // At saturation, latencies only reflect the backlog.
         figures.keySet().removeIf(figure -> figure.endsWith("µs"));
@@ -111,6 +125,15 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
     @Override
     public void close() {
       trial.close();
+    }
+  }
+
+  private static void requireAnswers(LoadResult load, long rate) {
+    if (load.lost() > 0 || load.answersPerSecond() < 1) {
+      throw new CommandException(
+          "it did not answer the operations at "
+              + rate
+              + "/s in time, so the run is invalid. Lower --rate");
     }
   }
 

@@ -4,7 +4,6 @@ import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
-import io.hotpair.engine.process.CommandException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +114,8 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
         saturate(leadSeconds);
       }
       Optional<ResourceUse> before = resources();
-      SnapshotActivity snapshots = new SnapshotActivity(system);
+      SnapshotActivity snapshots = new SnapshotActivity(system, loop::poll);
+      long disruptions = system.disruptions();
       long offeredBefore = loop.offered();
       long receivedBefore = received();
       long startNs = System.nanoTime();
@@ -126,9 +126,7 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       figures.put("outputs/op", (received() - receivedBefore) / (double) count);
       before.ifPresent(start -> figures.putAll(atLastOutput.orElseThrow().costSince(start, count)));
       figures.putAll(snapshots.figures());
-      if (!system.isFullyRedundant()) {
-        throw new CommandException("a node left the cluster under load, so the run is invalid");
-      }
+      system.requireUndisrupted(disruptions);
       if (connected == 1) { // the order of several sessions' operations is unknown
         outputs.ifPresent(
             check -> check.check(loop.offered() + 1, loop.offered(), number -> 0, loop::poll));

@@ -23,8 +23,8 @@ final class SnapshotActivity {
   private final long startMs;
   private final long startNs = System.nanoTime();
 
-  SnapshotActivity(RunningSystem system) {
-    cpuMs = system.cpuMs(THREAD);
+  SnapshotActivity(RunningSystem system, Runnable poll) {
+    cpuMs = system.cpuMs(THREAD, poll);
     startMs = cpuMs.getAsLong();
   }
 

@@ -121,7 +121,7 @@ final class Trial implements LoadObserver, AutoCloseable {
    * options allow. Returns the seconds that it took.
    */
   double warmUp(long rate) {
-    return loadUntilQuiet(rate, options.warmUpSeconds(), JitActivity.ofClientAnd(system));
+    return loadUntilQuiet(rate, options.warmUpSeconds(), JitActivity.ofClientAnd(this));
   }
 
   double loadUntilQuiet(long rate, double maxSeconds, JitActivity jit) {
@@ -133,7 +133,7 @@ final class Trial implements LoadObserver, AutoCloseable {
 
   /** Sends nothing until the JIT compilers of all processes are quiet, or the time is up. */
   void idleUntilQuiet(double maxSeconds) {
-    untilQuiet(maxSeconds, JitActivity.ofClientAnd(system), this::idle);
+    untilQuiet(maxSeconds, JitActivity.ofClientAnd(this), this::idle);
   }
 
   private static double untilQuiet(double maxSeconds, JitActivity jit, DoubleConsumer step) {

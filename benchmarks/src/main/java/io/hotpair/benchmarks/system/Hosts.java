@@ -44,8 +44,12 @@ public interface Hosts extends ProcessFleet.Launcher {
 
   void resume(ChildProcess process);
 
-  /** Returns the CPU time of the threads whose names contain the given text. */
-  LongSupplier cpuMs(List<ChildProcess> processes, String thread);
+  /**
+   * Returns the CPU time of the threads whose names contain the given text.
+   *
+   * @param poll keeps the clients' sessions alive while a reading waits for another host
+   */
+  LongSupplier cpuMs(List<ChildProcess> processes, String thread, Runnable poll);
 
   /** Returns the number of operations in a Hotpair node's journal. */
   long countOperations(String process, Path directory);

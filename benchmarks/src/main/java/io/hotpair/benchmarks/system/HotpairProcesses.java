@@ -115,6 +115,12 @@ class HotpairProcesses extends RunningSystem {
             .count());
   }
 
+  @Override
+  public long disruptions() {
+    observer.poll();
+    return observer.removals();
+  }
+
   /** Returns the number of members in the latest view, or 0 before the first view. */
   int members() {
     observer.poll();

@@ -68,7 +68,7 @@ final class LocalHost implements Hosts {
   }
 
   @Override
-  public LongSupplier cpuMs(List<ChildProcess> processes, String thread) {
+  public LongSupplier cpuMs(List<ChildProcess> processes, String thread, Runnable poll) {
     return CompilerThreads.cpuMs(
         processes.stream().map(child -> Path.of("/proc/" + child.pid())).toList(), thread);
   }

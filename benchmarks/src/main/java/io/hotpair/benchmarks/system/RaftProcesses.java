@@ -80,6 +80,12 @@ class RaftProcesses extends RunningSystem {
         .collect(Collectors.toSet());
   }
 
+  @Override
+  public long disruptions() {
+    events.poll();
+    return events.all().stream().filter(event -> event.is("electing")).count();
+  }
+
   private static boolean isOfLeader(LoggedEvent event) {
     return event.is("role") && event.text("role").equals("LEADER");
   }

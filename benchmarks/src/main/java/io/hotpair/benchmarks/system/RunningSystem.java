@@ -48,9 +48,9 @@ public class RunningSystem implements AutoCloseable {
     return hosts;
   }
 
-  /** Returns the CPU time of the current processes' threads whose names contain the given text. */
-  public LongSupplier cpuMs(String thread) {
-    return hosts.cpuMs(processes(), thread);
+  /** Returns {@link Hosts#cpuMs} for the current processes. */
+  public LongSupplier cpuMs(String thread, Runnable poll) {
+    return hosts.cpuMs(processes(), thread, poll);
   }
 
   /** Connects a client and waits until operations can be offered. */
@@ -103,6 +103,23 @@ public class RunningSystem implements AutoCloseable {
   /** Returns whether all nodes are serving. */
   public boolean isFullyRedundant() {
     return processes().stream().allMatch(ChildProcess::isAlive);
+  }
+
+  /** Returns a number that grows whenever a node drops out, or the leader changes. */
+  public long disruptions() {
+    return 0;
+  }
+
+  /**
+   * Throws unless all nodes have been serving since {@link #disruptions} had the given value. A
+   * cluster that has lost a node can be faster, because it replicates less.
+   */
+  public void requireUndisrupted(long before) {
+    fleet.requireAlive();
+    if (!isFullyRedundant() || disruptions() != before) {
+      throw new CommandException(
+          "a node left the cluster under load, so the run is invalid. Lower the rate, or raise the failure-detection timeout");
+    }
   }
 
   /** Returns the latest process of each node and watchdog. Clients are not included. */

@@ -117,14 +117,14 @@ class HostsIT {
             .toList();
     assertEquals(3, plots.size());
     assertTrue(plots.get(0).contains("Latency by percentile") && plots.get(0).contains(">p99.9<"));
-    assertTrue(plots.get(1).contains("SIGKILL") && plots.get(2).contains("SIGSTOP"));
+    assertTrue(plots.get(1).contains("first failover") && plots.get(2).contains("first failover"));
     plots.forEach(
-        plot -> assertTrue(plot.contains(">hotpair<") && plot.contains(">aeron-cluster"), plot));
+        plot -> assertTrue(plot.contains(">Hotpair<") && plot.contains(">Aeron Cluster<"), plot));
     HOSTS.forEach(
         host -> assertTrue(page.contains("<td>" + hosts.lab.address(host) + "</td>"), host));
     assertTrue(page.contains("<li>Some of the hosts are one machine"));
     assertTrue(page.contains("hotpair.channel=multicast"));
-    assertFalse(page.contains("INCOMPLETE"));
+    assertFalse(page.contains("This report is incomplete"));
 
     List<String> systems = List.of("hotpair", "aeron-cluster");
     for (int i = 0; i < systems.size(); i++) {
@@ -179,7 +179,7 @@ class HostsIT {
     String page = TestFiles.text(report.resolve("report.html"));
     for (String text :
         List.of(
-            "These measurements are missing: hang.",
+            "Runs are missing for: hang.",
             "the service " + SampleEngine.class.getName(),
             "<td>Median latency at 100/s",
             "<li>Hotpair used unicast",
@@ -250,6 +250,43 @@ class HostsIT {
 
   private long javaProcessesOn(String host) {
     return hosts.processes(host).stream().filter(stat -> stat.contains("(java)")).count();
+  }
+
+  @Test
+  void shouldRejectARunThatLostItsStandbyAndStopBeforeADiskIsFull() throws Exception {
+    for (String host : HOSTS) {
+      hosts.asRoot(host, "mount", "-o", "remount,size=3g", "/var/tmp").expect(0);
+    }
+    Map<String, List<String>> before = state();
+    Process bench =
+        bench(
+                "--host a,b,c,d --dir /var/tmp --measure latency "
+                    + BRIEF.replace("--seconds 2", "--seconds 15"))
+            .start(log);
+    awaitWhileAlive(bench, () -> isLogged("a", "\"answering\"") || isLogged("b", "\"answering\""));
+
+    hosts.asUser("b", "pkill", "-KILL", "-f", "Hotpair node").expect(0);
+    awaitWhileAlive(bench, () -> Files.exists(report.resolve("report.html")));
+    hosts.asRoot("c", "mount", "-o", "remount,size=900m", "/var/tmp").expect(0);
+
+    assertEquals(1, bench.waitFor());
+    assertTrue(
+        TestFiles.text(log).contains("hotpair: c: less than 1 GiB"), () -> TestFiles.text(log));
+    String page = TestFiles.text(report.resolve("report.html"));
+    assertTrue(
+        page.contains("<li>hotpair, latency, run 1 ended early: node-1 exited"),
+        () -> TestFiles.text(log));
+    assertFalse(page.contains("<td>Median latency"));
+    assertFalse(Files.exists(report.resolve("hotpair-100.hlog")));
+    assertEquals(before, state());
+  }
+
+  private boolean isLogged(String host, String text) {
+    return hosts
+            .asUser(host, "grep", "-rqs", "--include=node-?-events.jsonl", text, "/var/tmp")
+            .run()
+            .exitCode()
+        == 0;
   }
 
   @Test

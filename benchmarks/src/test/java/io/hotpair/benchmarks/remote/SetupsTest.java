@@ -50,8 +50,8 @@ class SetupsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"3|3|3", "3-5|3,4|5", "1,3-5|1,3|4,5"})
-  void shouldGiveTheClientTheLastCoresOfTheThirdHost(String cores, String third, String client) {
+      value = {"3|3|3", "3-5|4,5|3", "1,3-5|4,5|1,3"})
+  void shouldGiveTheClientTheFirstCoresOfTheThirdHost(String cores, String third, String client) {
     List<NamedHost> hosts = hosts("0", "0", cores);
     assertEquals(third, hosts.get(Role.THIRD.ordinal()).cores().toString());
     assertEquals(client, hosts.get(Role.CLIENT.ordinal()).cores().toString());
@@ -71,7 +71,7 @@ class SetupsTest {
     Setups setups =
         setups(Map.of("hotpair.service", CountingService.class.getName()), "0", "0", "0");
     Settings cluster = setups.hotpair("multicast").pair();
-    assertFalse(setups.isComparison());
+    assertFalse(setups.job().isComparison());
     assertEquals(WarmUpMode.AUTO, WarmUpMode.of(cluster));
     assertTrue(cluster.get(Setting.CLUSTER).startsWith("bench-"));
     assertTrue(cluster.get(Setting.MULTICAST_GROUP).matches("239\\.195\\.[0-9]+\\.[0-9]*[13579]"));

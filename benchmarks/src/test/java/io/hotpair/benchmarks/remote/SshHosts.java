@@ -78,6 +78,9 @@ final class SshHosts implements AutoCloseable {
             IdentityFile /run/shared/user-key
             UserKnownHostsFile /run/shared/known_hosts
             BatchMode yes
+            ControlMaster auto
+            ControlPath /tmp/master-%h
+            ControlPersist 10m
             """);
     HOSTS.forEach(host -> config.append("Host " + host + "\nHostName " + lab.address(host) + "\n"));
     config.append("Host refusing\nPort 23\nHostName " + lab.address("a") + "\n");
@@ -127,6 +130,10 @@ final class SshHosts implements AutoCloseable {
 
   private ProcessHandle sshd(String name) {
     return machines.get(name).children().findAny().orElseThrow();
+  }
+
+  Program asRoot(String name, Object... command) {
+    return Program.of("nsenter", "--all", "--target", sshd(name).pid(), command);
   }
 
   /** Returns a command of the ordinary user, in a process group of its own as under a shell. */

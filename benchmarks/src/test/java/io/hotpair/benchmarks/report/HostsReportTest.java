@@ -49,7 +49,8 @@ class HostsReportTest {
         List.of(host),
         List.of(new HostsResult.Check(MARKUP, "WARN", "disk", MARKUP)),
         List.of(MARKUP),
-        Map.of("kill", BenchResult.of(MARKUP, machine, settings, all)));
+        Map.of("kill", BenchResult.of(MARKUP, machine, settings, all)),
+        List.of());
   }
 
   @Test
@@ -66,7 +67,7 @@ class HostsReportTest {
 
   @Test
   void shouldKeepUsersTextAsText() {
-    String page = HostsReport.of(result(1), List.of());
+    String page = HostsReport.of(result(1));
     assertFalse(page.contains(MARKUP));
     assertTrue(page.contains("<li>&lt;img src=x&gt;</li>"));
   }

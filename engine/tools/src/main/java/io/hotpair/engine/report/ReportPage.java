@@ -14,6 +14,7 @@ public final class ReportPage {
       h2 { font-size: 1.05em; border-top: 1px solid #8888; padding-top: 1.2em;
         font-family: monospace; overflow-wrap: anywhere }
       .plot { width: 100%; height: 400px; margin: 1em 0; background: #fff }
+      .alert { font-weight: bold; border-left: 4px solid #d33; padding-left: .8em }
       table { border-collapse: collapse; margin: 1em 0 }
       th, td { border-bottom: 1px solid #8888; padding: .3em .8em; text-align: left;
         vertical-align: top }
@@ -43,6 +44,11 @@ public final class ReportPage {
 
   public void text(String text) {
     page.append("<p>").append(escaped(text)).append("</p>\n");
+  }
+
+  /** Adds a paragraph that stands out. */
+  public void alert(String text) {
+    page.append("<p class=\"alert\">").append(escaped(text)).append("</p>\n");
   }
 
   /** Adds a list with bullets. */

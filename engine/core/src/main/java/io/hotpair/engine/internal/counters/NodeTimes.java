@@ -78,6 +78,8 @@ public final class NodeTimes implements StageTimes, AutoCloseable {
             StandardOpenOption.CREATE_NEW,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE)) {
+      // A full file system must fail now, and not at a later write to a sparse page.
+      channel.write(ByteBuffer.allocate(LENGTH));
       return new NodeTimes(file, channel.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH));
     }
   }

@@ -53,6 +53,10 @@ final class Gaps implements LoadObserver {
     this.warmUpNs = warmUpNs;
   }
 
+  long warmUpNs() {
+    return warmUpNs;
+  }
+
   @Override
   public void onOffered(long clientSequence, long atNs) {
     if (offered == 0) {

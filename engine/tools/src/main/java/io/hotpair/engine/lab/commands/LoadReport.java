@@ -56,6 +56,7 @@ final class LoadReport {
     for (Gaps.Gap gap : gaps.list()) {
       lines.add(
           format("  %s  after %,.3f s  %,.1f ms", timeOf(gap), secondsOf(gap), gap.lengthNs() / 1e6)
+              + (gap.fromNs() - load.startNs() < gaps.warmUpNs() ? ", in the warm-up" : "")
               + (gap.hasEnded() ? "" : ", until the load ended"));
     }
     return String.join(System.lineSeparator(), lines);

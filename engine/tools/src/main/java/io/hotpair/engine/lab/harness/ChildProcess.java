@@ -14,8 +14,10 @@ public final class ChildProcess implements AutoCloseable {
   private final String name;
   private final Process process;
   private final Path output;
+  private final boolean isOutputKept;
 
-  private ChildProcess(String name, Process process, Path output) {
+  private ChildProcess(String name, Process process, Path output, boolean isOutputKept) {
+    this.isOutputKept = isOutputKept;
     this.name = name;
     this.process = process;
     this.output = output;
@@ -29,12 +31,12 @@ public final class ChildProcess implements AutoCloseable {
     builder.environment().putIfAbsent("HOTPAIR_WARM_UP", "failover");
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    return new ChildProcess(name, builder.start(), output);
+    return new ChildProcess(name, builder.start(), output, true);
   }
 
-  /** Wraps a process that was started in another way, and whose output reaches the given file. */
+  /** Wraps a process on another host, whose output is copied to a temporary file. */
   public static ChildProcess of(String name, Process process, Path output) {
-    return new ChildProcess(name, process, output);
+    return new ChildProcess(name, process, output, false);
   }
 
   /** Returns the process's name, such as node-0 or watchdog. */
@@ -79,7 +81,10 @@ public final class ChildProcess implements AutoCloseable {
   public void requireAlive() {
     if (!isAlive()) {
       throw new CommandException(
-          name + " exited unexpectedly: " + lastLine() + " (see " + output + ")");
+          name
+              + " exited unexpectedly: "
+              + lastLine()
+              + (isOutputKept ? " (see " + output + ")" : ""));
     }
   }
 
