@@ -30,7 +30,7 @@ public record Login(String sshConfig, String directory, String javaHome) {
             "ControlPath=none", // a shared connection would carry the user's other sessions
             "ConnectTimeout=30",
             "ServerAliveInterval=5",
-            "ServerAliveCountMax=4")) {
+            "ServerAliveCountMax=6")) {
       command.addAll(List.of("-o", option));
     }
     command.addAll(

@@ -21,6 +21,9 @@ final class SshSession {
   /** The exit code of ssh for its own errors, rather than those of the remote command. */
   private static final int SSH_FAILED = 255;
 
+  /** The highest exit code with which the script reports a complete cleanup. */
+  private static final int AGENT_FAILED = 1;
+
   private static final long HEARTBEAT_MS = 1_000;
   private static final long LAST_ERROR_MS = 1_000;
 
@@ -153,7 +156,7 @@ final class SshSession {
 
   /** Waits for the end, and returns false if it is unknown whether the host has cleaned up. */
   boolean awaitCleanUp(long timeoutMs) {
-    boolean isClean = endsWithin(timeoutMs) && ssh.exitValue() != SSH_FAILED;
+    boolean isClean = endsWithin(timeoutMs) && ssh.exitValue() <= AGENT_FAILED;
     ssh.destroyForcibly();
     return isClean || !isConnected;
   }

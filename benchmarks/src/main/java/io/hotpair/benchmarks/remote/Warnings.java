@@ -134,9 +134,6 @@ final class Warnings {
             name
                 + "The system did not keep up with the rate, so the latency is that of a backlog.");
       }
-      if (figure.applyAsDouble("answered and lost") > 0) {
-        warnings.add(name + "ACKNOWLEDGED OPERATIONS WERE LOST. Please report this.");
-      }
       if (figure.applyAsDouble(RunResult.STALLED) > 0) {
         warnings.add(name + "The client's host stalled, which the latency includes.");
       }

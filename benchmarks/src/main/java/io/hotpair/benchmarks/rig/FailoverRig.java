@@ -14,6 +14,7 @@ import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueSampler;
+import io.hotpair.engine.process.CommandException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class FailoverRig implements Rig {
 
   private static final String GAP = "gap µs";
 
+  private static final String LOST = "answered and lost";
   private static final String ORDER = "order";
 
   /**
@@ -170,7 +172,13 @@ public final class FailoverRig implements Rig {
       LoadResult all = result(figures);
       double seconds = (System.nanoTime() - trial.loop().startNs()) / 1e9;
       options.histograms().add(system.name(), label(), all.latencies(), seconds);
-      findings.add(summary(system, run, all, gaps, trial, faultsNs));
+      RunResult summary = summary(system, run, all, gaps, trial, faultsNs);
+      findings.add(summary);
+      if (summary.figures().getOrDefault(LOST, 0.0) > 0) {
+        throw new CommandException(
+            "ACKNOWLEDGED OPERATIONS WERE LOST. Please report this"
+                + (trouble == null ? "" : ". Also: " + trouble.getMessage()));
+      }
       if (trouble != null) {
         throw trouble;
       }
@@ -308,7 +316,7 @@ public final class FailoverRig implements Rig {
     figures.put("never answered", (double) (load.lost() - load.givenUp()));
     long kept = trial.system().operationsKept();
     if (kept >= 0) {
-      figures.put("answered and lost", (double) Math.max(0, trial.answered() - kept));
+      figures.put(LOST, (double) Math.max(0, trial.answered() - kept));
     }
     figures.putAll(trial.checkOutputsAfterFailover());
     return new RunResult(

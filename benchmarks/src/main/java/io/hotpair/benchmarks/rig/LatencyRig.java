@@ -84,13 +84,11 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean measures
       boolean isCold = options.warmUpSeconds() == 0 && trial.answered() == 0;
       ResourceUse before = measuresCost ? trial.resources() : null;
       long heapBytes = trial.system().allocatedBytes().orElse(0);
-      SnapshotActivity snapshots = new SnapshotActivity(trial.system(), trial::poll);
-      long disruptions = trial.system().disruptions();
       // The readers of a report on other hosts see only the percentiles.
       boolean isStrict = !options.hosts().isLocal();
-      if (isStrict) {
-        trial.system().requireUndisrupted(disruptions);
-      }
+      long disruptions =
+          isStrict ? trial.system().awaitRedundancy(trial::poll) : trial.system().disruptions();
+      SnapshotActivity snapshots = new SnapshotActivity(trial.system(), trial::poll);
       Measurement measured = trial.measure(plan(rate, leadSeconds, seconds));
       long count = Math.max(1, measured.load().offered());
       Map<String, Double> figures = measured.figures();

@@ -124,7 +124,7 @@ final class OutputCheck {
               + ", received "
               + received
               + (received.count() == expected.count() ? ", with different content" : "")
-              + ". Set HOTPAIR_BENCH_KEEP=1 to keep the nodes' logs");
+              + ". On one machine, set HOTPAIR_BENCH_KEEP=1 to keep the nodes' logs");
     }
   }
 

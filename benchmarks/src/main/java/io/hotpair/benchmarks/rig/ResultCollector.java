@@ -43,13 +43,19 @@ public final class ResultCollector {
     }
   }
 
-  /** Repeats a run during which the machine stalled. The last attempt is kept, with its stalls. */
+  /**
+   * Repeats a run during which the machine stalled, unless it has failed. The last attempt is kept,
+   * with its stalls.
+   */
   void undisturbed(Runnable run) {
     for (int left = repeats; ; left--) {
       int before = results.size();
+      int troublesBefore = troubles.size();
       run.run();
       List<RunResult> added = results.subList(before, results.size());
-      if (left == 0 || added.stream().noneMatch(ResultCollector::hasStalled)) {
+      if (left == 0
+          || troubles.size() > troublesBefore
+          || added.stream().noneMatch(ResultCollector::hasStalled)) {
         return;
       }
       RunResult first = added.get(0);

@@ -113,9 +113,9 @@ public record SaturationRig(LoadOptions options, List<Integer> sessions, int inF
       if (leadSeconds > 0) {
         saturate(leadSeconds);
       }
+      long disruptions = system.awaitRedundancy(loop::poll);
       Optional<ResourceUse> before = resources();
       SnapshotActivity snapshots = new SnapshotActivity(system, loop::poll);
-      long disruptions = system.disruptions();
       long offeredBefore = loop.offered();
       long receivedBefore = received();
       long startNs = System.nanoTime();

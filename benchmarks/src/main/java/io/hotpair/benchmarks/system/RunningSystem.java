@@ -110,6 +110,19 @@ public class RunningSystem implements AutoCloseable {
     return 0;
   }
 
+  /** Waits for a node that the warm-up has driven out, and returns {@link #disruptions}. */
+  public long awaitRedundancy(Runnable poll) {
+    await(
+        "the return of all nodes",
+        START_TIMEOUT_S,
+        this::isFullyRedundant,
+        () -> {
+          fleet.requireAlive();
+          poll.run();
+        });
+    return disruptions();
+  }
+
   /**
    * Throws unless all nodes have been serving since {@link #disruptions} had the given value. A
    * cluster that has lost a node can be faster, because it replicates less.

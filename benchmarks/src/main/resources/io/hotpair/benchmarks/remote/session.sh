@@ -12,20 +12,19 @@ clean() {
   trap '' HUP INT TERM PIPE
   if [ -n "$agent" ]; then
     tries=0
-    while kill -s KILL -- "-$agent" 2>/dev/null && [ "$((tries += 1))" -le 100 ]; do sleep 0.1; done
+    while kill -KILL "-$agent" 2>/dev/null && [ "$((tries += 1))" -le 100 ]; do sleep 0.1; done
   fi
   # A killed node leaves its status file, which names the node's directory.
   for file in /dev/shm/hotpair.process-*; do
     if [ -O "$file" ] && grep -qsF "/${root##*/}/" "$file"; then rm -f "$file"; fi
   done
-  cd / && rm -rf "$root" ${memory:+"$memory"}
+  { cd / && rm -rf "$root" ${memory:+"$memory"}; } || exit 254
 }
 
 prepare() {
   export LC_ALL=C.UTF-8
-  for tool in setsid taskset timeout; do
-    command -v "$tool" >/dev/null || fail "$tool is missing. Install util-linux and coreutils"
-  done
+  { command -v setsid && command -v taskset && timeout --foreground 60 true; } >/dev/null 2>&1 ||
+    fail "setsid, taskset or GNU timeout is missing. Install util-linux and coreutils"
   for core in $(echo "$cores" | tr , ' '); do
     taskset -c "$core" true 2>/dev/null ||
       fail "this user cannot use core $core. Choose --cores from those that lscpu lists"
@@ -64,7 +63,9 @@ run() {
     set -- -XX:+UseTransparentHugePages "$@"
   fi
   exec 3<&0 # a background command would get no input otherwise
-  setsid taskset -c "$mask" java "$@" <&3 3<&- &
+  # A stalled agent cannot notice that the session has ended. A write to the session fails then.
+  watch='trap "" PIPE; while sleep 10 && echo >&2; do :; done; kill -KILL 0'
+  setsid taskset -c "$mask" sh -c "($watch) & exec java \"\$@\"" sh "$@" <&3 3<&- &
   agent=$!
   wait "$agent"
 }

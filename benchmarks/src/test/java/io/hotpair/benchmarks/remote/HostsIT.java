@@ -239,6 +239,21 @@ class HostsIT {
     Await.COMMANDS.state(this::state, before::equals);
   }
 
+  @Test
+  void shouldLeaveNothingIfAnAgentStalls() throws Exception {
+    Map<String, List<String>> before = state();
+    Process bench = bench("--host a,b,c,d --seconds 600 --warm-up 1 --rate 100").start(log);
+    awaitWhileAlive(
+        bench,
+        () -> TestFiles.text(log).contains("Measuring: latency") && javaProcessesOn("b") == 2);
+
+    hosts.asUser("b", "pkill", "-STOP", "-f", "^java .*HostAgent$").expect(0);
+
+    assertEquals(1, bench.waitFor());
+    assertTrue(TestFiles.text(log).contains("hotpair: b has stalled"), () -> TestFiles.text(log));
+    Await.COMMANDS.state(this::state, before::equals);
+  }
+
   private void awaitWhileAlive(Process bench, Callable<Boolean> condition) {
     Await.COMMANDS
         .within(TIMEOUT)

@@ -52,6 +52,29 @@ class ResultCollectorTest {
   }
 
   @Test
+  void shouldNotRepeatAStalledRunThatHasFailed() {
+    Iterator<Double> stalls = List.of(40.0, 0.0).iterator();
+    Rig rig =
+        (system, run, found) ->
+            found.attempt(
+                "a",
+                () -> {
+                  double stall = stalls.next();
+                  found.add(
+                      new RunResult(
+                          "a", "1/s", run, Map.of(RunResult.STALLED, stall), List.of(), List.of()));
+                  if (stall > 0) {
+                    throw new CommandException("a node left");
+                  }
+                });
+
+    findings.gather(rig, List.of(new BarePart("a", null)), 2);
+
+    assertEquals(List.of("a ended early: a node left"), findings.troubles());
+    assertEquals(40.0, findings.results().get(0).figures().get(RunResult.STALLED));
+  }
+
+  @Test
   void shouldGiveAllResultsInOrder() {
     findings.attempt("hotpair run 1", () -> findings.add(result("hotpair")));
     findings.attempt("peer run 1", () -> findings.add(result("peer")));
