@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /**
@@ -82,7 +83,7 @@ public final class ResultCollector {
    * mean nothing. It makes {@link #requireComplete} fail instead.
    */
   public void add(RunResult result) {
-    if (RATES.stream().anyMatch(name -> result.figures().getOrDefault(name, 1.0) < 1)) {
+    if (hasNoAnswers(result.figures())) {
       String trouble =
           result.system()
               + " "
@@ -98,6 +99,13 @@ public final class ResultCollector {
     StringJoiner figures = new StringJoiner(",");
     result.figures().forEach((name, value) -> figures.add(" " + name + " " + Table.number(value)));
     note(result.system() + " " + result.label() + " run " + result.run() + ":" + figures);
+  }
+
+  /** A short, cold run may get all its answers after its end. Their latencies are its result. */
+  private static boolean hasNoAnswers(Map<String, Double> figures) {
+    boolean isAllTimed =
+        figures.containsKey("p50 µs") && figures.getOrDefault("unanswered", 1.0) == 0;
+    return !isAllTimed && RATES.stream().anyMatch(name -> figures.getOrDefault(name, 1.0) < 1);
   }
 
   void note(String text) {

@@ -75,6 +75,17 @@ class ResultCollectorTest {
   }
 
   @Test
+  void shouldKeepARunWhoseAnswersAllCameAfterItsEnd() {
+    for (double unanswered : new double[] {0, 1}) {
+      Map<String, Double> figures =
+          Map.of("p50 µs", 3e5, "answers/s", 0.0, "unanswered", unanswered);
+      findings.add(new RunResult("missing " + unanswered, "1/s", 1, figures, List.of(), List.of()));
+    }
+    assertEquals(List.of("missing 0.0"), systems(findings.results()));
+    assertEquals(1, findings.troubles().size());
+  }
+
+  @Test
   void shouldGiveAllResultsInOrder() {
     findings.attempt("hotpair run 1", () -> findings.add(result("hotpair")));
     findings.attempt("peer run 1", () -> findings.add(result("peer")));
