@@ -77,7 +77,7 @@ final class Visitors implements SessionListener {
     wire = connect.apply(reply -> session.onReply(reply));
     SessionOptions options =
         new SessionOptions(
-            SessionName.of("visitor").withAnswersAfter(0),
+            SessionName.of(SimService.NEVER_CLOSED).withAnswersAfter(0),
             null,
             true,
             SessionOptions.NO_OBSERVER,

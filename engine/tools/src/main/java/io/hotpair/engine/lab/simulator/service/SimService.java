@@ -24,6 +24,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class SimService implements ReplicatedService {
   /**
+   * The service never closes a session with this name, so its loss is always the cluster's fault.
+   */
+  public static final String NEVER_CLOSED = "visitor";
+
+  /**
    * The length of an operation in bytes. An operation consists of four longs: client, number, key
    * and value.
    */
@@ -353,7 +358,7 @@ public final class SimService implements ReplicatedService {
   public void onSessionNamed(long sessionId, String name, long nowNs) {
     time(nowNs);
     addSender(sessionId);
-    if (hash % CLOSING_ONE_IN == 1) {
+    if (hash % CLOSING_ONE_IN == 1 && !name.equals(NEVER_CLOSED)) {
       context.closeSession(sessionId);
     }
   }
