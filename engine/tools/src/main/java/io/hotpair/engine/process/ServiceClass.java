@@ -1,6 +1,10 @@
 package io.hotpair.engine.process;
 
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.exchange.ExchangeService;
+import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.orderbook.OrderBookCodec;
+import io.hotpair.engine.service.MessageDescriber;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
 import java.lang.reflect.Constructor;
@@ -229,6 +233,30 @@ final class ServiceClass {
     ClassLoader previous = swapContextLoader(loader);
     try {
       return found.stream().findFirst().map(only -> follow(jars, only));
+    } finally {
+      swapContextLoader(previous);
+    }
+  }
+
+  /** Creates a codec that uses the declared describer, or else shows messages in hex. */
+  ServiceCodec newCodec() {
+    if (loader.getResource("META-INF/services/" + MessageDescriber.class.getName()) != null) {
+      return new GuardedCodec(this::newDescriber);
+    }
+    // A declaration in the samples' jar would apply to every user's service.
+    boolean isExchange = constructor.getName().equals(ExchangeService.class.getName());
+    return isExchange ? new OrderBookCodec() : new HexCodec();
+  }
+
+  private MessageDescriber newDescriber() {
+    List<Provider<MessageDescriber>> found = named(MessageDescriber.class, jars, loader);
+    if (found.size() > 1) {
+      throw new SettingsException(
+          "META-INF/services declares several describers, " + all(found) + ". Keep only one");
+    }
+    ClassLoader previous = swapContextLoader(loader);
+    try {
+      return found.isEmpty() ? new HexCodec() : follow(jars, found.get(0));
     } finally {
       swapContextLoader(previous);
     }

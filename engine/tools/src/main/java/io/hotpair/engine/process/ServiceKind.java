@@ -112,7 +112,7 @@ public final class ServiceKind {
       }
     }
     ServiceClass type = ServiceClass.find(name, classPath);
-    return new ServiceKind(name, FlowKind.RECORDED, type::newInstance, HexCodec::new, type);
+    return new ServiceKind(name, FlowKind.RECORDED, type::newInstance, type::newCodec, type);
   }
 
   /**

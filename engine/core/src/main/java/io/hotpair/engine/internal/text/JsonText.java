@@ -75,15 +75,22 @@ public final class JsonText {
         case '\n' -> out.append("\\n");
         case '\r' -> out.append("\\r");
         case '\t' -> out.append("\\t");
-        default -> {
-          if (c < ' ' || Character.isSurrogate(c)) {
-            out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-          } else {
-            out.append(c);
-          }
-        }
+        default -> appendVisible(out, c);
       }
     }
     out.append('"');
+  }
+
+  /** Appends a string's character, escaped if a terminal could hide it or take it for a command. */
+  public static void appendVisible(StringBuilder out, char c) {
+    switch (Character.getType(c)) {
+      case Character.CONTROL,
+          Character.FORMAT,
+          Character.SURROGATE,
+          Character.LINE_SEPARATOR,
+          Character.PARAGRAPH_SEPARATOR ->
+          out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+      default -> out.append(c);
+    }
   }
 }
