@@ -19,9 +19,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 MAX_OPERATION_LENGTH = 65_526
+MAX_QUERY_LENGTH = 65_525
 _HEARTBEAT_S = 1.0
 _SILENCE_S = 3.0  # A gateway sends at least one packet a second.
 _LOGIN_S = 15.0
+_QUERY_S = 15.0  # The gateway gives a query up after 10 s.
 _RETRY_S = 0.1
 _NO_CHECKSUM = -1
 _WOULD_BLOCK = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
@@ -62,12 +64,25 @@ class SessionEndedError(Exception):
     """The gateway has refused the login or ended the session. Reconnecting would not help."""
 
 
+class QueryRefusedError(Exception):
+    """The gateway or the service has refused a query. The client stays usable."""
+
+
 def _packet(kind: bytes, payload: bytes = b"") -> bytes:
     return struct.pack(">H", 1 + len(payload)) + kind + payload
 
 
 def _operation_packet(number: int, operation: bytes) -> bytes:
     return _packet(b"U", struct.pack(">Q", number) + operation)
+
+
+def _decode_answer(response: bytes) -> tuple[bytes, Position]:
+    status, token, next_number = struct.unpack_from(">c10sQ", response)
+    if status == b"L":
+        raise QueryRefusedError("The answer is too long for a packet. Ask for less at a time.")
+    if status != b"K":
+        raise QueryRefusedError(response[19:].decode(errors="replace"))
+    return response[19:], Position(token, next_number)
 
 
 class _Connection:
@@ -84,17 +99,21 @@ class _Connection:
         self._output = bytearray()
         self._sent_at = self._heard_at = time.monotonic()
         self._reason = ""
+        self.postponed: deque[bytes] = deque()  # The messages that arrived during a query.
 
     def send(self, packet: bytes) -> None:
         self._output += packet
         self._sent_at = time.monotonic()
         self._write()
 
+    def keep_alive(self) -> None:
+        if time.monotonic() - self._sent_at >= _HEARTBEAT_S:
+            self.send(_packet(b"R"))
+
     def receive(self, deadline: float, silence_s: float) -> tuple[bytes, bytes] | None:
         """Returns the type and payload of the next data or login packet, or None at the deadline."""
         while True:
-            if time.monotonic() - self._sent_at >= _HEARTBEAT_S:
-                self.send(_packet(b"R"))
+            self.keep_alive()
             end = 2 + int.from_bytes(self._input[:2], "big")
             if len(self._input) >= end:
                 kind, payload = bytes(self._input[2:3]), bytes(self._input[3:end])
@@ -118,6 +137,17 @@ class _Connection:
                 events = selectors.EVENT_READ | (selectors.EVENT_WRITE if self._output else 0)
                 self._selector.modify(self._socket, events)
                 self._selector.select(min(deadline - now, _HEARTBEAT_S / 2))
+
+    def ask(self, number: int, query: bytes, deadline: float) -> bytes | None:
+        """Sends a query, and returns the response without its id, or None at the deadline."""
+        query_id = struct.pack(">Q", number)
+        self.send(_packet(b"I", query_id + query))
+        while time.monotonic() < deadline and (packet := self.receive(deadline, _SILENCE_S)):
+            if packet[0] == b"S":
+                self.postponed.append(packet[1])
+            elif packet[1].startswith(query_id):
+                return packet[1][8:]
+        return None
 
     def _write(self) -> None:
         # After an error, the next read returns the gateway's last packets, and then fails too.
@@ -149,8 +179,8 @@ class Client:
     With a stored position, receive first returns the answers that the earlier process has missed.
     Its operations from next_operation on were not applied, and never will be.
 
-    The constructor and receive raise ConnectionError if no gateway accepts the login within
-    connect_timeout seconds. After that error, receive may be called again.
+    The constructor, receive and the queries raise ConnectionError if no gateway accepts the login
+    within connect_timeout seconds. After that error, the method may be called again.
     """
 
     def __init__(
@@ -169,6 +199,7 @@ class Client:
         self._unanswered: deque[bytes] = deque()
         self.position = position or Position()
         self.next_operation = 0
+        self._last_query = 0
         self._connection: _Connection | None = self._connect()
 
     @property
@@ -190,15 +221,56 @@ class Client:
         deadline = time.monotonic() + timeout
         while True:
             self._connection = self._connection or self._connect()
+            if self._connection.postponed:
+                self._connection.keep_alive()
+                return self._take(self._connection.postponed.popleft())
             try:
                 packet = self._connection.receive(deadline, _SILENCE_S)
             except OSError:
-                self.close()
-                self._gateways.rotate(-1)
+                self._leave_gateway()
                 continue
             if packet is None:
                 return None
-            return self._take(packet[1])
+            if packet[0] == b"S":  # A query that has timed out may still be answered.
+                return self._take(packet[1])
+
+    def query(self, query: bytes, timeout: float = _QUERY_S, linearizable: bool = False) -> bytes:
+        """Waits for a query's answer. Messages that arrive meanwhile are kept for receive.
+
+        Raises QueryRefusedError or TimeoutError.
+        """
+        return self._ask(b"L" if linearizable else b"O", query, timeout)[0]
+
+    def query_with_position(self, query: bytes, timeout: float = _QUERY_S) -> tuple[bytes, Position]:
+        """Like query, but also returns where the outputs begin that the answer does not reflect."""
+        return self._ask(b"P", query, timeout)
+
+    def seek(self, position: Position) -> None:
+        """Continues a subscription at another position, with a new login."""
+        if self.next_operation:
+            raise ValueError("Only a subscriber can seek. Pass the position to the subscriber.")
+        self.close()
+        self.position = position
+
+    def _ask(self, kind: bytes, query: bytes, timeout: float) -> tuple[bytes, Position]:
+        if len(query) > MAX_QUERY_LENGTH:
+            raise ValueError(f"A query has at most {MAX_QUERY_LENGTH} bytes.")
+        self._last_query += 1
+        deadline = time.monotonic() + timeout
+        while time.monotonic() < deadline:
+            self._connection = self._connection or self._connect()
+            try:
+                answer = self._connection.ask(self._last_query, kind + query, deadline)
+            except OSError:
+                self._leave_gateway()
+                continue
+            if answer is not None:
+                return _decode_answer(answer)
+        raise TimeoutError("The query was not answered in time.")
+
+    def _leave_gateway(self) -> None:
+        self.close()
+        self._gateways.rotate(-1)
 
     def _take(self, payload: bytes) -> Message:
         letter, token, checksum = struct.unpack_from(">c10sq", payload)

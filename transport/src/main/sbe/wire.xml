@@ -64,6 +64,7 @@
       <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml). clientSequence is the name's first generation, or 0 if that is unknown.">15</validValue>
       <validValue name="OUTPUT_PACK" sinceVersion="5" description="Consecutive outputs for a subscriber. The payload is an output pack (docs/formats.md).">16</validValue>
       <validValue name="CHECKSUMS" sinceVersion="7" description="The response to an Offer with the number -1. The payload is the CRC-32 (uint32) of each of the name's latest operations, from clientSequence on.">17</validValue>
+      <validValue name="QUERY_POSITION" sinceVersion="8" description="Like QUERY_ANSWERED, for a PositionQuery. The response is followed by the number and the epoch (int64 each) of the last output that the state had published.">18</validValue>
     </enum>
   </types>
 
@@ -411,6 +412,16 @@
     <field name="numberEpoch" id="3" type="int64" description="The epoch of that output, or 0 if it is unknown."/>
     <field name="targetEpoch" id="4" type="int64" description="The epoch of that record. This field and the next order the confirmations."/>
     <field name="targetSequence" id="5" type="int64" description="The sequence number of that record."/>
+  </sbe:message>
+
+  <sbe:message name="PositionQuery" id="8738" sinceVersion="8" description="Client to all nodes, from rules version 9: an unsequenced Query that also asks for the state's position in a stream.">
+    <field name="sessionId" id="1" type="int64"/>
+    <field name="number" id="2" type="int64" description="The query's number within the session, starting at 1."/>
+    <field name="atLeast" id="3" type="int64" description="The sequence number that the state must have reached."/>
+    <field name="again" id="4" type="uint8" description="1 for a retry after a timeout, which any node should answer."/>
+    <field name="owner" id="5" type="int64" description="The owner id. It is used only if streamName is empty."/>
+    <data name="query" id="10" type="bytes"/>
+    <data name="streamName" id="11" type="utf8Bytes" description="The name of a public stream."/>
   </sbe:message>
 
   <sbe:message name="Relayed" id="10280" sinceVersion="5" description="Hot standby to primary, on the catch-up stream: a client's message that the primary has not received.">

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The reference order book's operations (1 to 8), answers (20, 21), outputs (30 to 33) and snapshot
+  The reference order book's operations (1 to 8), queries (10, 11), answers (20 to 23), outputs (30 to 33) and snapshot
   frames (40 to 43). A message consists of an 8-byte header, a block and its groups, with no trailing
   bytes. Prices and quantities are integers. Prices are in units of 1/10,000 of the currency, and
   quantities are in the symbol's smallest unit.
@@ -125,6 +125,16 @@
     <field name="owner" id="7" type="int64" presence="optional" description="a non-negative id such as an account, or null for no owner"/>
   </sbe:message>
 
+  <sbe:message name="QueryDepth" id="10" description="a query, not an operation; the answer is one page of Depth">
+    <field name="afterPrice" id="1" type="int64" description="0 for the first page; otherwise the price of the previous page's last level"/>
+    <field name="symbolId" id="2" type="int32"/>
+    <field name="side" id="3" type="Side" description="BUY for the first page; otherwise the side of the previous page's last level"/>
+  </sbe:message>
+
+  <sbe:message name="QueryOrders" id="11" description="a query that only the example exchange answers, with OpenOrders">
+    <field name="symbolId" id="1" type="int32"/>
+  </sbe:message>
+
   <sbe:message name="OrderReport" id="20" description="the answer to every operation except a successful QueryTop">
     <field name="orderId" id="1" type="int64" description="the operation's order id, the new id after a successful replace, or 0 for none"/>
     <field name="originalOrderId" id="2" type="int64" description="the id of the replaced order, or 0 for none"/>
@@ -150,6 +160,26 @@
     <field name="askQuantity" id="4" type="int64"/>
     <field name="symbolId" id="5" type="int32"/>
     <field name="halted" id="6" type="BooleanType"/>
+  </sbe:message>
+
+  <sbe:message name="Depth" id="22" description="up to 1,000 price levels of a symbol; the stream 'book' has their changes">
+    <field name="symbolId" id="1" type="int32"/>
+    <field name="last" id="2" type="BooleanType" description="NO if the next page has more levels"/>
+    <group name="levels" id="20" dimensionType="groupSizeEncoding" description="bids before asks, and the best price first">
+      <field name="price" id="21" type="int64"/>
+      <field name="quantity" id="22" type="int64" description="the total quantity at this price"/>
+      <field name="side" id="23" type="Side"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="OpenOrders" id="23" description="the sender's resting orders in a symbol">
+    <field name="symbolId" id="1" type="int32"/>
+    <group name="orders" id="20" dimensionType="groupSizeEncoding" description="in ascending order of their ids">
+      <field name="orderId" id="21" type="int64"/>
+      <field name="price" id="22" type="int64"/>
+      <field name="remaining" id="23" type="int64"/>
+      <field name="side" id="24" type="Side"/>
+    </group>
   </sbe:message>
 
   <sbe:message name="Trade" id="30" description="published on the stream 'trades' for each fill">

@@ -17,6 +17,7 @@ import io.hotpair.transport.message.ControlAdapter;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.PositionQuery;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
@@ -258,6 +259,7 @@ class FrameRefusalTest {
           "SessionName",
           "SessionClose",
           "Confirm",
+          "PositionQuery",
           "Pause",
           "SessionCheck" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
@@ -402,6 +404,12 @@ class FrameRefusalTest {
     @Override
     public boolean onSessionClose(long sessionId) {
       hear(sessionId);
+      return true;
+    }
+
+    @Override
+    public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+      hear(query.sessionId(), query.number(), query.owner());
       return true;
     }
 

@@ -46,6 +46,7 @@ import io.hotpair.transport.message.ControlAdapter;
 import io.hotpair.transport.message.ControlHandler;
 import io.hotpair.transport.message.IngressAdapter;
 import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.PositionQuery;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.AnswerBatchEncoder;
 import io.hotpair.transport.sbe.AnswerEncoder;
@@ -66,6 +67,7 @@ import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.PauseEncoder;
+import io.hotpair.transport.sbe.PositionQueryEncoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
@@ -422,6 +424,11 @@ public final class MessageTargets {
             ConfirmEncoder::limit,
             e -> e.followerId(1).number(2).numberEpoch(3).targetEpoch(4).targetSequence(5)),
         encode(
+            new PositionQueryEncoder()::wrapAndApplyHeader,
+            PositionQueryEncoder::limit,
+            e ->
+                e.sessionId(1).number(2).atLeast(3).putQuery(new byte[3], 0, 3).streamName("book")),
+        encode(
             new SessionCloseEncoder()::wrapAndApplyHeader,
             SessionCloseEncoder::limit,
             e -> e.sessionId(1)));
@@ -559,6 +566,12 @@ public final class MessageTargets {
         followedOwner = OptionalLong.of(follow.streamId());
       }
       return take(channel, follow.clusterName());
+    }
+
+    @Override
+    public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+      Target.copy(bytes, 0, bytes.capacity());
+      return take(query.stream());
     }
 
     @Override

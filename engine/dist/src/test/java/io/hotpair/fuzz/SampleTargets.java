@@ -163,7 +163,7 @@ public final class SampleTargets {
       }
       try {
         state.onQuery(
-            new UnsafeBuffer(bytes), 0, bytes.length, ServiceBuffer.forAnswers(error -> {}));
+            0, new UnsafeBuffer(bytes), 0, bytes.length, ServiceBuffer.forAnswers(error -> {}));
       } catch (UnsupportedOperationException e) {
         // This service has no queries.
       }

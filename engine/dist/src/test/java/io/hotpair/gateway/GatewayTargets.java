@@ -23,6 +23,7 @@ public final class GatewayTargets {
     seed.writeBytes(Soup.packet(Soup.LOGIN_REQUEST, login));
     seed.writeBytes(Soup.packet(Soup.CLIENT_HEARTBEAT, ""));
     seed.writeBytes(Soup.packet(Soup.UNSEQUENCED_DATA, "\0\0\0\0\0\0\0\14order"));
+    seed.writeBytes(Soup.packet(Soup.QUERY, "12345678Pdepth"));
     seed.writeBytes(Soup.packet(Soup.LOGOUT_REQUEST, ""));
     byte[] exclusive = Soup.packet(Soup.EXCLUSIVE_LOGIN_REQUEST, login + "R");
     return List.of(
@@ -58,6 +59,12 @@ public final class GatewayTargets {
   }
 
   private static final class Operations implements PacketReader.OperationHandler {
+
+    @Override
+    public boolean query(long id, QueryKind kind, DirectBuffer query) {
+      return offer(id, query, 0, query.capacity());
+    }
+
     @Override
     public boolean offer(long number, DirectBuffer buffer, int offset, int length) {
       return Target.copy(buffer, offset, length).length == length;

@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods of {@link HotpairClient} that an {@link OrderEntry} uses. The test of the login rules
+ * The methods of {@link HotpairClient} that a connection uses. The test of the login rules
  * implements them without a network, so that a seed determines the order of all events.
  */
 interface ClusterSession extends AutoCloseable {
@@ -28,6 +28,11 @@ interface ClusterSession extends AutoCloseable {
   int poll();
 
   long offer(DirectBuffer buffer, int offset, int length);
+
+  /** Sends a query. The target matters only for a position. */
+  long query(QueryKind kind, UserTarget target, DirectBuffer query);
+
+  void cancelQuery(long number);
 
   long checksumOf(long clientSequence);
 
@@ -63,6 +68,24 @@ interface ClusterSession extends AutoCloseable {
     @Override
     public long checksumOf(DirectBuffer buffer, int offset, int length) {
       return client.checksumOf(buffer, offset, length);
+    }
+
+    @Override
+    public long query(QueryKind kind, UserTarget target, DirectBuffer query) {
+      int length = query.capacity();
+      return switch (kind) {
+        case ORDINARY -> client.query(query, 0, length);
+        case LINEARIZABLE -> client.queryLinearizable(query, 0, length);
+        case WITH_POSITION ->
+            target.kind() == UserTarget.Kind.STREAM
+                ? client.queryWithPosition(target.value(), query, 0, length)
+                : client.queryWithPosition(Long.parseLong(target.value()), query, 0, length);
+      };
+    }
+
+    @Override
+    public void cancelQuery(long number) {
+      client.cancelQuery(number);
     }
 
     @Override

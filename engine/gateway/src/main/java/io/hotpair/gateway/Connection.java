@@ -246,10 +246,10 @@ final class Connection implements AutoCloseable {
       if (!packets.handle(upstream)) {
         break;
       }
-      packets.take();
-      if (upstream.operations() != operations) {
+      if (upstream.operations() != operations || packets.isQuery()) {
         rate.onOperation(nowNs);
       }
+      packets.take();
     }
     return count;
   }

@@ -1,6 +1,7 @@
 package io.hotpair.gateway;
 
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.client.QueryPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -16,6 +17,10 @@ final class Downstream {
   static final byte OK = 'K';
   static final byte UNAVAILABLE = 'G';
   static final byte TOO_LONG = 'L';
+  static final byte REFUSED = 'R';
+
+  /** A query's answer begins with the query's id, a status and a position. */
+  private static final int QUERY_PREFIX_LENGTH = Long.BYTES + 1 + HistoryToken.LENGTH + Long.BYTES;
 
   private static final int CAPACITY = 2 * Soup.MAX_PACKET_LENGTH;
 
@@ -85,9 +90,39 @@ final class Downstream {
     if (prefixLength + length > Soup.MAX_PAYLOAD_LENGTH) {
       sendError(TOO_LONG, token, checksum);
     } else if (begin(OK, token, checksum, length)) {
-      content.getBytes(offset, bytes.array(), bytes.position(), length);
-      bytes.position(bytes.position() + length);
+      put(content, offset, length);
     }
+  }
+
+  /**
+   * Sends the response to a query, which has no sequence number. Throws {@link NoRoomException}.
+   */
+  void sendQueryAnswer(
+      long id,
+      byte status,
+      @Nullable QueryPosition last,
+      DirectBuffer content,
+      int offset,
+      int length) {
+    if (QUERY_PREFIX_LENGTH + length > Soup.MAX_PAYLOAD_LENGTH) {
+      sendQueryAnswer(id, TOO_LONG, null, content, offset, 0);
+    } else if (beginPacket(Soup.QUERY_ANSWER, QUERY_PREFIX_LENGTH + length)) {
+      bytes.putLong(id).put(status);
+      putToken(
+          last == null ? 0 : HistoryToken.ofOutput(last.lineage(), last.number(), last.epoch()));
+      bytes.putLong(last == null ? 0 : last.number() + 1);
+      put(content, offset, length);
+    }
+  }
+
+  private void put(DirectBuffer content, int offset, int length) {
+    content.getBytes(offset, bytes.array(), bytes.position(), length);
+    bytes.position(bytes.position() + length);
+  }
+
+  private void putToken(long token) {
+    HistoryToken.put(token, bytes.array(), bytes.position());
+    bytes.position(bytes.position() + HistoryToken.LENGTH);
   }
 
   void sendError(byte status, long token, long checksum) {
@@ -96,7 +131,20 @@ final class Downstream {
 
   /** Returns false if the connection has ended. Throws {@link NoRoomException}. */
   private boolean begin(byte status, long token, long checksum, int length) {
-    int needed = Soup.HEADER_LENGTH + prefixLength + length;
+    if (!beginPacket(Soup.SEQUENCED_DATA, prefixLength + length)) {
+      return false;
+    }
+    bytes.put(status);
+    putToken(token);
+    if (isExclusive) {
+      bytes.putLong(checksum);
+    }
+    next++;
+    return true;
+  }
+
+  private boolean beginPacket(byte type, int payloadLength) {
+    int needed = Soup.HEADER_LENGTH + payloadLength;
     if (bytes.position() + needed > CAPACITY) {
       flush();
     }
@@ -106,13 +154,7 @@ final class Downstream {
     if (bytes.position() + needed > CAPACITY) {
       throw new NoRoomException();
     }
-    bytes.putShort((short) (1 + prefixLength + length)).put(Soup.SEQUENCED_DATA).put(status);
-    HistoryToken.put(token, bytes.array(), bytes.position());
-    bytes.position(bytes.position() + HistoryToken.LENGTH);
-    if (isExclusive) {
-      bytes.putLong(checksum);
-    }
-    next++;
+    bytes.putShort((short) (1 + payloadLength)).put(type);
     return true;
   }
 

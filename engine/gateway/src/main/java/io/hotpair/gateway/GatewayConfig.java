@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +25,13 @@ import org.jspecify.annotations.Nullable;
  * The validated settings that can change while a gateway runs.
  *
  * @param rates the users' own rate limits, which replace the default
+ * @param queryUsers the users who may query, with the target that their entries name
  */
 record GatewayConfig(
     Map<String, UserTarget> users,
     int defaultRate,
     Map<String, Integer> rates,
+    Map<String, Optional<UserTarget>> queryUsers,
     Access access,
     int maxConnections,
     @Nullable String warning)
@@ -52,22 +55,32 @@ record GatewayConfig(
               + String.join(", ", needRestart)
               + ". All other changes are in force.");
     }
-    // Not an error, because a forgotten entry must not prevent the removal of its user.
-    List<String> unknown = rates.keySet().stream().filter(u -> !users.containsKey(u)).toList();
-    if (!unknown.isEmpty()) {
-      warnings.add(
-          "Remove or correct the unknown users in hotpair.gateway.rate.max.users: "
-              + String.join(", ", unknown)
-              + ".");
-    }
+    warnOfUnknown(Setting.GATEWAY_RATE_MAX_USERS, rates.keySet(), users, warnings);
+    Map<String, Optional<UserTarget>> queryUsers = queryUsers(settings);
+    warnOfUnknown(Setting.GATEWAY_QUERY_USERS, queryUsers.keySet(), users, warnings);
     Tls tls = tls(settings, files);
     return new GatewayConfig(
         users,
         settings.getInt(Setting.GATEWAY_RATE_MAX),
         rates,
+        queryUsers,
         new Access(passwords(files.get(Setting.GATEWAY_PASSWORDS)), tls),
         settings.getInt(Setting.GATEWAY_CONNECTIONS_MAX),
         warnings.isEmpty() ? null : String.join(" ", warnings));
+  }
+
+  /** Not an error, because a forgotten entry must not prevent the removal of its user. */
+  private static void warnOfUnknown(
+      Setting setting, Set<String> listed, Map<String, UserTarget> users, List<String> warnings) {
+    List<String> unknown = listed.stream().filter(user -> !users.containsKey(user)).toList();
+    if (!unknown.isEmpty()) {
+      warnings.add(
+          "Remove or correct the unknown users in "
+              + setting.key()
+              + ": "
+              + String.join(", ", unknown)
+              + ".");
+    }
   }
 
   /** Returns the address to listen on, or throws a {@link SettingsException}. */
@@ -105,6 +118,11 @@ record GatewayConfig(
   /** Returns a user's operations per second, or 0 for no limit. */
   int rateOf(String user) {
     return rates.getOrDefault(user, defaultRate);
+  }
+
+  /** Returns the target to which a user's positions refer, or null if the user may not query. */
+  @Nullable UserTarget queryTargetOf(String user) {
+    return queryUsers.containsKey(user) ? queryUsers.get(user).orElse(users.get(user)) : null;
   }
 
   boolean isOfStream(String user) {
@@ -164,6 +182,33 @@ record GatewayConfig(
       }
     }
     return rates;
+  }
+
+  private static Map<String, Optional<UserTarget>> queryUsers(Settings settings) {
+    Setting setting = Setting.GATEWAY_QUERY_USERS;
+    Map<String, Optional<UserTarget>> listed = new TreeMap<>();
+    if (settings.get(setting).isEmpty()) {
+      return listed;
+    }
+    for (String entry : entries(settings, setting)) {
+      String[] parts = entry.split("\\s*=\\s*", 2);
+      Optional<UserTarget> target =
+          UserTarget.parse(parts.length == 2 ? parts[1] : "")
+              .filter(each -> each.kind() != UserTarget.Kind.SESSION);
+      if (!parts[0].matches("[\\w.-]+") || (parts.length == 2 && target.isEmpty())) {
+        throw settings.refuse(
+            setting,
+            "needs entries like md, alice=owner:1 or bob=stream:book. The entry '"
+                + entry
+                + "' is invalid");
+      }
+      String user = parts[0].toUpperCase(Locale.ROOT);
+      if (listed.containsKey(user)) {
+        throw settings.refuse(setting, "lists " + parts[0] + " twice");
+      }
+      listed.put(user, target);
+    }
+    return listed;
   }
 
   private static String[] entries(Settings settings, Setting setting) {

@@ -58,7 +58,12 @@ final class LiveSettings {
 
   private boolean isLive(Setting setting, Settings given) {
     return switch (setting) {
-      case GATEWAY_USERS, GATEWAY_RATE_MAX, GATEWAY_RATE_MAX_USERS, GATEWAY_CONNECTIONS_MAX -> true;
+      case GATEWAY_USERS,
+          GATEWAY_RATE_MAX,
+          GATEWAY_RATE_MAX_USERS,
+          GATEWAY_QUERY_USERS,
+          GATEWAY_CONNECTIONS_MAX ->
+          true;
       case GATEWAY_PASSWORDS, GATEWAY_KEYSTORE, GATEWAY_CLIENT_CA -> staysOn(setting, given);
       case GATEWAY_KEYSTORE_PASSWORD_FILE -> staysOn(Setting.GATEWAY_KEYSTORE, given);
       default -> false;

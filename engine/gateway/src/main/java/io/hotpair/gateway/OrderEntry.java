@@ -1,11 +1,11 @@
 package io.hotpair.gateway;
 
-import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * client's own, and the last applied number shows whether any were lost. Two processes can share a
  * token, so a repeated number must also have the same checksum (G2).
  */
-final class OrderEntry implements Upstream, AnswerListener {
+final class OrderEntry implements Upstream, QueryRelay.Listener {
   private static final int MAX_UNAVAILABLE_PER_POLL = 1024;
 
   private final Downstream downstream;
@@ -28,6 +28,8 @@ final class OrderEntry implements Upstream, AnswerListener {
   private final RoundTripSampler sampler;
   private final LoginCheck check;
   private final ClusterSession client;
+  private final QueryRelay queries;
+  private final Supplier<ClusterSession> forQueries;
   private long token;
   private long firstCached;
   private long nextOperation;
@@ -44,10 +46,12 @@ final class OrderEntry implements Upstream, AnswerListener {
       LoginRequest login,
       int maxInFlight,
       RoundTrips roundTrips,
+      QueryRelay queries,
       Downstream downstream)
       throws RefusedException {
     Position from = Position.of(login);
     this.downstream = downstream;
+    this.queries = queries;
     this.maxInFlight = maxInFlight;
     sampler = new RoundTripSampler(roundTrips, maxInFlight);
     requested = from.next();
@@ -64,6 +68,17 @@ final class OrderEntry implements Upstream, AnswerListener {
     client =
         opener.open(
             requested == 0 ? session : session.withAnswersAfter(requested - 1), check, this);
+    forQueries = () -> client;
+  }
+
+  @Override
+  public QueryRelay queries() {
+    return queries;
+  }
+
+  @Override
+  public boolean query(long id, QueryKind kind, DirectBuffer query) throws RefusedException {
+    return queries.submit(id, kind, query, forQueries);
   }
 
   @Override
@@ -97,7 +112,9 @@ final class OrderEntry implements Upstream, AnswerListener {
     for (; work < MAX_UNAVAILABLE_PER_POLL && isBeforeCache(); work++) {
       sendUnavailable();
     }
-    return work + client.poll();
+    work += client.poll();
+    queries.expire(client);
+    return work;
   }
 
   private boolean isBeforeCache() {
@@ -219,7 +236,7 @@ final class OrderEntry implements Upstream, AnswerListener {
 
   @Override
   public boolean isSettled() {
-    return downstream.next() >= nextOperation;
+    return downstream.next() >= nextOperation && queries.isEmpty();
   }
 
   @Override

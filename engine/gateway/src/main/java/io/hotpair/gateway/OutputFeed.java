@@ -15,6 +15,7 @@ final class OutputFeed implements Upstream, OutputListener {
   private final Position from;
   private final FollowerContext context;
   private final ClusterProbe probe;
+  private final SubscriberQueries asker;
   private final long responsesBeforeLogin;
 
   /** Null until the login is checked, because subscribing stops an owner's earlier subscriber. */
@@ -25,7 +26,13 @@ final class OutputFeed implements Upstream, OutputListener {
   /** The number of the output before the first message, or -1 until a node has responded. */
   private long last = -1;
 
-  OutputFeed(FollowerContext context, Position from, ClusterProbe probe, Downstream downstream) {
+  OutputFeed(
+      FollowerContext context,
+      Position from,
+      ClusterProbe probe,
+      SubscriberQueries asker,
+      Downstream downstream) {
+    this.asker = asker;
     this.downstream = downstream;
     this.from = from;
     this.context = context;
@@ -77,7 +84,8 @@ final class OutputFeed implements Upstream, OutputListener {
     if (follower == null) {
       return 0;
     }
-    int work = follower.poll();
+    // Answers come first, so that outputs cannot keep taking the room that a long answer needs.
+    int work = asker.poll() + follower.poll();
     if (last < 0 && follower.isConnected() && downstream.ending() == null) {
       seek(follower);
     }
@@ -141,13 +149,23 @@ final class OutputFeed implements Upstream, OutputListener {
   }
 
   @Override
+  public boolean query(long id, QueryKind kind, DirectBuffer query) throws RefusedException {
+    return asker.submit(id, kind, query);
+  }
+
+  @Override
   public long operations() {
     return 0;
   }
 
   @Override
   public boolean isSettled() {
-    return true;
+    return asker.queries().isEmpty();
+  }
+
+  @Override
+  public long maxIdleNs() {
+    return asker.maxIdleNs();
   }
 
   @Override
@@ -157,6 +175,6 @@ final class OutputFeed implements Upstream, OutputListener {
 
   @Override
   public void close() {
-    CloseHelper.close(follower);
+    CloseHelper.closeAll(follower, asker);
   }
 }

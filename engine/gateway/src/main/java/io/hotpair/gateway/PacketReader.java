@@ -8,10 +8,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Splits a connection's bytes into packets. It does not allocate. Not thread-safe. */
 final class PacketReader {
-  /** Receives the operations of Unsequenced Data packets. */
+  /** Receives the operations and the queries. */
   interface OperationHandler {
     /** Returns false if the operation must be offered again later. */
     boolean offer(long number, DirectBuffer buffer, int offset, int length) throws RefusedException;
+
+    /** Returns false if the query, which fills its buffer, must be offered again later. */
+    boolean query(long id, QueryKind kind, DirectBuffer query) throws RefusedException;
 
     /** Handles a Login Confirmation. Returns false if the client was not asked for one. */
     default boolean onConfirmation() {
@@ -21,6 +24,7 @@ final class PacketReader {
 
   private final ByteBuffer bytes = ByteBuffer.allocate(Soup.MAX_PACKET_LENGTH);
   private final UnsafeBuffer view = new UnsafeBuffer(bytes);
+  private final UnsafeBuffer query = new UnsafeBuffer(0, 0);
 
   /** The index of the first packet that was not taken. */
   private int start;
@@ -68,13 +72,33 @@ final class PacketReader {
     if (type == Soup.LOGOUT_REQUEST) {
       throw new RefusedException(Ending.Code.LOGOUT, "The client has logged out.");
     }
+    if (type == Soup.QUERY) {
+      return handleQuery(handler, length);
+    }
     if (type != Soup.UNSEQUENCED_DATA || length < Long.BYTES) {
       throw new RefusedException(
           Ending.Code.PROTOCOL_ERROR,
-          "After the login, send only the packets R, O, + and U. U begins with a number of 8 bytes.");
+          "After the login, send only the packets R, O, +, I and U. U begins with a number of 8 bytes.");
     }
     int payload = start + Soup.HEADER_LENGTH;
     return handler.offer(bytes.getLong(payload), view, payload + Long.BYTES, length - Long.BYTES);
+  }
+
+  private boolean handleQuery(OperationHandler handler, int length) throws RefusedException {
+    int payload = start + Soup.HEADER_LENGTH;
+    QueryKind kind = length > Long.BYTES ? QueryKind.of(bytes.get(payload + Long.BYTES)) : null;
+    if (kind == null) {
+      throw new RefusedException(
+          Ending.Code.PROTOCOL_ERROR,
+          "The packet I begins with an id of 8 bytes, and the letter O, L or P.");
+    }
+    query.wrap(view, payload + Long.BYTES + 1, length - Long.BYTES - 1);
+    return handler.query(bytes.getLong(payload), kind, query);
+  }
+
+  /** Returns whether the first packet, which has been handled, is a query. */
+  boolean isQuery() {
+    return bytes.get(start + Short.BYTES) == Soup.QUERY;
   }
 
   void take() {

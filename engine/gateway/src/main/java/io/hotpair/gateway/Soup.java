@@ -21,6 +21,10 @@ final class Soup {
   static final byte LOGIN_CHALLENGE = 'Q';
   static final byte LOGIN_CONFIRMATION = 'Y';
 
+  // Hotpair's own packets for queries. Only a client that sends the first receives the second.
+  static final byte QUERY = 'I';
+  static final byte QUERY_ANSWER = 'D';
+
   static final byte NOT_AUTHORIZED = 'A';
   static final byte SESSION_NOT_AVAILABLE = 'S';
 

@@ -236,15 +236,18 @@ public final class SoupGateway implements AutoCloseable {
   private Upstream open(LoginRequest login, Downstream downstream, Runnable wakeUp)
       throws RefusedException {
     UserTarget target = config.users().get(login.user());
+    ClientContext client = new ClientContext().settings(settings).driver(driver).wakeUp(wakeUp);
+    QueryRelay queries =
+        new QueryRelay(() -> config.queryTargetOf(login.user()), downstream, clock);
     if (target.kind() == UserTarget.Kind.SESSION) {
-      ClientContext context = new ClientContext().settings(settings).driver(driver).wakeUp(wakeUp);
       int maxInFlight = settings.getInt(Setting.GATEWAY_IN_FLIGHT_MAX);
       return new OrderEntry(
-          ClusterSession.opener(context),
+          ClusterSession.opener(client),
           target.value(),
           login,
           maxInFlight,
           roundTrips,
+          queries,
           downstream);
     }
     FollowerContext context =
@@ -255,6 +258,7 @@ public final class SoupGateway implements AutoCloseable {
             : context.owner(Long.parseLong(target.value())),
         Position.of(login),
         probe,
+        new SubscriberQueries(client, queries),
         downstream);
   }
 

@@ -25,7 +25,7 @@ interface Upstream extends PacketReader.OperationHandler, AutoCloseable {
   /** Returns the number of operations that were passed to the cluster. */
   long operations();
 
-  /** Returns whether every operation's answer has reached the downstream. */
+  /** Returns whether the answer to every operation and query has reached the downstream. */
   boolean isSettled();
 
   /** Returns the time since the last sign of a working primary, if a login waits for one. */

@@ -78,6 +78,11 @@ class ConnectionQueueTest {
     }
 
     @Override
+    public boolean query(long id, QueryKind kind, DirectBuffer query) {
+      throw new AssertionError("no query was sent");
+    }
+
+    @Override
     public boolean offer(long number, DirectBuffer buffer, int offset, int length) {
       return false;
     }

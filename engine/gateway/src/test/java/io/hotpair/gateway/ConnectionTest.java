@@ -80,6 +80,11 @@ class ConnectionTest {
     boolean isClosed;
 
     @Override
+    public boolean query(long id, QueryKind kind, DirectBuffer query) {
+      throw new AssertionError("no query was sent");
+    }
+
+    @Override
     public boolean offer(long number, DirectBuffer buffer, int offset, int length) {
       assertEquals(++operations, number);
       return true;

@@ -193,6 +193,16 @@ final class SimulatedCluster implements AnswerOutput {
     }
 
     @Override
+    public long query(QueryKind kind, UserTarget target, DirectBuffer query) {
+      throw new AssertionError("no query was sent");
+    }
+
+    @Override
+    public void cancelQuery(long number) {
+      throw new AssertionError("no query was sent");
+    }
+
+    @Override
     public long maxIdleNs() {
       return session.keepAliveIntervalNs();
     }

@@ -73,7 +73,15 @@ final class SimulatedGateway implements AutoCloseable {
           return link;
         };
     Downstream downstream = new Downstream(socket, login.mode().isExclusive());
-    Upstream upstream = new OrderEntry(opener, "alice", login, 4, new RoundTrips(), downstream);
+    Upstream upstream =
+        new OrderEntry(
+            opener,
+            "alice",
+            login,
+            4,
+            new RoundTrips(),
+            new QueryRelay(() -> null, downstream, () -> 0),
+            downstream);
     SelectionKey key = socket.register(selector, 0);
     Accepted<LoginRequest> accepted = new Accepted<>(socket, socket, login);
     Connection connection =

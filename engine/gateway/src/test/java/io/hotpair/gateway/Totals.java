@@ -6,6 +6,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.testing.LongStateService;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -44,6 +45,15 @@ final class Totals extends LongStateService {
     outputs.toStream(1, write(outputs.buffer(), Math.min(length, Outputs.MAX_LENGTH)));
     outputs.toOwner(7, write(outputs.buffer(), Long.BYTES));
     return write(answer, length);
+  }
+
+  /** A query is its answer's length. The answer has the total, and then the sender's name. */
+  @Override
+  public int onQuery(
+      long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    int answerLength = write(answer, query.getInt(offset, ByteOrder.BIG_ENDIAN));
+    answer.putStringWithoutLengthAscii(Long.BYTES, context.sessionName(sessionId));
+    return answerLength;
   }
 
   private int write(MutableDirectBuffer to, int length) {

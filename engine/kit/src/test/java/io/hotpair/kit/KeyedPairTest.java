@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.FollowerContext;
 import io.hotpair.engine.client.HotpairClient;
@@ -28,10 +29,12 @@ import java.net.StandardSocketOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -119,6 +122,18 @@ class KeyedPairTest implements AnswerListener {
       assertEquals(200, client.add(100));
       assertRefused(started, own, 10, "client retail may not claim owner 10. ");
       assertRefused(started, own, 12, "this cluster's service has no outputs");
+      try (AsyncClient asking =
+          AsyncClient.connect(started.settings().with(Setting.KEY_FILE, own))) {
+        Duration timeout = Duration.ofMinutes(2);
+        assertFails(
+            CompletionException.class,
+            asking.queryWithPosition(10, new byte[0], timeout)::join,
+            "client retail may not claim owner 10. ");
+        assertFails(
+            CompletionException.class,
+            asking.queryWithPosition(12, new byte[0], timeout)::join,
+            "has no outputs");
+      }
     }
   }
 

@@ -124,7 +124,7 @@ public final class AnswerAdapter extends MessageAdapter {
     short status = answer.statusRaw();
     if (!check.node(answer.nodeId())
         || !check.field(
-            status >= AnswerStatus.OK.value() && status <= AnswerStatus.CHECKSUMS.value())) {
+            status >= AnswerStatus.OK.value() && status <= AnswerStatus.QUERY_POSITION.value())) {
       return;
     }
     handler.onAnswer(

@@ -16,6 +16,7 @@ import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferBatchDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
 import io.hotpair.transport.sbe.PauseDecoder;
+import io.hotpair.transport.sbe.PositionQueryDecoder;
 import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.SessionCheckDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
@@ -27,11 +28,12 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Decodes client messages and calls an {@link IngressHandler}. Invalid frames are counted and
  * dropped. Use it only on the polling thread. It allocates only when a session is opened or
- * checked.
+ * checked, and for a query that asks for a position.
  */
 public final class IngressAdapter extends MessageAdapter {
 
@@ -64,6 +66,8 @@ public final class IngressAdapter extends MessageAdapter {
   private final SessionCheckDecoder sessionCheck = new SessionCheckDecoder();
   private final OfferDecoder offer = new OfferDecoder();
   private final QueryDecoder query = new QueryDecoder();
+  private final PositionQueryDecoder positionQuery = new PositionQueryDecoder();
+  private final UnsafeBuffer queryBytes = new UnsafeBuffer(0, 0);
   private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
   private final AnsweredDecoder answered = new AnsweredDecoder();
   private final ConfirmDecoder confirm = new ConfirmDecoder();
@@ -169,6 +173,7 @@ public final class IngressAdapter extends MessageAdapter {
           case OfferBatchDecoder.TEMPLATE_ID -> batches.onFrame(buffer, offset, length);
           case OfferDecoder.TEMPLATE_ID -> onOffer(buffer, offset, length);
           case QueryDecoder.TEMPLATE_ID -> onQuery(buffer, offset, length);
+          case PositionQueryDecoder.TEMPLATE_ID -> onPositionQuery(buffer, offset, length);
           case AnsweredDecoder.TEMPLATE_ID -> onAnswered(buffer, offset, length);
           case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(buffer, offset, length);
           case SessionOpenDecoder.TEMPLATE_ID -> onSessionOpen(buffer, offset, length);
@@ -212,6 +217,28 @@ public final class IngressAdapter extends MessageAdapter {
         buffer,
         check.dataOffset(offset),
         check.dataLength(buffer, offset));
+  }
+
+  private boolean onPositionQuery(DirectBuffer buffer, int offset, int length) {
+    if (!check.blockAndData(buffer, offset, length, PositionQueryDecoder.BLOCK_LENGTH, 2)) {
+      return true;
+    }
+    int body = offset + FrameCheck.HEADER_LENGTH;
+    positionQuery.wrap(buffer, body, check.blockLength(), check.version()).wrapQuery(queryBytes);
+    if (!check.field(positionQuery.streamNameLength() <= MAX_NAME_LENGTH)) {
+      return true;
+    }
+    PositionQuery fields =
+        new PositionQuery(
+            positionQuery.sessionId(),
+            positionQuery.number(),
+            positionQuery.atLeast(),
+            positionQuery.again() != 0,
+            positionQuery.owner(),
+            positionQuery.streamName());
+    boolean isForbidden =
+        speaker != null && fields.stream().isEmpty() && !speaker.mayState(fields.owner());
+    return handler.onPositionQuery(fields, isForbidden, queryBytes);
   }
 
   private boolean isPayload(DirectBuffer buffer, int offset, int length, int blockLength) {

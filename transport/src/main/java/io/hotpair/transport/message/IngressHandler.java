@@ -90,6 +90,17 @@ public interface IngressHandler {
   }
 
   /**
+   * Handles a query that asks for a position. The default implementation ignores the query.
+   *
+   * @param isForbidden whether the client's key may not claim the query's owner.
+   * @param bytes the query, which fills the buffer. It is valid only during the call.
+   * @return false to receive the message again.
+   */
+  default boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+    return true;
+  }
+
+  /**
    * Handles a request to open, resume or release the durable name of a session. The client repeats
    * the request until it gets a response. The default implementation ignores the request.
    *

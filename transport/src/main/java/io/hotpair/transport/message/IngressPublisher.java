@@ -12,6 +12,7 @@ import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.PauseEncoder;
+import io.hotpair.transport.sbe.PositionQueryEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionCheckEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
@@ -49,6 +50,7 @@ public final class IngressPublisher implements AutoCloseable {
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
   private final SessionCheckEncoder sessionCheck = new SessionCheckEncoder();
   private final ConfirmEncoder confirm = new ConfirmEncoder();
+  private final PositionQueryEncoder positionQuery = new PositionQueryEncoder();
   private final PauseEncoder pause = new PauseEncoder();
   private final FollowEncoder follow = new FollowEncoder();
   private final SessionNameEncoder sessionName = new SessionNameEncoder();
@@ -183,6 +185,20 @@ public final class IngressPublisher implements AutoCloseable {
     FrameCheck.markCompatible(queryPrefix);
     FrameCheck.putDataLength(queryPrefix, QUERY_PREFIX_LENGTH, length);
     return send(queryPrefix, query, 0, length);
+  }
+
+  /** Sends a query that asks for a position. Only nodes of wire version 8 can read it. */
+  public SendResult query(PositionQuery fields, DirectBuffer query, int length) {
+    positionQuery
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(fields.sessionId())
+        .number(fields.number())
+        .atLeast(fields.atLeast())
+        .again((short) (fields.isAgain() ? 1 : 0))
+        .owner(fields.owner())
+        .putQuery(query, 0, length)
+        .streamName(fields.stream());
+    return send(positionQuery.encodedLength());
   }
 
   /** Returns the stream's position, which is the number of bytes sent including headers. */

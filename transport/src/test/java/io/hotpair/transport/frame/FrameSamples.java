@@ -17,6 +17,7 @@ import io.hotpair.transport.sbe.KeepAliveEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferBatchEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
+import io.hotpair.transport.sbe.PositionQueryEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.RelayRequestEncoder;
@@ -252,6 +253,16 @@ public final class FrameSamples {
     ConfirmEncoder confirm = new ConfirmEncoder().wrapAndApplyHeader(buffer, 0, header);
     confirm.followerId(1).number(2).numberEpoch(3).targetEpoch(4).targetSequence(5);
     keep("Confirm", buffer, confirm.encodedLength());
+    PositionQueryEncoder asking = new PositionQueryEncoder().wrapAndApplyHeader(buffer, 0, header);
+    asking
+        .sessionId(1)
+        .number(2)
+        .atLeast(3)
+        .again((short) 0)
+        .owner(4)
+        .putQuery(new byte[] {5}, 0, 1)
+        .streamName("book");
+    keep("PositionQuery", buffer, asking.encodedLength());
     SessionCloseEncoder close = new SessionCloseEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionClose", buffer, close.sessionId(1).encodedLength());
     AnswerEncoder answer = new AnswerEncoder().wrapAndApplyHeader(buffer, 0, header);

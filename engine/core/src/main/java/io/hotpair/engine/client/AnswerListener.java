@@ -62,6 +62,23 @@ public interface AnswerListener extends NamedSessionListener {
       long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {}
 
   /**
+   * Called with the answer to {@link HotpairClient#queryWithPosition}. The default implementation
+   * drops the position, and calls {@link #onQueryAnswer}, which documents the other parameters.
+   *
+   * @param position the last output that the answer reflects.
+   */
+  default void onQueryAnswerAt(
+      QueryPosition position,
+      long query,
+      long sequence,
+      int nodeId,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    onQueryAnswer(query, sequence, nodeId, buffer, offset, length);
+  }
+
+  /**
    * Called when the service does not support a query, or threw an exception while answering it. The
    * default implementation passes an empty answer to {@link #onQueryAnswer}.
    *

@@ -131,8 +131,12 @@ public interface AsyncClient extends AutoCloseable {
    */
   default CompletableFuture<Response> submitOnce(
       String requestId, byte[] operation, Duration timeout) {
-    throw new UnsupportedOperationException(
-        getClass().getName() + " does not implement submitOnce");
+    throw unimplemented("submitOnce");
+  }
+
+  private UnsupportedOperationException unimplemented(String method) {
+    return new UnsupportedOperationException(
+        getClass().getName() + " does not implement " + method);
   }
 
   /**
@@ -176,6 +180,47 @@ public interface AsyncClient extends AutoCloseable {
    *     NotAppliedException}.
    */
   CompletableFuture<Response> queryLinearizable(byte[] query, Duration timeout);
+
+  /**
+   * Like {@link #query}, but {@link Response#position} also returns the answering state's position
+   * in a public stream. A subscriber that starts from the response continues after that position.
+   *
+   * @param stream the stream's name. The query is refused if the service has no such stream.
+   * @throws IllegalArgumentException if the name is empty or too long.
+   */
+  default CompletableFuture<Response> queryWithPosition(
+      String stream, byte[] query, Duration timeout) {
+    throw unimplemented("queryWithPosition");
+  }
+
+  /**
+   * Like {@link #queryWithPosition(String, byte[], Duration)}, for an owner's outputs.
+   *
+   * @param owner the owner's id. The query is refused if the client's key may not claim it.
+   * @throws IllegalArgumentException if the owner is negative.
+   */
+  default CompletableFuture<Response> queryWithPosition(
+      long owner, byte[] query, Duration timeout) {
+    throw unimplemented("queryWithPosition");
+  }
+
+  /**
+   * Receives an owner's outputs, or those of a public stream, each once and in order. The
+   * subscription survives lost sessions, and ends with this client.
+   *
+   * <p>The listener runs on a thread of its own, so it may block, or wait for a request. Its calls
+   * are not ordered with the futures. If it throws, the error handler is called, and the call is
+   * repeated after a delay.
+   *
+   * @param context the owner or the stream, the start and the listener. This client's settings,
+   *     driver and error handler replace those of the context.
+   * @return the subscription, which need not be closed.
+   * @throws IllegalStateException if the context is incomplete.
+   * @throws NotAppliedException if this client has stopped.
+   */
+  default AsyncSubscription subscribe(FollowerContext context) {
+    throw unimplemented("subscribe");
+  }
 
   /**
    * Returns a future that completes when the first session is open. Its value describes the

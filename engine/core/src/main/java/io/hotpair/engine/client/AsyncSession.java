@@ -117,7 +117,7 @@ final class AsyncSession {
     switch (request.kind) {
       case OPERATION -> operations.add(request);
       case IDENTIFIED_OPERATION -> ids.add(request);
-      case QUERY, LINEARIZABLE_QUERY -> queries.add(request);
+      case QUERY -> queries.add(request);
       case LOOKUP -> history.add(request);
     }
   }
@@ -315,6 +315,18 @@ final class AsyncSession {
     public void onQueryAnswer(
         long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
       queries.onResponse(query, new Response(0, sequence, buffer, offset, length));
+    }
+
+    @Override
+    public void onQueryAnswerAt(
+        QueryPosition position,
+        long query,
+        long sequence,
+        int nodeId,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      queries.onResponse(query, new Response(0, sequence, position, buffer, offset, length));
     }
 
     @Override

@@ -141,6 +141,17 @@ public final class FollowerContext {
     return this;
   }
 
+  /**
+   * Starts with the first output that a query's answer does not reflect. If that output has
+   * expired, or the cluster has lost the answering state, the subscriber stops. Repeat the query
+   * then.
+   *
+   * @param position the result of a query for the same stream or owner.
+   */
+  public FollowerContext after(QueryPosition position) {
+    return after(position.number(), position.epoch(), position.clusterId());
+  }
+
   /** Skips all existing outputs, so that the subscriber receives only new outputs. */
   public FollowerContext fromNow() {
     return after(OutputMerge.NOW, 0);
@@ -169,6 +180,17 @@ public final class FollowerContext {
   public FollowerContext errorHandler(ErrorHandler value) {
     errorHandler = value;
     return this;
+  }
+
+  /** Returns a context with the same stream, start and listener, and the defaults otherwise. */
+  FollowerContext copyOfSubscription() {
+    return new FollowerContext()
+        .streamName(stream)
+        .owner(owner)
+        .claim(claim)
+        .after(lastNumber, lastEpoch, lastClusterId)
+        .positionFile(positionFile)
+        .listener(listener);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.Interrupts;
 import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
@@ -192,7 +193,7 @@ public final class HotpairClient implements AutoCloseable {
    * @throws IllegalArgumentException if the query is too long.
    */
   public long query(DirectBuffer buffer, int offset, int length) {
-    return query(buffer, offset, length, false);
+    return query(buffer, offset, length, QueryMode.ORDINARY);
   }
 
   /**
@@ -203,15 +204,38 @@ public final class HotpairClient implements AutoCloseable {
    * @throws IllegalArgumentException if the query is too long.
    */
   public long queryLinearizable(DirectBuffer buffer, int offset, int length) {
-    return query(buffer, offset, length, true);
+    return query(buffer, offset, length, QueryMode.LINEARIZABLE);
   }
 
-  private long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
+  /**
+   * Like {@link #query}, but {@link AnswerListener#onQueryAnswerAt} also receives the answering
+   * state's position in a public stream. A subscriber that starts from the answer continues after
+   * that position. The position takes 16 bytes of the answer's maximum length. Unlike other
+   * queries, this one allocates.
+   *
+   * @param stream the stream's name. The query is refused if the service has no such stream.
+   * @throws IllegalArgumentException if the query or the name is too long, or the name is empty.
+   */
+  public long queryWithPosition(String stream, DirectBuffer buffer, int offset, int length) {
+    return query(buffer, offset, length, QueryMode.withPosition(stream));
+  }
+
+  /**
+   * Like {@link #queryWithPosition(String, DirectBuffer, int, int)}, for an owner's outputs.
+   *
+   * @param owner the owner's id. The query is refused if the client's key may not claim it.
+   * @throws IllegalArgumentException if the query is too long, or the owner is negative.
+   */
+  public long queryWithPosition(long owner, DirectBuffer buffer, int offset, int length) {
+    return query(buffer, offset, length, QueryMode.withPosition(owner));
+  }
+
+  long query(DirectBuffer buffer, int offset, int length, QueryMode mode) {
     if (!guard.enter()) {
       return CLOSED;
     }
     try {
-      return session.query(buffer, offset, length, isSequenced);
+      return session.query(buffer, offset, length, mode);
     } finally {
       guard.exit();
     }
@@ -222,7 +246,7 @@ public final class HotpairClient implements AutoCloseable {
    * already has the query may still run it. Cancel a query that takes too long, because the client
    * otherwise sends it to each node that restarts.
    *
-   * @param query the result of {@link #query} or {@link #queryLinearizable}.
+   * @param query the number that the query got when it was sent.
    * @return false if the query is unknown, or its response has already arrived.
    */
   public boolean cancelQuery(long query) {

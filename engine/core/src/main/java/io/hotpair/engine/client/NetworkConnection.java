@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.Connection;
 import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.util.concurrent.locks.LockSupport;
@@ -40,10 +41,8 @@ final class NetworkConnection implements Connection {
   }
 
   @Override
-  public long query(DirectBuffer query, boolean isLinearizable) {
-    return isLinearizable
-        ? client.queryLinearizable(query, 0, query.capacity())
-        : client.query(query, 0, query.capacity());
+  public long query(DirectBuffer query, QueryMode mode) {
+    return client.query(query, 0, query.capacity(), mode);
   }
 
   @Override

@@ -72,6 +72,22 @@ final class OnDemandClient implements AsyncClient {
   }
 
   @Override
+  public CompletableFuture<Response> queryWithPosition(
+      String stream, byte[] query, Duration timeout) {
+    return call(client -> client.queryWithPosition(stream, query, timeout));
+  }
+
+  @Override
+  public CompletableFuture<Response> queryWithPosition(long owner, byte[] query, Duration timeout) {
+    return call(client -> client.queryWithPosition(owner, query, timeout));
+  }
+
+  @Override
+  public AsyncSubscription subscribe(FollowerContext context) {
+    return holder().subscribe(context);
+  }
+
+  @Override
   public CompletableFuture<SessionInfo> opened() {
     return call(AsyncClient::opened);
   }

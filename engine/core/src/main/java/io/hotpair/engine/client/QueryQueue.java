@@ -57,7 +57,7 @@ final class QueryQueue {
     }
     payload.wrap(query.payload);
     try {
-      long number = connection.query(payload, query.kind == Request.Kind.LINEARIZABLE_QUERY);
+      long number = connection.query(payload, query.mode);
       if (number > 0) {
         sent.put(number, query);
       }

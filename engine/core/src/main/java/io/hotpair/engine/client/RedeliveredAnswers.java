@@ -58,6 +58,17 @@ final class RedeliveredAnswers implements SessionListener {
   }
 
   @Override
+  public void onQueryAnswer(
+      long query, long sequence, int nodeId, SessionListener.LastOutput last, DirectBuffer answer) {
+    QueryPosition position = new QueryPosition(last.number(), last.epoch(), last.clusterId());
+    int length = answer.capacity();
+    DirectBuffer copy = Deliveries.copyOf(answer, 0, length);
+    deliveries.deliver(
+        Kind.QUERY_ANSWER,
+        () -> listener.onQueryAnswerAt(position, query, sequence, nodeId, copy, 0, length));
+  }
+
+  @Override
   public void onQueryRefused(long query, String reason) {
     deliveries.deliver(Kind.QUERY_ANSWER, () -> listener.onQueryRefused(query, reason));
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.Completer;
+import io.hotpair.engine.kernel.client.QueryMode;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -10,7 +11,6 @@ final class Request {
     OPERATION,
     IDENTIFIED_OPERATION,
     QUERY,
-    LINEARIZABLE_QUERY,
     LOOKUP
   }
 
@@ -18,6 +18,9 @@ final class Request {
   final byte[] payload;
   final long deadlineNs;
   final CompletableFuture<Response> future = new CompletableFuture<>();
+
+  /** Null unless this is a query. */
+  QueryMode mode;
 
   /** Null unless the caller stores the client sequence. */
   SequenceRecorder recorder;

@@ -3,6 +3,7 @@ package io.hotpair.engine.client;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The service's response to an operation or a query. Immutable. */
 @NullMarked
@@ -10,8 +11,20 @@ public final class Response {
   private final long clientSequence;
   private final long sequence;
   private final byte[] bytes;
+  private final @Nullable QueryPosition position;
 
   Response(long clientSequence, long sequence, DirectBuffer buffer, int offset, int length) {
+    this(clientSequence, sequence, null, buffer, offset, length);
+  }
+
+  Response(
+      long clientSequence,
+      long sequence,
+      @Nullable QueryPosition position,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    this.position = position;
     this.clientSequence = clientSequence;
     this.sequence = sequence;
     bytes = new byte[length];
@@ -29,6 +42,19 @@ public final class Response {
    */
   public long sequence() {
     return sequence;
+  }
+
+  /**
+   * Returns the last output that this response reflects.
+   *
+   * @throws IllegalStateException unless this is the response to {@link
+   *     AsyncClient#queryWithPosition}.
+   */
+  public QueryPosition position() {
+    if (position == null) {
+      throw new IllegalStateException("This response has no position. Use queryWithPosition.");
+    }
+    return position;
   }
 
   /** Returns a copy of the response's bytes. */

@@ -264,6 +264,11 @@ public final class StreamFollower implements AutoCloseable {
     closer.closeWithin(guard.isEnteredByCaller() ? 0 : ClientDriver.CLOSE_TIMEOUT_NS);
   }
 
+  /** Prevents further calls of the listener, even within a running poll. Thread-safe. */
+  void stopDelivering() {
+    guard.shut();
+  }
+
   private void release() {
     guard.awaitIdle();
     CloseHelper.quietCloseAll(wire, positionFile);

@@ -12,6 +12,7 @@ import io.hotpair.engine.internal.client.DaemonThreads;
 import io.hotpair.engine.internal.client.ErrorReports;
 import io.hotpair.engine.internal.client.Reconnector;
 import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.session.SessionName;
 import java.time.Duration;
 import java.util.Objects;
@@ -51,6 +52,7 @@ final class ThreadedClient implements AsyncClient {
   private final Completer completer;
   private final ErrorHandler errors;
   private final AsyncSession session;
+  private final AsyncSubscriptions subscriptions;
 
   /** Null unless the client uses a shared driver. */
   private final ClientDriver lease;
@@ -73,6 +75,7 @@ final class ThreadedClient implements AsyncClient {
       Function<ErrorHandler, AsyncSession.Connector> network,
       ClientDriver lease) {
     this.lease = lease;
+    subscriptions = new AsyncSubscriptions(context, lease);
     SessionName name = context.sessionName == null ? null : SessionName.of(context.sessionName);
     isNamed = name != null;
     hasRequestIds = context.requestIdOf != null;
@@ -183,12 +186,34 @@ final class ThreadedClient implements AsyncClient {
 
   @Override
   public CompletableFuture<Response> query(byte[] query, Duration timeout) {
-    return enqueue(new Request(Kind.QUERY, query.clone(), deadlineNs(timeout)));
+    return ask(QueryMode.ORDINARY, query, timeout);
   }
 
   @Override
   public CompletableFuture<Response> queryLinearizable(byte[] query, Duration timeout) {
-    return enqueue(new Request(Kind.LINEARIZABLE_QUERY, query.clone(), deadlineNs(timeout)));
+    return ask(QueryMode.LINEARIZABLE, query, timeout);
+  }
+
+  @Override
+  public CompletableFuture<Response> queryWithPosition(
+      String stream, byte[] query, Duration timeout) {
+    return ask(QueryMode.withPosition(stream), query, timeout);
+  }
+
+  @Override
+  public CompletableFuture<Response> queryWithPosition(long owner, byte[] query, Duration timeout) {
+    return ask(QueryMode.withPosition(owner), query, timeout);
+  }
+
+  private CompletableFuture<Response> ask(QueryMode mode, byte[] query, Duration timeout) {
+    Request request = new Request(Kind.QUERY, query.clone(), deadlineNs(timeout));
+    request.mode = mode;
+    return enqueue(request);
+  }
+
+  @Override
+  public AsyncSubscription subscribe(FollowerContext context) {
+    return subscriptions.add(context);
   }
 
   private void requireName(String feature) {
@@ -337,6 +362,7 @@ final class ThreadedClient implements AsyncClient {
   private void shutDown() {
     try {
       publish(System.nanoTime());
+      subscriptions.onClientStopped(published.state, published.problem);
       takeInbox(Integer.MAX_VALUE);
       session.stop(State.CLOSED, AsyncSession.CLOSED);
       completer.shutDown();
@@ -359,5 +385,6 @@ final class ThreadedClient implements AsyncClient {
 
   private void awaitEnd() {
     ended.join();
+    subscriptions.close();
   }
 }

@@ -216,11 +216,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
     status =
         new SubscriberStatus(State.RETRYING, status.position(), status.failures() + 1, problem);
     errors.onError(failure);
-    long untilNs = System.nanoTime() + backoff.nextDelayNs();
-    while (!isClosed && untilNs - System.nanoTime() > 0) {
-      Thread.interrupted();
-      LockSupport.parkNanos(untilNs - System.nanoTime());
-    }
+    backoff.pause(() -> !isClosed);
   }
 
   private void update(State state, @Nullable String problem) {

@@ -342,13 +342,19 @@ public enum Setting {
       "hotpair.gateway.rate.max",
       whole(0, 999_999_999),
       "0",
-      "Maximum number of operations per second for each user at this gateway. Later operations wait in the socket. With 0, there is no limit."),
+      "Maximum number of operations and queries per second for each user at this gateway. Later ones wait in the socket. With 0, there is no limit."),
   GATEWAY_RATE_MAX_USERS(
       Task.GATEWAY,
       "hotpair.gateway.rate.max.users",
       TEXT,
       "",
       "Exceptions to `hotpair.gateway.rate.max`, as entries like `alice=100, bob=0`."),
+  GATEWAY_QUERY_USERS(
+      Task.GATEWAY,
+      "hotpair.gateway.query.users",
+      TEXT,
+      "",
+      "The users who may send queries, like `md, alice=owner:1`. The optional target names the outputs whose position the user's answers can carry. List users only if the service checks a query's sender, or has no private state."),
   GATEWAY_STATUS_LISTEN(
       Task.GATEWAY,
       "hotpair.gateway.status.listen",

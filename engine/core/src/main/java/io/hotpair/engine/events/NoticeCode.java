@@ -529,8 +529,8 @@ public enum NoticeCode {
       "No outputs are being committed.",
       "Check the sink's store, and give its calls a timeout."),
   SUBSCRIBER_RETRYING(
-      "A transactional subscriber or its sink has failed.",
-      "No outputs are being committed. The subscriber retries from the sink's position.",
+      "A subscriber with its own thread has failed, or its sink or listener has.",
+      "No outputs are being processed. The subscriber retries from its position.",
       "Fix the cause that the text names."),
 
   // Other

@@ -185,7 +185,8 @@ public final class JournalReplay implements AutoCloseable {
 
   /**
    * Runs the service's {@link ReplicatedService#onQuery} on the state after the last applied
-   * record. Call it after {@link #run}, or between steps.
+   * record. Call it after {@link #run}, or between steps. The query has no sender, so its session
+   * id is 0.
    *
    * @param query the bytes that a client would send.
    * @return the service's response.
@@ -193,7 +194,7 @@ public final class JournalReplay implements AutoCloseable {
    */
   public byte[] query(byte[] query) {
     ServiceBuffer response = ServiceBuffer.forAnswers(error -> {});
-    int length = state.onQuery(new UnsafeBuffer(query), 0, query.length, response);
+    int length = state.onQuery(0, new UnsafeBuffer(query), 0, query.length, response);
     if (length > response.capacity()) {
       throw new IllegalStateException(
           "onQuery returned " + length + ", which is not the length of what it wrote");

@@ -120,6 +120,19 @@ public interface ReplicatedService {
   }
 
   /**
+   * Answers a query whose sender is known. Override this method if not every client may read
+   * everything. The default implementation calls {@link #onQuery(DirectBuffer, int, int,
+   * MutableDirectBuffer)}, whose rules, other parameters and result also apply here.
+   *
+   * @param sessionId the sender, for {@link ServiceContext#sessionName} and {@link
+   *     ServiceContext#clientKey}. It is 0 only for a query of a replayed journal.
+   */
+  default int onQuery(
+      long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    return onQuery(query, offset, length, answer);
+  }
+
+  /**
    * Called when a timer fires. A timer fires at the same sequence number on every node. The default
    * implementation does nothing.
    *

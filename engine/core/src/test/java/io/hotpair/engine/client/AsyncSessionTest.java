@@ -372,7 +372,7 @@ class AsyncSessionTest {
     startAnonymous();
     CompletableFuture<Response> late = add(new Request(Kind.QUERY, bytes("late"), in(SHORT_S)));
     CompletableFuture<Response> cancelled = add(new Request(Kind.QUERY, bytes("c"), in(LONG_S)));
-    var unused = add(new Request(Kind.LINEARIZABLE_QUERY, bytes("kept"), in(LONG_S)));
+    var unused = add(new Request(Kind.QUERY, bytes("kept"), in(LONG_S)));
     run();
     pass(SHORT_S);
     assertNotApplied(Reason.TIMEOUT, late);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.Connection;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
@@ -102,7 +103,7 @@ final class FakeConnection implements Connection {
   }
 
   @Override
-  public long query(DirectBuffer query, boolean isLinearizable) {
+  public long query(DirectBuffer query, QueryMode mode) {
     queried.add(query.getStringWithoutLengthUtf8(0, query.capacity()));
     return queried.size();
   }

@@ -1,6 +1,9 @@
 package io.hotpair.engine.exchange;
 
 import io.hotpair.engine.orderbook.Hash;
+import io.hotpair.engine.orderbook.OperationForm;
+import io.hotpair.engine.orderbook.sbe.QueryDepthDecoder;
+import io.hotpair.engine.orderbook.sbe.QueryOrdersDecoder;
 import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.Operation;
@@ -19,9 +22,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An order book with three rules. Only an order's owner may change the order. Only the operator may
- * halt or resume a symbol. A trader's orders are cancelled once the trader has been disconnected
- * for a grace period.
+ * An order book with three rules. Only an order's owner may see or change the order. Only the
+ * operator may halt or resume a symbol. A trader's orders are cancelled once the trader has been
+ * disconnected for a grace period.
  *
  * <p>Operations, answers and outputs are those of the sample order book. Not thread-safe. The
  * service allocates nothing per operation in the steady state.
@@ -121,6 +124,24 @@ public final class ExchangeService implements ReplicatedService {
     return reason == RejectReason.NONE
         ? book.apply(trader, operation, answer)
         : book.reject(reason, answer);
+  }
+
+  /**
+   * The depth is as public as the stream {@code book}. Only the sender decides whose orders are
+   * listed.
+   */
+  @Override
+  public int onQuery(
+      long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    Trader trader = traderOf(sessionId);
+    return switch (OperationForm.QUERIES.templateId(query, offset, length)) {
+      case QueryDepthDecoder.TEMPLATE_ID -> book.depth(query, offset, length, answer);
+      case QueryOrdersDecoder.TEMPLATE_ID ->
+          trader == null
+              ? book.reject(Permissions.FORBIDDEN, answer)
+              : book.ordersOf(trader, query, offset, answer);
+      default -> book.reject(RejectReason.MALFORMED, answer);
+    };
   }
 
   @Override

@@ -8,8 +8,10 @@ import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.orderbook.sbe.NewOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.NewOwnedOrderEncoder;
+import io.hotpair.engine.orderbook.sbe.OpenOrdersEncoder;
 import io.hotpair.engine.orderbook.sbe.OrderReportDecoder;
 import io.hotpair.engine.orderbook.sbe.OrderReportEncoder;
+import io.hotpair.engine.orderbook.sbe.QueryOrdersDecoder;
 import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
@@ -18,6 +20,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -41,6 +44,8 @@ final class TradersBook {
   private final NewOwnedOrderEncoder ownedOrder = new NewOwnedOrderEncoder();
   private final OrderReportEncoder rejection = new OrderReportEncoder();
   private final OrderReportDecoder report = new OrderReportDecoder();
+  private final QueryOrdersDecoder ordersQuery = new QueryOrdersDecoder();
+  private final OpenOrdersEncoder orders = new OpenOrdersEncoder();
   private final MutableDirectBuffer unsentAnswer = new ExpandableArrayBuffer();
   private final List<Trader> traders;
 
@@ -101,6 +106,31 @@ final class TradersBook {
     } else {
       owner.openOrders().remove(orderId);
     }
+  }
+
+  /** Answers {@code QueryDepth}, and returns the answer's length. */
+  int depth(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    return book.onQuery(query, offset, length, answer);
+  }
+
+  /** Answers a trader's {@code QueryOrders}, and returns the answer's length. */
+  int ordersOf(Trader trader, DirectBuffer query, int offset, MutableDirectBuffer answer) {
+    int symbolId = ordersQuery.wrapAndApplyHeader(query, offset, headerDecoder).symbolId();
+    List<Long> ids =
+        trader.openOrders().stream().filter(id -> view.symbolId(id) == symbolId).sorted().toList();
+    OpenOrdersEncoder.OrdersEncoder list =
+        orders
+            .wrapAndApplyHeader(answer, 0, headerEncoder)
+            .symbolId(symbolId)
+            .ordersCount(ids.size());
+    for (long id : ids) {
+      list.next()
+          .orderId(id)
+          .price(view.price(id))
+          .remaining(view.remaining(id))
+          .side(view.side(id));
+    }
+    return orders.limit();
   }
 
   /** Writes a rejection that names no order and no symbol, and returns its length. */

@@ -5,13 +5,15 @@ import io.hotpair.engine.orderbook.sbe.HaltSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.NewOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.NewOwnedOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.OrderType;
+import io.hotpair.engine.orderbook.sbe.QueryDepthDecoder;
+import io.hotpair.engine.orderbook.sbe.QueryOrdersDecoder;
 import io.hotpair.engine.orderbook.sbe.QueryTopDecoder;
 import io.hotpair.engine.orderbook.sbe.ReduceOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.ReplaceOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.ResumeSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/** Validates the encoding of order book operations. */
+/** Validates the encoding of order book operations and queries. */
 public final class OperationForm {
   /** Identifies the order book's operations. */
   public static final MessageForm OPERATIONS =
@@ -24,6 +26,12 @@ public final class OperationForm {
           .with(HaltSymbolDecoder.TEMPLATE_ID, HaltSymbolDecoder.BLOCK_LENGTH)
           .with(ResumeSymbolDecoder.TEMPLATE_ID, ResumeSymbolDecoder.BLOCK_LENGTH)
           .with(QueryTopDecoder.TEMPLATE_ID, QueryTopDecoder.BLOCK_LENGTH);
+
+  /** Identifies the queries. */
+  public static final MessageForm QUERIES =
+      new MessageForm(NewOrderDecoder.SCHEMA_ID, NewOrderDecoder.SCHEMA_VERSION)
+          .with(QueryDepthDecoder.TEMPLATE_ID, QueryDepthDecoder.BLOCK_LENGTH)
+          .with(QueryOrdersDecoder.TEMPLATE_ID, QueryOrdersDecoder.BLOCK_LENGTH);
 
   private OperationForm() {}
 

@@ -50,6 +50,7 @@ public final class OrderBookService implements ReplicatedService {
   private final NewOwnedOrderDecoder newOwnedOrder = new NewOwnedOrderDecoder();
   private final ReportWriter report;
   private final BookOutputs outputs = new BookOutputs();
+  private final DepthPages depth = new DepthPages();
   private int rules = 1;
   private MatchingEngine engine;
 
@@ -163,6 +164,12 @@ public final class OrderBookService implements ReplicatedService {
         newOrder.price(),
         newOrder.quantity(),
         owner);
+  }
+
+  /** Answers {@code QueryDepth}, for any sender. */
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    return depth.answer(book(), query, offset, length, answer);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.hotpair.engine.orderbook.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.orderbook.sbe.NewOrderEncoder;
 import io.hotpair.engine.orderbook.sbe.NewOwnedOrderEncoder;
 import io.hotpair.engine.orderbook.sbe.OrderType;
+import io.hotpair.engine.orderbook.sbe.QueryDepthEncoder;
 import io.hotpair.engine.orderbook.sbe.QueryTopEncoder;
 import io.hotpair.engine.orderbook.sbe.ReduceOrderEncoder;
 import io.hotpair.engine.orderbook.sbe.ReplaceOrderEncoder;
@@ -38,6 +39,7 @@ public final class OrderCommands {
   private final HaltSymbolEncoder haltSymbol = new HaltSymbolEncoder();
   private final ResumeSymbolEncoder resumeSymbol = new ResumeSymbolEncoder();
   private final QueryTopEncoder queryTop = new QueryTopEncoder();
+  private final QueryDepthEncoder queryDepth = new QueryDepthEncoder();
 
   /**
    * Encodes a new order without an owner, and returns the encoded length.
@@ -163,5 +165,21 @@ public final class OrderCommands {
   public int queryTop(MutableDirectBuffer buffer, int offset, int symbolId) {
     queryTop.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);
     return queryTop.limit() - offset;
+  }
+
+  /**
+   * Encodes a query for one page of a symbol's price levels, and returns the encoded length.
+   *
+   * @param side BUY for the first page, and otherwise the side of the previous page's last level
+   * @param afterPrice 0 for the first page, and otherwise the price of that level
+   */
+  public int queryDepth(
+      MutableDirectBuffer buffer, int offset, int symbolId, Side side, long afterPrice) {
+    queryDepth
+        .wrapAndApplyHeader(buffer, offset, header)
+        .symbolId(symbolId)
+        .side(side)
+        .afterPrice(afterPrice);
+    return queryDepth.limit() - offset;
   }
 }

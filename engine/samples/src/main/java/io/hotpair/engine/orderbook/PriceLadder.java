@@ -113,6 +113,17 @@ final class PriceLadder {
     return blockCount == 0 ? END : cursor(blockCount - 1, blocks[blockCount - 1].size - 1);
   }
 
+  /** Returns a cursor at the best level that is worse than a positive price, or {@link #END}. */
+  long after(long price) {
+    if (blockCount == 0) {
+      return END;
+    }
+    long key = key(price) - 1;
+    int index = blockOf(key);
+    int slot = blocks[index].floor(key);
+    return slot < 0 ? END : cursor(index, slot);
+  }
+
   /** Returns a cursor at the next worse level, or {@link #END}. */
   long next(long cursor) {
     int index = (int) (cursor >> 32);

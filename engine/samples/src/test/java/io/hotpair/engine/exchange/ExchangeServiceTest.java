@@ -208,4 +208,20 @@ class ExchangeServiceTest {
     ExchangeService service = new ExchangeService();
     assertThrows(IllegalArgumentException.class, () -> service.readSnapshot(frames.input()));
   }
+
+  @Test
+  void shouldShowATraderOnlyItsOwnOrders() {
+    expect("ACCEPTED", alice, buy(ALICE + 1, 10), buy(ALICE, 5));
+    expect("ACCEPTED", bob, buy(BOB, 7), sell(BOB + 1, 2));
+    exchange.restart();
+    assertEquals(
+        ALICE + " BUY 5, " + (ALICE + 1) + " BUY 8", exchange.orders(alice, Messages.SYMBOL));
+    assertEquals(BOB + " BUY 7", exchange.orders(bob, Messages.SYMBOL));
+    assertEquals("", exchange.orders(bob, Messages.SYMBOL + 1));
+    for (long other : new long[] {ops, exchange.open("gateway"), 0}) {
+      assertEquals(FORBIDDEN, exchange.orders(other, Messages.SYMBOL));
+    }
+    LocalExchange fresh = new LocalExchange();
+    assertEquals(FORBIDDEN, fresh.orders(fresh.logIn("alice", "retail"), Messages.SYMBOL));
+  }
 }

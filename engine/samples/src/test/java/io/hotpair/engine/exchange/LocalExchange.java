@@ -7,10 +7,14 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.NameRequest;
 import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.ServiceBuffer;
 import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.orderbook.Frames;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.orderbook.sbe.MessageHeaderEncoder;
+import io.hotpair.engine.orderbook.sbe.OpenOrdersDecoder;
 import io.hotpair.engine.orderbook.sbe.OwnerReportDecoder;
+import io.hotpair.engine.orderbook.sbe.QueryOrdersEncoder;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.journal.sbe.RecordKind;
@@ -18,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Assertions;
 
@@ -71,6 +76,29 @@ final class LocalExchange implements AnswerOutput {
     answer = "not applied";
     apply(RecordKind.OPERATION, session, new UnsafeBuffer(operation));
     return answer;
+  }
+
+  /** Returns the orders that a session may see in a symbol, or the rejection. */
+  String orders(long session, int symbolId) {
+    ExpandableArrayBuffer query = new ExpandableArrayBuffer();
+    int length =
+        new QueryOrdersEncoder()
+            .wrapAndApplyHeader(query, 0, new MessageHeaderEncoder())
+            .symbolId(symbolId)
+            .limit();
+    ServiceBuffer result = ServiceBuffer.forAnswers(error -> {});
+    state.onQuery(session, query, 0, length, result);
+    MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(result, 0);
+    if (header.templateId() != OpenOrdersDecoder.TEMPLATE_ID) {
+      return Messages.describe(result, 0);
+    }
+    List<String> orders = new ArrayList<>();
+    new OpenOrdersDecoder()
+        .wrapAndApplyHeader(result, 0, header)
+        .orders()
+        .forEach(
+            order -> orders.add(order.orderId() + " " + order.side() + " " + order.remaining()));
+    return String.join(", ", orders);
   }
 
   private void apply(RecordKind kind, long session, DirectBuffer payload) {

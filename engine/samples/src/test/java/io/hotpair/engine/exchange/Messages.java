@@ -22,7 +22,7 @@ final class Messages {
   static final long CAROL = 3_000_000_000L;
   static final String FORBIDDEN = "BAD_OWNER";
 
-  private static final int SYMBOL = 3;
+  static final int SYMBOL = 3;
   private static final long PRICE = 100;
 
   private Messages() {}

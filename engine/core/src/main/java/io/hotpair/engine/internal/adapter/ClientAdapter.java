@@ -1,9 +1,11 @@
 package io.hotpair.engine.internal.adapter;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
 import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.PositionQuery;
 import io.hotpair.transport.sbe.ConfirmDecoder;
 import io.hotpair.transport.sbe.FollowDecoder;
 import org.agrona.DirectBuffer;
@@ -83,6 +85,28 @@ final class ClientAdapter implements IngressHandler {
     }
     node.ingress().onQuery(sessionId, number, atLeast, isAgain, buffer, offset, length);
     return true;
+  }
+
+  @Override
+  public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+    if (!isIgnored(query.sessionId())) {
+      pass(node, query, isForbidden, bytes);
+    }
+    return true;
+  }
+
+  static void pass(Node node, PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+    PositionRequest wanted = new PositionRequest(query.owner(), query.stream(), isForbidden);
+    node.ingress()
+        .onLocalQuery(
+            query.sessionId(),
+            query.number(),
+            query.atLeast(),
+            query.isAgain(),
+            wanted,
+            bytes,
+            0,
+            bytes.capacity());
   }
 
   @Override

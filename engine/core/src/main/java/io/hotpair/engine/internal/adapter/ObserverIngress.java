@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.adapter;
 import io.hotpair.engine.kernel.node.Node;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.transport.message.IngressHandler;
+import io.hotpair.transport.message.PositionQuery;
 import org.agrona.DirectBuffer;
 
 /**
@@ -34,6 +35,18 @@ final class ObserverIngress implements IngressHandler {
     }
     // All committed records are already in the ring, so they are applied before the query.
     node.ingress().onQuery(sessionId, number, atLeast, true, buffer, offset, length);
+    return true;
+  }
+
+  @Override
+  public boolean onPositionQuery(PositionQuery query, boolean isForbidden, DirectBuffer bytes) {
+    if (query.sessionId() <= 0 || !Generations.isSequence(query.atLeast())) {
+      return true;
+    }
+    if (query.atLeast() > node.protocol().committed()) {
+      return false;
+    }
+    ClientAdapter.pass(node, query, isForbidden, bytes);
     return true;
   }
 

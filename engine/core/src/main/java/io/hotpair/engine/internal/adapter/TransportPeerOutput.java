@@ -241,6 +241,7 @@ public final class TransportPeerOutput implements PeerOutput {
         case SESSION_REFUSED -> AnswerStatus.SESSION_REFUSED;
         case NO_ANSWER -> AnswerStatus.NO_ANSWER;
         case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;
+        case QUERY_POSITION -> AnswerStatus.QUERY_POSITION;
         case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;
         case SESSION_NAME -> AnswerStatus.SESSION_NAME;
         case CHECKSUMS -> AnswerStatus.CHECKSUMS;

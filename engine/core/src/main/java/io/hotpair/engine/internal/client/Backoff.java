@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.client;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Delays between attempts: 50 ms, then twice as long each time, up to a maximum. */
 public final class Backoff {
@@ -21,5 +23,14 @@ public final class Backoff {
 
   public void reset() {
     nextNs = FIRST_NS;
+  }
+
+  /** Waits for the next delay, or until the thread is unparked and the condition is false. */
+  public void pause(BooleanSupplier isWanted) {
+    long untilNs = System.nanoTime() + nextDelayNs();
+    while (isWanted.getAsBoolean() && untilNs - System.nanoTime() > 0) {
+      Thread.interrupted();
+      LockSupport.parkNanos(untilNs - System.nanoTime());
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.hotpair.engine.kernel.client.SessionConfig;
 import io.hotpair.engine.kernel.client.SessionOptions;
 import io.hotpair.engine.kernel.client.SessionPort;
 import io.hotpair.engine.kernel.client.Subscription;
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.node.links.LinkSubscriber;
 import io.hotpair.engine.kernel.outputs.FollowRequest;
 import io.hotpair.engine.kernel.outputs.LinkConfirmation;
@@ -19,6 +20,7 @@ import io.hotpair.transport.frame.SendResult;
 import io.hotpair.transport.message.AnswerHandler;
 import io.hotpair.transport.message.IngressHandler;
 import io.hotpair.transport.message.IngressPublisher;
+import io.hotpair.transport.message.PositionQuery;
 import io.hotpair.transport.sbe.AnswerStatus;
 import io.hotpair.transport.streams.ClientTransport;
 import java.nio.ByteOrder;
@@ -26,6 +28,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the client's ports with the wire protocol, in production and in the simulator.
@@ -87,6 +90,7 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
       case OK, REPEAT -> Reply.Kind.ANSWER;
       case NO_ANSWER -> Reply.Kind.NO_ANSWER;
       case QUERY_ANSWERED -> Reply.Kind.QUERY_ANSWER;
+      case QUERY_POSITION -> Reply.Kind.QUERY_POSITION;
       case QUERY_REFUSED -> Reply.Kind.QUERY_REFUSED;
       case TAKES_NOTHING -> isBacklog ? Reply.Kind.BACKLOG : Reply.Kind.STALLED;
       case SESSION_OPENED -> isBacklog ? Reply.Kind.BACKLOG : Reply.Kind.SESSION_OPENED;
@@ -257,20 +261,50 @@ public final class ClientWire implements SessionPort, LinkSubscriber.Port, AutoC
 
   @Override
   public boolean query(
-      long id, long number, long atLeast, boolean isAgain, DirectBuffer buffer, int length) {
-    return streams.ingress().query(id, number, atLeast, isAgain, buffer, length) == SendResult.SENT;
+      long id,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      @Nullable PositionRequest wanted,
+      DirectBuffer buffer,
+      int length) {
+    return sendQuery(streams.ingress(), id, number, atLeast, isAgain, wanted, buffer, length);
+  }
+
+  private static boolean sendQuery(
+      IngressPublisher to,
+      long id,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      @Nullable PositionRequest wanted,
+      DirectBuffer buffer,
+      int length) {
+    SendResult result =
+        wanted == null
+            ? to.query(id, number, atLeast, isAgain, buffer, length)
+            : to.query(
+                new PositionQuery(id, number, atLeast, isAgain, wanted.owner(), wanted.stream()),
+                buffer,
+                length);
+    return result == SendResult.SENT;
   }
 
   @Override
   public boolean queryLinearizable(
       long id, long number, boolean isAgain, DirectBuffer buffer, int length) {
-    return query(id, number, IngressHandler.SEQUENCED, isAgain, buffer, length);
+    return query(id, number, IngressHandler.SEQUENCED, isAgain, null, buffer, length);
   }
 
   @Override
   public boolean queryObserver(
-      long id, long number, long atLeast, DirectBuffer buffer, int length) {
-    return observer.query(id, number, atLeast, true, buffer, length) == SendResult.SENT;
+      long id,
+      long number,
+      long atLeast,
+      @Nullable PositionRequest wanted,
+      DirectBuffer buffer,
+      int length) {
+    return sendQuery(observer, id, number, atLeast, true, wanted, buffer, length);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.client;
 
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionConfig;
 import org.agrona.DirectBuffer;
 
@@ -17,7 +18,7 @@ public interface Connection extends AutoCloseable {
   long offer(DirectBuffer operation);
 
   /** See {@link io.hotpair.engine.client.HotpairClient#query}. */
-  long query(DirectBuffer query, boolean isLinearizable);
+  long query(DirectBuffer query, QueryMode mode);
 
   void cancelQuery(long number);
 

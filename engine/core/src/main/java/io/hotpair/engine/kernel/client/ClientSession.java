@@ -138,9 +138,9 @@ public final class ClientSession {
         : refusal();
   }
 
-  public long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
+  public long query(DirectBuffer buffer, int offset, int length, QueryMode mode) {
     return isOpen() && stayActive(clock.nanoTime())
-        ? requests.query(buffer, offset, length, isSequenced)
+        ? requests.query(buffer, offset, length, mode)
         : refusal();
   }
 
@@ -265,6 +265,7 @@ public final class ClientSession {
       endSilence();
     }
     if (state == State.OPEN && port.answeringCluster() == clusterId) {
+      requests.onRules(SessionConfig.readRules(payload, offset, length));
       return; // the response to a probe, which must not allocate
     }
     finder.onOpened(port.answeringCluster(), port.answeringSource(), lastAnswerNs);
@@ -330,7 +331,7 @@ public final class ClientSession {
           obeyCloseNotice(nowNs);
         }
       }
-      case QUERY_ANSWER -> requests.onQueryAnswer(reply, nowNs);
+      case QUERY_ANSWER, QUERY_POSITION -> requests.onQueryAnswer(reply, nowNs);
       case QUERY_REFUSED -> requests.onQueryRefused(reply);
       case STALLED -> {
         stall = reply.text();
@@ -374,7 +375,7 @@ public final class ClientSession {
   private boolean delaysTimeout(Reply reply) {
     return switch (reply.kind) {
       case SESSION_OPENED -> state != State.OPEN || requests.isIdle();
-      case QUERY_ANSWER -> !requests.isOutdated(reply);
+      case QUERY_ANSWER, QUERY_POSITION -> !requests.isOutdated(reply);
       default -> true;
     };
   }

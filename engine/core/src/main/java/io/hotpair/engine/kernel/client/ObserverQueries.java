@@ -1,7 +1,9 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes a client's queries to an observer instead of the nodes, as long as the observer answers in
@@ -39,6 +41,7 @@ final class ObserverQueries {
       long number,
       long atLeast,
       boolean isAgain,
+      @Nullable PositionRequest wanted,
       DirectBuffer buffer,
       int length,
       long nowNs) {
@@ -51,7 +54,7 @@ final class ObserverQueries {
       isTried = true;
       triedNs = nowNs;
     }
-    boolean isSent = port.queryObserver(sessionId, number, atLeast, buffer, length);
+    boolean isSent = port.queryObserver(sessionId, number, atLeast, wanted, buffer, length);
     isAnswering &= isSent;
     return isAnswering;
   }

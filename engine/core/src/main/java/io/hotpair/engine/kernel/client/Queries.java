@@ -1,6 +1,7 @@
 package io.hotpair.engine.kernel.client;
 
 import io.hotpair.engine.kernel.state.AnswerBuffers;
+import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,7 +27,7 @@ final class Queries {
      * Sends a query. If {@code isAgain} is true, the query is a resend, which a node may already
      * have answered. Returns false if the stream has refused the query.
      */
-    boolean ask(long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length);
+    boolean ask(long number, QueryMode mode, boolean isAgain, DirectBuffer buffer, int length);
   }
 
   private static final class PendingQuery {
@@ -34,7 +35,7 @@ final class Queries {
     private long number;
     private int length;
     private long sentNs;
-    private boolean isSequenced;
+    private QueryMode mode;
 
     /** Whether the next copy is a resend. */
     private boolean isAgain;
@@ -52,7 +53,7 @@ final class Queries {
   }
 
   /** Sends a query, and returns its number, or 0 if too many queries are unanswered. */
-  long ask(DirectBuffer buffer, int offset, int length, boolean isSequenced, long nowNs) {
+  long ask(DirectBuffer buffer, int offset, int length, QueryMode mode, long nowNs) {
     PendingQuery query = pending[(int) (last + 1) & (WINDOW - 1)];
     if (query.number != 0) {
       return 0;
@@ -63,7 +64,7 @@ final class Queries {
     query.number = last;
     query.length = length;
     query.sentNs = nowNs;
-    query.isSequenced = isSequenced;
+    query.mode = mode;
     query.buffer = buffers.exchange(query.buffer, length);
     query.buffer.putBytes(0, buffer, offset, length);
     query.isAgain = false;
@@ -72,7 +73,7 @@ final class Queries {
   }
 
   private boolean send(PendingQuery query) {
-    return sender.ask(query.number, query.isSequenced, query.isAgain, query.buffer, query.length);
+    return sender.ask(query.number, query.mode, query.isAgain, query.buffer, query.length);
   }
 
   /** Forgets a query that is answered or cancelled. Returns whether it was still unanswered. */
@@ -108,6 +109,16 @@ final class Queries {
         }
         query.isDue = false;
         query.sentNs = nowNs;
+      }
+    }
+  }
+
+  /** Forgets the queries that ask for a position, and passes their numbers to the consumer. */
+  void removeThoseWithPosition(LongConsumer removed) {
+    long newest = last; // the consumer may ask again
+    for (long number = Math.max(1, newest - WINDOW + 1); number <= newest && open > 0; number++) {
+      if (pending[(int) number & (WINDOW - 1)].mode.position() != null && remove(number)) {
+        removed.accept(number);
       }
     }
   }

@@ -12,6 +12,8 @@ public final class Reply {
     ANSWER,
     NO_ANSWER,
     QUERY_ANSWER,
+    /** The answer to a query, followed by a position (Q2). */
+    QUERY_POSITION,
     QUERY_REFUSED,
     STALLED,
     /** The primary is working, but requests wait behind a backlog (L5). */

@@ -34,7 +34,12 @@ public record SessionConfig(
         buffer.getInt(offset + Integer.BYTES),
         TimeUnit.MILLISECONDS.toNanos(timeoutMs),
         TimeUnit.MICROSECONDS.toNanos(secondAnswerUs),
-        length < 5 * Integer.BYTES ? 0 : buffer.getInt(offset + 4 * Integer.BYTES));
+        readRules(buffer, offset, length));
+  }
+
+  /** Decodes only the rules version, without allocating. */
+  static int readRules(DirectBuffer buffer, int offset, int length) {
+    return length < 5 * Integer.BYTES ? 0 : buffer.getInt(offset + 4 * Integer.BYTES);
   }
 
   /** Returns whether every node reads batches of operations. */

@@ -8,6 +8,9 @@ import org.agrona.DirectBuffer;
  * methods. They must not throw.
  */
 public interface SessionListener extends NamedSessionListener {
+  /** An output's position. The number and the epoch are 0 before a stream's first output. */
+  record LastOutput(long number, long epoch, long clusterId) {}
+
   void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length);
 
@@ -15,6 +18,10 @@ public interface SessionListener extends NamedSessionListener {
 
   default void onQueryAnswer(
       long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {}
+
+  /** Receives a query's answer, and the last output that the answering state had published. */
+  default void onQueryAnswer(
+      long query, long sequence, int nodeId, LastOutput last, DirectBuffer answer) {}
 
   default void onQueryRefused(long query, String reason) {}
 }

@@ -1,7 +1,9 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.state.NameRequest;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network, as a {@link ClientSession} needs it. Messages go to all nodes. A method returns
@@ -39,15 +41,30 @@ public interface SessionPort extends ClusterPort {
   /** Acknowledges all answers up to a client sequence, and names the node that answered first. */
   boolean acknowledge(long sessionId, long clientSequence, int nodeId);
 
-  /** Sends a query that needs a state of at least the given sequence number. */
+  /**
+   * Sends a query that needs a state of at least the given sequence number. It asks for a position
+   * unless {@code wanted} is null.
+   */
   boolean query(
-      long sessionId, long number, long atLeast, boolean isAgain, DirectBuffer buffer, int length);
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      @Nullable PositionRequest wanted,
+      DirectBuffer buffer,
+      int length);
 
   boolean queryLinearizable(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int length);
 
   /** Sends a query to the observer only. */
-  boolean queryObserver(long sessionId, long number, long atLeast, DirectBuffer buffer, int length);
+  boolean queryObserver(
+      long sessionId,
+      long number,
+      long atLeast,
+      @Nullable PositionRequest wanted,
+      DirectBuffer buffer,
+      int length);
 
   /** Returns the total number of bytes sent. */
   long position();

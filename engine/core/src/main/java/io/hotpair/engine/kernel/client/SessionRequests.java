@@ -1,17 +1,25 @@
 package io.hotpair.engine.kernel.client;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.state.Generations;
 import io.hotpair.engine.kernel.state.OperationChecksums;
+import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.journal.sbe.QueryEncoder;
+import java.nio.ByteOrder;
+import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The operations and queries of one {@link ClientSession}. This class sends them, resends them and
  * handles their responses. Not thread-safe.
  */
 public final class SessionRequests {
+  private static final String NO_POSITIONS =
+      "the nodes report positions from rules version 9 on. Upgrade all nodes first";
+
   private record Sender(SessionPort port, long sessionId) implements Outbox.Sender {
     @Override
     public boolean send(long clientSequence, DirectBuffer buffer, int offset, int length) {
@@ -33,11 +41,13 @@ public final class SessionRequests {
   private final LossProbe lossProbe = new LossProbe();
   private final OperationChecksums.Calculator checksum = new OperationChecksums.Calculator();
   private OperationChecksums checksums = new OperationChecksums(1);
+  private final LongConsumer refusePosition;
   private Outbox outbox;
   private ObserverQueries observer;
   private AnswerAckPolicy answered = new AnswerAckPolicy(0);
   private long sessionId;
   private int maxOperationLength;
+  private boolean hasPositions;
   private int firstNodeId;
   private long secondAnswers;
 
@@ -55,6 +65,7 @@ public final class SessionRequests {
     this.listener = listener;
     sendAgainAfterNs = options.timings().resendNs();
     queries = new Queries(sendAgainAfterNs, this::ask);
+    refusePosition = number -> listener.onQueryRefused(number, NO_POSITIONS);
     outbox = newOutbox(1);
   }
 
@@ -62,6 +73,7 @@ public final class SessionRequests {
   void start(long sessionId, SessionConfig config) {
     this.sessionId = sessionId;
     maxOperationLength = config.maxOperationLength();
+    onRules(config.rules());
     port.prepare(config, options.observerId());
     outbox = newOutbox(config.window());
     // One window is in flight, and the answers to another may wait for the listener.
@@ -69,6 +81,14 @@ public final class SessionRequests {
     answered = new AnswerAckPolicy(options.isOneAnswerEnough() ? config.secondAnswerNs() : 0);
     if (options.observerId() != SessionOptions.NO_OBSERVER) {
       observer = new ObserverQueries(options.observerId(), port, sendAgainAfterNs);
+    }
+  }
+
+  /** Handles the rules version that a node has reported at the opening, or after a probe. */
+  void onRules(int rules) {
+    hasPositions |= rules >= ReplicatedState.QUERIES_HAVE_POSITIONS;
+    if (!hasPositions) {
+      queries.removeThoseWithPosition(refusePosition);
     }
   }
 
@@ -114,24 +134,30 @@ public final class SessionRequests {
     return clientSequence;
   }
 
-  long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
+  long query(DirectBuffer buffer, int offset, int length, QueryMode mode) {
     int most = maxOperationLength - QueryEncoder.BLOCK_LENGTH;
     if (length > most) {
       throw new IllegalArgumentException(
           "the query has " + length + " bytes, but the maximum is " + most);
     }
-    long number = queries.ask(buffer, offset, length, isSequenced, clock.nanoTime());
+    long number = queries.ask(buffer, offset, length, mode, clock.nanoTime());
     return number == 0 ? ClientSession.BACK_PRESSURED : number;
   }
 
   private boolean ask(
-      long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length) {
-    if (isSequenced) {
+      long number, QueryMode mode, boolean isAgain, DirectBuffer buffer, int length) {
+    if (mode.isSequenced()) {
       return port.queryLinearizable(sessionId, number, isAgain, buffer, length);
     }
+    PositionRequest wanted = mode.position();
+    if (wanted != null && !hasPositions) {
+      probe(); // the response shows whether the nodes were upgraded during this session
+      return true;
+    }
     return (observer != null
-            && observer.ask(sessionId, number, seen, isAgain, buffer, length, clock.nanoTime()))
-        || port.query(sessionId, number, seen, isAgain, buffer, length);
+            && observer.ask(
+                sessionId, number, seen, isAgain, wanted, buffer, length, clock.nanoTime()))
+        || port.query(sessionId, number, seen, isAgain, wanted, buffer, length);
   }
 
   /** Stops resending a query, and ignores its answer. Returns whether it was unanswered. */
@@ -193,14 +219,28 @@ public final class SessionRequests {
   }
 
   void onQueryAnswer(Reply reply, long nowNs) {
+    boolean hasPosition = reply.kind == Reply.Kind.QUERY_POSITION;
+    int length = reply.length - (hasPosition ? PositionRequest.POSITION_LENGTH : 0);
     if (observer != null) {
       observer.onAnswer(reply.nodeId, nowNs);
     }
-    if (!isOutdated(reply) && queries.remove(reply.number)) {
-      answeredFrom = reply.sequence;
-      onSeen(reply.sequence);
+    if (length < 0 || isOutdated(reply) || !queries.remove(reply.number)) {
+      return;
+    }
+    answeredFrom = reply.sequence;
+    onSeen(reply.sequence);
+    if (hasPosition) {
+      int end = reply.offset + length;
+      var last =
+          new SessionListener.LastOutput(
+              reply.buffer.getLong(end, ByteOrder.LITTLE_ENDIAN),
+              reply.buffer.getLong(end + Long.BYTES, ByteOrder.LITTLE_ENDIAN),
+              port.answeringCluster());
+      DirectBuffer answer = new UnsafeBuffer(reply.buffer, reply.offset, length);
+      listener.onQueryAnswer(reply.number, reply.sequence, reply.nodeId, last, answer);
+    } else {
       listener.onQueryAnswer(
-          reply.number, reply.sequence, reply.nodeId, reply.buffer, reply.offset, reply.length);
+          reply.number, reply.sequence, reply.nodeId, reply.buffer, reply.offset, length);
     }
   }
 

@@ -279,7 +279,8 @@ public final class OutputSender {
     AnswerChannel channel = opener.open(request.responseStreamId(), request.responseChannel());
     Subscriber subscriber =
         new Subscriber(new Feed(request, streamOf(request), channel), this::send, nowNs);
-    subscriber.refusal = noRoom == null ? whyRefused(request, subscriber.feed.streamId()) : noRoom;
+    subscriber.refusal =
+        noRoom == null ? OutputStreams.whyMissing(streams, request.streamName()) : noRoom;
     claim(subscriber);
     subscribers.add(subscriber);
     countServed();
@@ -318,7 +319,7 @@ public final class OutputSender {
 
   private long streamOf(FollowRequest request) {
     boolean isNamed = !request.streamName().isEmpty() && streams != null;
-    return isNamed ? -1L - streams.names().indexOf(request.streamName()) : request.streamId();
+    return isNamed ? streams.idOf(request.streamName()) : request.streamId();
   }
 
   /** The configured limit comes first, because more resources would not lift it. */
@@ -341,16 +342,6 @@ public final class OutputSender {
                 other.refusal == null
                     && other.latest.responseStreamId() == request.responseStreamId()
                     && other.latest.responseChannel().equals(request.responseChannel()));
-  }
-
-  private String whyRefused(FollowRequest request, long streamId) {
-    if (streams == null) {
-      return "this cluster's service has no outputs";
-    }
-    boolean isUnknown = !request.streamName().isEmpty() && streamId == 0;
-    return isUnknown
-        ? "there is no stream '" + request.streamName() + "'. The streams are " + streams.names()
-        : null;
   }
 
   /**

@@ -33,6 +33,8 @@ public interface AnswerChannel extends AutoCloseable {
     NO_ANSWER,
     /** The answer to a query. The client sequence field holds the query's number. */
     QUERY_ANSWERED,
+    /** The answer to a query, followed by the number and the epoch of an output (Q2). */
+    QUERY_POSITION,
     /** The query was refused. The payload is the reason. */
     QUERY_REFUSED,
     /** Carries a {@link NameReply}. */

@@ -4,6 +4,7 @@ import io.hotpair.engine.service.Outputs;
 import io.hotpair.journal.record.OutputRecord;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers a service's outputs. The position of each stream is part of the replicated state, so
@@ -154,6 +155,26 @@ public final class OutputStreams implements Outputs {
     streams.set(row, EPOCH, outputEpoch);
     streams.set(row, POSITION, outputPosition);
     streams.set(row, MARK, mark);
+  }
+
+  /** Returns the id of a public stream, which is negative, or 0 if there is no such stream. */
+  public long idOf(String name) {
+    return -1L - names.indexOf(name);
+  }
+
+  /**
+   * Returns why a service lacks the given outputs, or null if it has them.
+   *
+   * @param streams null if the service has declared no outputs.
+   * @param name the name of a public stream, or empty for an owner's outputs.
+   */
+  public static @Nullable String whyMissing(@Nullable OutputStreams streams, String name) {
+    if (streams == null) {
+      return "this cluster's service has no outputs";
+    }
+    return name.isEmpty() || streams.names.contains(name)
+        ? null
+        : "there is no stream '" + name + "'. The streams are " + streams.names;
   }
 
   /** Returns the names of the public streams. */

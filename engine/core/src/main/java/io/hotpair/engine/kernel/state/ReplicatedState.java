@@ -25,6 +25,9 @@ public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
   public static final int RULES = 9;
 
+  /** The first rules version in which every node reads queries that ask for a position (Q2). */
+  public static final int QUERIES_HAVE_POSITIONS = 9;
+
   /** The first rules version in which an operator can move a link's position (K3). */
   public static final int LINKS_CAN_MOVE = 9;
 
@@ -290,8 +293,8 @@ public final class ReplicatedState implements ServiceContext {
    *
    * @throws IllegalStateException if the service returns a negative length.
    */
-  public int onQuery(DirectBuffer query, int offset, int length, ServiceBuffer to) {
-    return calls.onQuery(query, offset, length, to);
+  public int onQuery(long sessionId, DirectBuffer query, int offset, int length, ServiceBuffer to) {
+    return calls.onQuery(sessionId, query, offset, length, to);
   }
 
   /**

@@ -92,10 +92,10 @@ final class ServiceCalls {
     return answer.content();
   }
 
-  int onQuery(DirectBuffer query, int offset, int length, ServiceBuffer to) {
+  int onQuery(long sessionId, DirectBuffer query, int offset, int length, ServiceBuffer to) {
     input.load("query", query, offset, length);
     to.reset();
-    int answerLength = service.onQuery(input.buffer(), input.offset(), length, to);
+    int answerLength = service.onQuery(sessionId, input.buffer(), input.offset(), length, to);
     if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH && !to.acceptLength(answerLength)) {
       throw new IllegalStateException(
           "onQuery returned " + answerLength + ", which is not the length of what it wrote");

@@ -47,8 +47,8 @@ class BusySessionProbeTest extends SessionFixture {
   void shouldTimeOutIfAQueryIsAnsweredOnlyFromAnOlderState() {
     List.of(1, 2, 3).forEach(this::receiveAnswer);
     UnsafeBuffer any = new UnsafeBuffer(new byte[1]);
-    receive(Reply.Kind.QUERY_ANSWER, session.query(any, 0, 1, true), 900, any);
-    long query = session.query(any, 0, 1, true);
+    receive(Reply.Kind.QUERY_ANSWER, session.query(any, 0, 1, QueryMode.LINEARIZABLE), 900, any);
+    long query = session.query(any, 0, 1, QueryMode.LINEARIZABLE);
     told.clear();
 
     for (int second = 0; second <= 60; second++) {

@@ -18,17 +18,17 @@ class QueriesTest {
   private final Queries queries =
       new Queries(
           PATIENCE_NS,
-          (number, isSequenced, isAgain, buffer, length) ->
+          (number, mode, isAgain, buffer, length) ->
               !isFull
                   && asked.add(
                       number
-                          + (isSequenced ? " sequenced" : "")
+                          + (mode.isSequenced() ? " sequenced" : "")
                           + (isAgain ? " again " : " ")
                           + buffer.getByte(length - 1)));
 
   private long ask(int value, long nowNs) {
-    boolean isSequenced = value == SEQUENCED;
-    return queries.ask(new UnsafeBuffer(new byte[] {0, (byte) value}), 0, 2, isSequenced, nowNs);
+    QueryMode mode = value == SEQUENCED ? QueryMode.LINEARIZABLE : QueryMode.ORDINARY;
+    return queries.ask(new UnsafeBuffer(new byte[] {0, (byte) value}), 0, 2, mode, nowNs);
   }
 
   @Test

@@ -21,6 +21,9 @@ abstract class SessionFixture implements SessionListener {
   /** The number of the last answer, as each probe has stated it. */
   final List<Object> probes = new ArrayList<>();
 
+  /** The numbers of the unsequenced queries that were sent. */
+  final List<Object> queries = new ArrayList<>();
+
   final ClientSession session =
       new ClientSession(
           new SessionOptions(
@@ -44,7 +47,8 @@ abstract class SessionFixture implements SessionListener {
             new Class<?>[] {SessionPort.class},
             (proxy, method, arguments) ->
                 switch (method.getName()) {
-                  case "offer", "acknowledge", "query", "queryLinearizable" -> true;
+                  case "offer", "acknowledge", "queryLinearizable" -> true;
+                  case "query" -> queries.add(arguments[1]);
                   case "position", "reach", "answeringCluster" -> 1L;
                   case "answeringSource" -> "node";
                   case "sendLimit" -> new SendLimit();

@@ -2,8 +2,11 @@ package io.hotpair.engine.kernel.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.kernel.state.NameRequest;
+import io.hotpair.journal.sbe.NameAction;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +28,26 @@ class QueryHandlerTest {
       ask(primary, 2, applied);
       assertEquals(List.of("SESSION_OPENED 5.0", "QUERY_ANSWERED 5.2"), primary.sent);
     }
+  }
+
+  @Test
+  void shouldNotAnswerASessionThatHasLostItsName() {
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      primary.open(5);
+      name(primary, NameAction.OPEN);
+      ask(primary, 1, 0);
+      name(primary, NameAction.RELEASE);
+      ask(primary, 2, 0);
+      assertEquals(
+          List.of("QUERY_ANSWERED 5.1"),
+          primary.sent.stream().filter(each -> each.startsWith("QUERY")).toList());
+    }
+  }
+
+  private static void name(LonePrimary primary, NameAction action) {
+    DirectBuffer request = new NameRequest(action, "alice", 0, 5, 0).encode();
+    primary.hear(ingress -> ingress.onSessionName(5, request, 0, request.capacity()));
+    primary.pass(LonePrimary.TURN_NS);
   }
 
   private static void ask(LonePrimary primary, long number, long atLeast) {

@@ -230,7 +230,7 @@ class SendersTest implements AnswerOutput {
     UnsafeBuffer query = new UnsafeBuffer(new byte[0]);
     assertThrows(
         IllegalStateException.class,
-        () -> state.onQuery(query, 0, 0, ServiceBuffer.forAnswers(error -> {})));
+        () -> state.onQuery(0, query, 0, 0, ServiceBuffer.forAnswers(error -> {})));
   }
 
   /** A node of the earlier release applies the same records, and its snapshots lack lost names. */

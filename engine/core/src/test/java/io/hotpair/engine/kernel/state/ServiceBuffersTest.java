@@ -187,8 +187,8 @@ class ServiceBuffersTest {
           answer.putLong(query.length(), query.buffer().getLong(query.offset()));
           return 24;
         };
-    state.onQuery(amongOthers(ones(16)), FOREIGN_OFFSET, 16, result);
-    state.onQuery(amongOthers(ones(1)), FOREIGN_OFFSET, 1, result);
+    state.onQuery(0, amongOthers(ones(16)), FOREIGN_OFFSET, 16, result);
+    state.onQuery(0, amongOthers(ones(1)), FOREIGN_OFFSET, 1, result);
 
     byte[] expected = new byte[24];
     expected[1] = 1;

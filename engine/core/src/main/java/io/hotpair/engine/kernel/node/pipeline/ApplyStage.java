@@ -152,7 +152,7 @@ public final class ApplyStage {
         if (slot.kind() == RecordKind.SESSION_OPEN) {
           refuse(slot);
         } else if (slot.kind() == RecordKind.QUERY) {
-          queries.onQuery(slot, lastApplied);
+          queries.onQuery(slot, slot.positionRequest(), lastApplied);
         } else {
           egress.onRepeatRequest(state.session(slot.sessionId()), slot.clientSequence());
         }
@@ -222,7 +222,7 @@ public final class ApplyStage {
       observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
     } else if (slot.kind() == RecordKind.QUERY && !slot.possibleRepeat()) {
       // A replayed query could hang the service at every start. A waiting client asks again.
-      queries.onQuery(slot, sequence);
+      queries.onQuery(slot, null, sequence);
     } else if (slot.kind() == RecordKind.EPOCH_START) {
       egress.onEpochCommitted(slot.epoch());
     }

@@ -1,11 +1,13 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.record.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One slot of the ring. A slot holds a record's fields and payload. Its header is encoded only if
@@ -23,6 +25,7 @@ public final class RingSlot implements Operation, RecordFields {
   private long clientSequence;
   private int payloadLength;
   private boolean isPossibleRepeat;
+  private @Nullable PositionRequest positionRequest;
 
   RingSlot(UnsafeBuffer buffer) {
     this.buffer = buffer;
@@ -91,6 +94,15 @@ public final class RingSlot implements Operation, RecordFields {
 
   public void possibleRepeat(boolean isRepeat) {
     isPossibleRepeat = isRepeat;
+  }
+
+  void positionRequest(@Nullable PositionRequest value) {
+    positionRequest = value;
+  }
+
+  /** Returns the position that a query asks for, or null. Valid only for a LOCAL query. */
+  public @Nullable PositionRequest positionRequest() {
+    return positionRequest;
   }
 
   public SlotState state() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.ring;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.RuleVersions;
 import io.hotpair.engine.kernel.state.CloseRecord;
 import io.hotpair.engine.kernel.state.LinkMove;
@@ -16,6 +17,7 @@ import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.RulesEncoder;
 import io.hotpair.journal.sbe.SessionOpenedEncoder;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes records and requests into ring slots. A method that returns false has done nothing,
@@ -242,6 +244,7 @@ public final class SlotPublisher {
       long number,
       long atLeast,
       boolean isAgain,
+      @Nullable PositionRequest wanted,
       DirectBuffer buffer,
       int offset,
       int length) {
@@ -255,6 +258,7 @@ public final class SlotPublisher {
         .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .atLeast(atLeast)
         .isAgain((short) (isAgain ? 1 : 0));
+    slot.positionRequest(wanted);
     int at = RecordLayout.PAYLOAD_OFFSET + QueryEncoder.BLOCK_LENGTH;
     slot.buffer().putBytes(at, buffer, offset, length);
     slot.state(state);

@@ -1,5 +1,6 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.node.membership.ReplicaProtocol;
 import io.hotpair.engine.kernel.node.membership.SharedRole;
 import io.hotpair.engine.kernel.node.ports.NodePorts;
@@ -24,6 +25,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles client messages on every node. The primary sequences each session's operations once and
@@ -233,12 +235,29 @@ public final class IngressFeed {
       // Clients of wire version 5 take their name's generation for a sequence. No state ever
       // reaches that number, and only a sequenced query is sure to be recent enough.
       onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
-    } else if (acceptsQuery(sessionId, length)) {
-      // A relayed client may not reach the standby that normally answers first.
-      boolean isDue = isAgain || relay.isRelayed(sessionId);
-      if (isDue ? !waiting.hasQuery(sessionId, number) : sharedRole.isFirstToAnswer()) {
-        publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);
-      }
+    } else {
+      onLocalQuery(sessionId, number, atLeast, isAgain, null, buffer, offset, length);
+    }
+  }
+
+  /** Like {@link #onQuery}, but never sequences the query, which may ask for a position (Q2). */
+  public void onLocalQuery(
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      @Nullable PositionRequest wanted,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (!acceptsQuery(sessionId, length)) {
+      return;
+    }
+    // A relayed client may not reach the standby that normally answers first.
+    boolean isDue = isAgain || relay.isRelayed(sessionId);
+    if (isDue ? !waiting.hasQuery(sessionId, number) : sharedRole.isFirstToAnswer()) {
+      publisher.query(
+          SlotState.LOCAL, sessionId, number, atLeast, isDue, wanted, buffer, offset, length);
     }
   }
 
@@ -259,7 +278,7 @@ public final class IngressFeed {
     return pauseNotifier != null
         || (isAgain && waiting.hasQuery(sessionId, number))
         || publisher.query(
-            SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length)
+            SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, null, buffer, offset, length)
         || (isAgain && number <= clientSequences.lastQuery(sessionId));
   }
 

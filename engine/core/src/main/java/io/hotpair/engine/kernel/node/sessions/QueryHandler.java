@@ -1,15 +1,20 @@
 package io.hotpair.engine.kernel.node.sessions;
 
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.state.AnswerChannel.Status;
+import io.hotpair.engine.kernel.state.OutputStreams;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.ServiceBuffer;
+import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.sbe.QueryDecoder;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers read-only queries. An unsequenced query is answered from this node's current state,
@@ -39,6 +44,9 @@ public final class QueryHandler {
      */
     boolean shouldAnswer(boolean isAskedAgain);
 
+    /** Reminds a client that its session was closed by the service, or has lost its name. */
+    void onRejected(Session session, long number);
+
     /** Sends an answer or a refusal. The client repeats a query whose response is lost. */
     void onQueryAnswer(
         Status status, long sessionId, long number, long applied, DirectBuffer buffer, int length);
@@ -60,19 +68,54 @@ public final class QueryHandler {
   /**
    * Handles a query from a ring slot.
    *
+   * @param wanted the position that the query asks for, or null.
    * @param applied the sequence of the last applied record.
    */
-  public void onQuery(Operation request, long applied) {
+  public void onQuery(Operation request, @Nullable PositionRequest wanted, long applied) {
     query.wrap(
         request.buffer(), request.offset(), QueryDecoder.BLOCK_LENGTH, QueryDecoder.SCHEMA_VERSION);
     if (!clients.shouldAnswer(query.isAgain() != 0) || applied < query.atLeast()) {
       return;
     }
+    // The sequence that the client has seen includes the record that opened its name (Q1).
+    Session sender = state.session(request.sessionId());
+    if (sender == null) {
+      return;
+    }
+    if (sender.isClosedByService() || sender.hasLostName()) {
+      clients.onRejected(sender, request.clientSequence());
+      return;
+    }
+    String refusal = wanted == null ? null : whyNoPosition(wanted, sender);
+    if (refusal == null) {
+      ask(request, wanted, applied);
+    } else {
+      refuse(request, applied, refusal);
+    }
+  }
+
+  private @Nullable String whyNoPosition(PositionRequest wanted, Session sender) {
+    return wanted.isForbidden()
+        ? "client "
+            + sender.clientKey()
+            + " may not claim owner "
+            + wanted.owner()
+            + ". See hotpair.client.keys on the nodes"
+        : OutputStreams.whyMissing(state.outputStreams(), wanted.stream());
+  }
+
+  private void ask(Operation request, @Nullable PositionRequest wanted, long applied) {
+    int maxLength =
+        ReplicatedService.MAX_ANSWER_LENGTH
+            - (wanted == null ? 0 : PositionRequest.POSITION_LENGTH);
     int offset = request.offset() + QueryDecoder.BLOCK_LENGTH;
     int length = request.length() - QueryDecoder.BLOCK_LENGTH;
     int answerLength;
     try {
-      answerLength = state.onQuery(request.buffer(), offset, length, answer);
+      answerLength = state.onQuery(request.sessionId(), request.buffer(), offset, length, answer);
+      if (wanted != null && answerLength <= maxLength) {
+        appendPosition(wanted, answerLength); // the buffer may have to grow
+      }
     } catch (Throwable e) {
       // A query changes nothing, so the state is intact even after an Error. The client would
       // repeat the query on the other node, so stopping here would stop both.
@@ -80,11 +123,22 @@ public final class QueryHandler {
       refuse(request, applied, e.toString());
       return;
     }
-    if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
+    if (answerLength > maxLength) {
+      refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
+    } else if (wanted == null) {
       send(Status.QUERY_ANSWERED, request, applied, answer.content(), answerLength);
     } else {
-      refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
+      int total = answerLength + PositionRequest.POSITION_LENGTH;
+      send(Status.QUERY_POSITION, request, applied, answer.content(), total);
     }
+  }
+
+  /** No record is applied between the service's answer and this call, so both agree (Q2). */
+  private void appendPosition(PositionRequest wanted, int index) {
+    OutputStreams streams = state.outputStreams();
+    long streamId = wanted.stream().isEmpty() ? wanted.owner() : streams.idOf(wanted.stream());
+    answer.putLong(index, streams.lastNumber(streamId), ByteOrder.LITTLE_ENDIAN);
+    answer.putLong(index + Long.BYTES, streams.lastEpoch(streamId), ByteOrder.LITTLE_ENDIAN);
   }
 
   /**

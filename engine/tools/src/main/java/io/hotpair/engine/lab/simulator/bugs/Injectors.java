@@ -51,6 +51,8 @@ public final class Injectors {
       case COUNT_ON_AN_OBSERVER -> new NodeBugs.ObserverSaysWhatItHolds();
       case GIVE_AN_OUTPUTS_NUMBER_TWICE -> fromNodes(NodeBugs::numberedTwice);
       case ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND -> atNodes(NodeBugs::unsequenced);
+      case ANSWER_A_QUERY_BEFORE_THE_NAME_IS_KNOWN -> atNodes(NodeBugs::beforeTheName);
+      case REPORT_A_POSITION_BEYOND_THE_STATE -> fromNodes(NodeBugs::beyondTheState);
       case BELIEVE_ONE_CLOCK -> atNodes(NodeBugs::withOwnClock);
       case SKIP_THE_GENERATION_CHECK -> atNodes(NodeBugs::ofCurrentGeneration);
       case RELAY_NOTHING -> atNodes(NodeBugs::withoutRelay);

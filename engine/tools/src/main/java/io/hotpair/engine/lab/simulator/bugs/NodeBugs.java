@@ -119,6 +119,21 @@ final class NodeBugs {
     return frame.clusterId() == ClusterId.UNKNOWN ? frame : frame.from(RunParameters.CLUSTER_ID);
   }
 
+  /** Lets any state answer a session's first query. */
+  static Frame beforeTheName(SimNode node, Frame frame) {
+    return FrameEdits.query(
+        frame,
+        (sent, copy) -> {
+          if (sent.number() == 1 && sent.atLeast() != IngressHandler.SEQUENCED) {
+            copy.atLeast(0).again((short) 1);
+          }
+        });
+  }
+
+  static Frame beyondTheState(SimNode node, Frame frame) {
+    return FrameEdits.queryPosition(frame, number -> number + 1);
+  }
+
   /**
    * Edits a linearizable query so that the node answers it at once, from state that may be stale.
    */

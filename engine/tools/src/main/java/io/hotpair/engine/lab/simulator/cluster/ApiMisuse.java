@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
 import io.hotpair.engine.pipeline.InProcessIngress;
@@ -22,7 +23,9 @@ final class ApiMisuse {
         session.isOver() || session.isReleasing() ? ClientSession.CLOSED : ClientSession.NOT_OPEN;
     try {
       long result =
-          isQuery ? session.query(bytes, 0, length, false) : session.offer(bytes, 0, length);
+          isQuery
+              ? session.query(bytes, 0, length, QueryMode.ORDINARY)
+              : session.offer(bytes, 0, length);
       if (result != expected) {
         throw violation("a session returns " + result + " instead of " + expected);
       }

@@ -113,8 +113,9 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     this.endpoint = endpoint;
     this.random = random;
     lastId = index * 1_000_000L;
-    workload = new Workload(sim, index, isAsking, isNamed, random.split());
+
     consumer = new OutputConsumer(sim, name(), index % 2 == 0 ? index : -1);
+    workload = new Workload(sim, index, isAsking, isNamed, consumer, random.split());
   }
 
   void step() {

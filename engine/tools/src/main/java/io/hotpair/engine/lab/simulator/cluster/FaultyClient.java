@@ -49,7 +49,7 @@ final class FaultyClient {
     wire.openSession(id);
     switch (random.below(9)) {
       case 0 -> wire.offer(id, 1, oversized, 0, OVERSIZED);
-      case 1 -> wire.query(id, 1, 0, false, oversized, OVERSIZED);
+      case 1 -> wire.query(id, 1, 0, false, null, oversized, OVERSIZED);
       case 2 -> wire.openSession(-id);
       case 3 ->
           wire.follow(new Subscription.Request(id, 0, -1, "unknown"), new OutputMerge(0, 0, taker));

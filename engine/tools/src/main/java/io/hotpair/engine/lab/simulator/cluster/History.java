@@ -224,6 +224,11 @@ public final class History {
     }
   }
 
+  /** Returns the record that has produced an output, or 0 if no subscriber has received it. */
+  long madeBy(long streamId, long number) {
+    return outputs.containsKey(streamId) ? outputs.get(streamId).at(number) : NONE;
+  }
+
   boolean hasState(long sequence, long stateHash) {
     return states.at(sequence) == stateHash;
   }

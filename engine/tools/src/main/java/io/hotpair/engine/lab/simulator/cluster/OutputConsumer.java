@@ -1,6 +1,8 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.client.ClusterPort;
+import io.hotpair.engine.kernel.client.QueryMode;
+import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.client.Subscription;
 import io.hotpair.engine.kernel.outputs.OutputMerge;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -32,6 +34,12 @@ final class OutputConsumer implements OutputMerge.Taker {
 
   private boolean isRestartDue;
   private boolean knowsOfNoOutputs;
+  private Subscription subscription;
+
+  /** The sequence of the state that has answered the latest query, and its last output. */
+  private long stateSequence;
+
+  private long stateNumber;
 
   /**
    * Creates a subscriber.
@@ -49,10 +57,50 @@ final class OutputConsumer implements OutputMerge.Taker {
   Subscription subscribe(long id, ClusterPort port) {
     String stream = streamId < 0 ? SimService.STREAM : "";
     Subscription.Request request = new Subscription.Request(id, sim.nowNs(), streamId, stream);
-    return new Subscription(request, new OutputMerge(number, epoch, this), port);
+    subscription = new Subscription(request, new OutputMerge(number, epoch, this), port);
+    return subscription;
+  }
+
+  QueryMode queryMode() {
+    return streamId < 0
+        ? QueryMode.withPosition(SimService.STREAM)
+        : QueryMode.withPosition(streamId);
+  }
+
+  /**
+   * Checks the position in a query's answer (Q2).
+   *
+   * @param isStartingOver whether to continue from the state, if it is ahead of this subscriber.
+   */
+  void onState(long sequence, SessionListener.LastOutput last, boolean isStartingOver) {
+    stateSequence = sequence;
+    stateNumber = last.number();
+    for (long each = stateNumber; each <= stateNumber + 1; each++) {
+      checkAgainstState(each, sim.history().madeBy(streamId, each));
+    }
+    if (stateNumber == number && epoch != 0 && last.epoch() != epoch) {
+      throw new Violation("state-then-outputs", name + " gets another epoch for output " + number);
+    }
+    if (isStartingOver && stateNumber > number && !subscription.merge().isStopped()) {
+      sim.count("subscribers that start from a state");
+      number = stateNumber;
+      epoch = last.epoch();
+      subscription.restart(number, epoch);
+    }
+  }
+
+  private void checkAgainstState(long output, long record) {
+    if (record != 0 && (output <= stateNumber) != (record <= stateSequence)) {
+      throw new Violation(
+          "state-then-outputs",
+          "%s has the state of record %s with output %s, but record %s made output %s"
+              .formatted(name, stateSequence, stateNumber, record, output));
+    }
   }
 
   void onHistoryLost() {
+    stateSequence = 0;
+    stateNumber = 0;
 
     if (epoch == 0) {
       rewind(); // a position after a gap has no epoch by which a node could check it
@@ -116,6 +164,7 @@ final class OutputConsumer implements OutputMerge.Taker {
     }
     long hash = taken.buffer().getLong(taken.offset());
     sim.history().onOutput(name, streamId, taken.number(), taken.madeBy(), hash);
+    checkAgainstState(taken.number(), taken.madeBy());
     number = taken.number();
     epoch = taken.epoch();
     madeBy = taken.madeBy();

@@ -31,7 +31,7 @@ public final class SimRun {
   /** A node id that matches no node. */
   public static final int NOBODY = -1;
 
-  /** In one of this many runs, the clients also send queries. */
+  /** In one of this many runs, all clients send queries. A named client always does. */
   private static final int ONE_WITH_QUERIES = 4;
 
   /** In one of this many runs, the cluster has an observer. */
@@ -147,7 +147,8 @@ public final class SimRun {
     for (int i = 0; i < clients.length; i++) {
       boolean isNamed = isLossless && i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
       clients[i] =
-          new ClientProcess(this, i + 1, nodeCount + 1 + i, isAsking, isNamed, random.split());
+          new ClientProcess(
+              this, i + 1, nodeCount + 1 + i, isAsking || isNamed, isNamed, random.split());
     }
     faults = new FaultPlan(this, random.split());
     liveness = new SimLiveness(this, random.split());

@@ -2,6 +2,7 @@ package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.internal.client.ClientWire;
 import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.Reply;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.kernel.client.SessionOptions;
@@ -120,11 +121,15 @@ final class Visitors implements SessionListener {
         logIn();
         isWaiting = true;
       }
-      case QUERY, LINEARIZABLE_QUERY ->
-          isWaiting = session.query(new UnsafeBuffer(new byte[0]), 0, 0, stage != Stage.QUERY) > 0;
+      case QUERY -> ask(QueryMode.ORDINARY);
+      case LINEARIZABLE_QUERY -> ask(QueryMode.LINEARIZABLE);
       case IDLE -> stayIdle();
       case DONE -> {}
     }
+  }
+
+  private void ask(QueryMode mode) {
+    isWaiting = session.query(new UnsafeBuffer(new byte[0]), 0, 0, mode) > 0;
   }
 
   private void stayIdle() {

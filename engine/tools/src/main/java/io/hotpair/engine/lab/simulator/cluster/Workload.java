@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.cluster;
 
 import io.hotpair.engine.kernel.client.ClientSession;
+import io.hotpair.engine.kernel.client.QueryMode;
 import io.hotpair.engine.kernel.client.SessionListener;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
 import io.hotpair.engine.lab.simulator.base.Violation;
@@ -31,7 +32,7 @@ final class Workload implements SessionListener {
   private record Request(DirectBuffer bytes, long after, long offeredNs) {}
 
   /** A query, and the lowest count that its answer may contain. */
-  private record Query(boolean isLinearizable, long leastCount, boolean isValid) {}
+  private record Query(QueryMode mode, long leastCount, boolean isValid) {}
 
   private final SimRun sim;
   private final int index;
@@ -39,6 +40,7 @@ final class Workload implements SessionListener {
   private final boolean isAsking;
   private final boolean isNamed;
   private final SimRandom random;
+  private final OutputConsumer consumer;
 
   /**
    * The unanswered requests. The current session has accepted the first {@link #offered} of them.
@@ -75,7 +77,14 @@ final class Workload implements SessionListener {
   /** The running process's latest named session, or null. */
   private NamedSession previous;
 
-  Workload(SimRun sim, int index, boolean isAsking, boolean isNamed, SimRandom random) {
+  Workload(
+      SimRun sim,
+      int index,
+      boolean isAsking,
+      boolean isNamed,
+      OutputConsumer consumer,
+      SimRandom random) {
+    this.consumer = consumer;
     this.sim = sim;
     this.index = index;
     this.isAsking = isAsking;
@@ -151,15 +160,21 @@ final class Workload implements SessionListener {
         boolean isLinearizable = random.happens(0.5);
         query =
             new Query(
-                isLinearizable,
+                isLinearizable ? QueryMode.LINEARIZABLE : unsequencedMode(),
                 isLinearizable ? sim.received().lastReceivedCount() : seenCount,
                 !random.happens(0.05));
       }
       if (query != null) { // a query is refused, and repeated here, until all nodes support it
         int length = query.isValid() ? 0 : 1 + random.below(SimService.INVALID_QUERIES);
-        session.query(new UnsafeBuffer(new byte[length]), 0, length, query.isLinearizable());
+        session.query(new UnsafeBuffer(new byte[length]), 0, length, query.mode());
       }
     }
+  }
+
+  private QueryMode unsequencedMode() {
+    return sim.parameters().deployment().hasOutputs() && random.happens(0.5)
+        ? consumer.queryMode()
+        : QueryMode.ORDINARY;
   }
 
   private boolean offer(ClientSession session, boolean isStopped) {
@@ -253,14 +268,29 @@ final class Workload implements SessionListener {
     if (!query.isValid()) {
       throw violation("misuse-is-refused", "receives an answer to an invalid query");
     }
+    String sender = isNamed ? previous.name() : "";
+    if (buffer.getInt(offset + Long.BYTES, ByteOrder.LITTLE_ENDIAN) != sender.hashCode()) {
+      throw violation("queries-have-their-sender", "is not answered as '" + sender + "'");
+    }
     long count = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
     if (count < query.leastCount()) {
       throw violation(
-          query.isLinearizable() ? "linearizable" : "reads-its-writes",
+          query.mode().isSequenced() ? "linearizable" : "reads-its-writes",
           "reads " + count + " operations, but " + query.leastCount() + " were answered before");
     }
     query = null;
     onCount(count);
+  }
+
+  @Override
+  public void onQueryAnswer(
+      long number,
+      long sequence,
+      int nodeId,
+      SessionListener.LastOutput last,
+      DirectBuffer answer) {
+    onQueryAnswer(number, sequence, nodeId, answer, 0, answer.capacity());
+    consumer.onState(sequence, last, random.happens(0.2));
   }
 
   @Override

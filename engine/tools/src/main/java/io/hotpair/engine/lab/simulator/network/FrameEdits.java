@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.kernel.model.PeerMessage;
+import io.hotpair.engine.kernel.model.PositionRequest;
 import io.hotpair.engine.kernel.model.Promise;
 import io.hotpair.engine.kernel.model.StoredView;
 import io.hotpair.engine.kernel.outputs.LinkHolds;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -179,6 +181,21 @@ public final class FrameEdits {
   public static Promise decodePromise(Frame frame) {
     return PromiseFrame.decode(
         new PromiseDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()));
+  }
+
+  /** Changes the output's number in the answer to a query that has asked for a position. */
+  public static Frame queryPosition(Frame frame, LongUnaryOperator edit) {
+    if (!frame.is(AnswerDecoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    AnswerDecoder answer = new AnswerDecoder().wrapAndApplyHeader(frame.buffer(), 0, header());
+    if (answer.status() != AnswerStatus.QUERY_POSITION) {
+      return frame;
+    }
+    Frame copy = frame.copy();
+    int at = BODY + answer.sbeDecodedLength() - PositionRequest.POSITION_LENGTH;
+    copy.buffer().putLong(at, edit.applyAsLong(frame.buffer().getLong(at)));
+    return copy;
   }
 
   public static Frame query(Frame frame, BiConsumer<QueryDecoder, QueryEncoder> edit) {

@@ -156,6 +156,12 @@ public enum InjectedBug {
   RELEASE_WHAT_A_LINK_HAS_RECEIVED("K2"),
   /** A linearizable query is answered without being ordered among the operations. */
   ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND("linearizable reads"),
+  /**
+   * A replica answers a session's first query even if it has not applied the session's name (Q1).
+   */
+  ANSWER_A_QUERY_BEFORE_THE_NAME_IS_KNOWN("Q1"),
+  /** A query's answer carries the position of an output that it does not reflect (Q2). */
+  REPORT_A_POSITION_BEYOND_THE_STATE("Q2"),
   /** Records are timestamped with the primary's clock even if the other clocks disagree. */
   BELIEVE_ONE_CLOCK("true time"),
   /**

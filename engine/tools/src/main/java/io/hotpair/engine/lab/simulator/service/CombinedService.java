@@ -200,8 +200,9 @@ public final class CombinedService implements ReplicatedService {
   }
 
   @Override
-  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer into) {
-    return own.onQuery(query, offset, length, into);
+  public int onQuery(
+      long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer into) {
+    return own.onQuery(sessionId, query, offset, length, into);
   }
 
   /**

@@ -268,12 +268,14 @@ public final class SimService implements ReplicatedService {
     return Long.BYTES;
   }
 
-  /** Answers with the number of applied operations. */
+  /** Answers with the number of applied operations, and the hash code of the sender's name. */
   @Override
-  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+  public int onQuery(
+      long sessionId, DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    answer.putInt(Long.BYTES, context.sessionName(sessionId).hashCode(), ByteOrder.LITTLE_ENDIAN);
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     return switch (length) {
-      case 0 -> Long.BYTES;
+      case 0 -> Long.BYTES + Integer.BYTES;
       case 1 -> -1;
       case 2 -> MAX_ANSWER_LENGTH + 1;
       case 3 -> Integer.MIN_VALUE;

@@ -1,0 +1,180 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.client.Backoff;
+import io.hotpair.engine.internal.client.DaemonThreads;
+import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.engine.internal.threads.CallbackThreads;
+import io.hotpair.engine.internal.threads.CloseOnce;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of {@link AsyncClient#subscribe}: a {@link StreamFollower} on its own thread.
+ * Thread-safe.
+ */
+@NullMarked
+public final class AsyncSubscription implements AutoCloseable {
+  private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(5);
+
+  private final Thread thread =
+      DaemonThreads.create("hotpair-client-outputs", () -> CallbackThreads.runMarked(this::run));
+  private final CloseOnce closer = new CloseOnce(() -> CallbackThreads.awaitEnd(thread));
+  private final Backoff backoff = new Backoff(MAX_BACKOFF_NS);
+  private final FollowerContext context;
+  private final OutputListener listener;
+
+  /** The latest follower, or null before the first one. */
+  private volatile @Nullable StreamFollower follower;
+
+  private volatile @Nullable String problem;
+
+  /** Why no more outputs arrive, or null. */
+  private volatile @Nullable String stopReason;
+
+  private volatile boolean isClosed;
+
+  /** Whether the listener is running, or its last call has thrown. */
+  private boolean isInListener;
+
+  /** Takes the context over. Its error handler must not throw. */
+  AsyncSubscription(FollowerContext context) {
+    listener = context.listener;
+    this.context = context.listener(new Listener());
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Returns why outputs are not being delivered, or null if no cause is known. */
+  public @Nullable String problem() {
+    return stopReason == null ? problem : stopReason;
+  }
+
+  private boolean isActive() {
+    return !isClosed && stopReason == null;
+  }
+
+  private void run() {
+    while (isActive()) {
+      try {
+        follow();
+      } catch (Throwable e) {
+        onFailure(e);
+      }
+    }
+    String reason = stopReason;
+    if (!isClosed && reason != null) {
+      try {
+        listener.onStopped(reason);
+      } catch (Throwable e) {
+        context.errorHandler.onError(e);
+      }
+    }
+  }
+
+  private void follow() {
+    try (StreamFollower current = StreamFollower.follow(context)) {
+      follower = current;
+      IdleStrategy idle = IdleMode.ofClient(context.settings).newStrategy(current.driver());
+      while (isActive()) {
+        idle.idle(poll(current));
+      }
+    }
+  }
+
+  /** The follower repeats a failed listener call. Any other failure needs a new follower. */
+  private int poll(StreamFollower current) {
+    try {
+      isInListener = false;
+      int work = current.poll();
+      problem = current.standstill();
+      return work;
+    } catch (Throwable e) {
+      if (current.isConnected()) {
+        context.after(current.number(), current.epoch(), current.clusterId());
+      }
+      if (!isInListener) {
+        throw e;
+      }
+      onFailure(e);
+      return 1;
+    }
+  }
+
+  private void onFailure(Throwable failure) {
+    problem =
+        NoticeCode.SUBSCRIBER_RETRYING.message(
+            "No outputs are being delivered. The subscription retries. Cause: " + failure);
+    if (isActive()) {
+      context.errorHandler.onError(failure);
+    }
+    backoff.pause(this::isActive);
+  }
+
+  /** Ends the subscription without waiting for it. The listener receives the reason. */
+  void stop(String reason) {
+    stopReason = reason;
+    interruptWork();
+  }
+
+  /** Ends the subscription without waiting for it, and without calling the listener. */
+  void cancel() {
+    isClosed = true;
+    interruptWork();
+  }
+
+  private void interruptWork() {
+    StreamFollower current = follower;
+    if (current != null) {
+      current.stopDelivering();
+    }
+    LockSupport.unpark(thread);
+  }
+
+  boolean hasEnded() {
+    return !thread.isAlive();
+  }
+
+  /**
+   * Ends the subscription. It waits up to 10 seconds for a running call of the listener, unless the
+   * listener is the caller.
+   */
+  @Override
+  public void close() {
+    cancel();
+    closer.closeWithin(ClientDriver.CLOSE_TIMEOUT_NS);
+  }
+
+  private final class Listener implements OutputListener {
+    @Override
+    public void onOutput(Output output) {
+      isInListener = true;
+      listener.onOutput(output);
+      onReturned();
+    }
+
+    @Override
+    public boolean onGone(long from, long to) {
+      isInListener = true;
+      boolean isAccepted = listener.onGone(from, to);
+      onReturned();
+      return isAccepted;
+    }
+
+    private void onReturned() {
+      isInListener = false;
+      backoff.reset();
+      Thread.interrupted(); // a flag that the listener left set would defeat every wait
+    }
+
+    @Override
+    public void onStopped(String reason) {
+      stopReason = reason;
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.hotpair.gateway;
+
+import org.jspecify.annotations.Nullable;
+
+/** The kinds of query that a client can send. */
+enum QueryKind {
+  ORDINARY,
+  LINEARIZABLE,
+  WITH_POSITION;
+
+  /** Returns the kind that a packet's letter stands for, or null. */
+  static @Nullable QueryKind of(byte letter) {
+    return switch (letter) {
+      case 'O' -> ORDINARY;
+      case 'L' -> LINEARIZABLE;
+      case 'P' -> WITH_POSITION;
+      default -> null;
+    };
+  }
+}
