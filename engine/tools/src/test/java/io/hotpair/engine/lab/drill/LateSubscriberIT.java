@@ -70,6 +70,7 @@ class LateSubscriberIT {
   private volatile boolean isEnding;
 
   @Test
+  @SuppressWarnings("try") // an interrupt fails the test anyway
   void shouldBuildTheBookOfTheService() throws Exception {
     assumeTrue(Program.succeeds("python3", "--version"), "needs Python");
     try (ProcessPair pair = new ProcessPair(directory.resolve("pair"), Settings.defaults());

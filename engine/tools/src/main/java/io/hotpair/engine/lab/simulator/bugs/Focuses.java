@@ -139,7 +139,7 @@ public final class Focuses {
       case ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND ->
           detectedBy("linearizable").scenario(Scenarios::isolateStandby);
       case ANSWER_A_QUERY_BEFORE_THE_NAME_IS_KNOWN ->
-          detectedBy("queries-have-their-sender", Fault.CLIENT_CRASH, Fault.LOSS);
+          detectedBy("queries-have-their-sender").scenario(Scenarios::isolateStandbyDuringALogin);
       case REPORT_A_POSITION_BEYOND_THE_STATE -> detectedBy("state-then-outputs");
       case BELIEVE_ONE_CLOCK -> detectedBy("time-stays-true", Fault.CLOCK_HOURS_OFF, Fault.CRASH);
       case SKIP_THE_GENERATION_CHECK ->

@@ -436,6 +436,11 @@ public final class ClientProcess implements SimClientStreams.Network, AnswerRece
     return workload.lastAnsweredOfferNs();
   }
 
+  /** Returns whether the cluster has opened the session. Its name may still be missing. */
+  public boolean hasFoundCluster() {
+    return isUp && !session.isDiscovering();
+  }
+
   boolean isIdle() {
     return isUp && session.isOpen() && workload.isIdle() && consumer.isSettled();
   }

@@ -3,6 +3,7 @@ package io.hotpair.engine.lab.simulator.scripts;
 import io.hotpair.engine.kernel.watchdog.status.Reason;
 import io.hotpair.engine.kernel.watchdog.status.WatchdogState;
 import io.hotpair.engine.lab.simulator.base.SimRandom;
+import io.hotpair.engine.lab.simulator.cluster.ClientProcess;
 import io.hotpair.engine.lab.simulator.cluster.Remounts;
 import io.hotpair.engine.lab.simulator.cluster.SimNode;
 import io.hotpair.engine.lab.simulator.cluster.SimRun;
@@ -358,6 +359,14 @@ public final class Scenarios {
   public void isolateStandby() {
     isolate(standby.endpoint());
     run(200);
+  }
+
+  /** Isolates the standby when it knows a client's session, but not yet the session's name. */
+  public void isolateStandbyDuringALogin() {
+    ClientProcess client = sim.clients()[0];
+    client.crash(0);
+    await(client::hasFoundCluster);
+    isolateStandby();
   }
 
   /**
