@@ -2,6 +2,7 @@ package io.hotpair.engine.backup;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.status.NodePosition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

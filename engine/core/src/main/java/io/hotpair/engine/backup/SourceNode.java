@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.snapshot.BaselineFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.status.NodePosition;
 import io.hotpair.engine.kernel.state.Baseline;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.directory.JournalReader;

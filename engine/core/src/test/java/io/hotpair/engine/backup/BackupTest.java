@@ -9,6 +9,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.LastBackup;
+import io.hotpair.engine.internal.status.NodePosition;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.scan.JournalScan;
 import java.io.IOException;

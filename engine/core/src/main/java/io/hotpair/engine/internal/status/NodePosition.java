@@ -1,8 +1,6 @@
-package io.hotpair.engine.backup;
+package io.hotpair.engine.internal.status;
 
 import io.hotpair.engine.internal.counters.CounterName;
-import io.hotpair.engine.internal.status.NodeStatus;
-import io.hotpair.engine.internal.status.ProcessState;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param currentAt the cluster's time up to which the node has applied every committed record. Null
  *     if the node is recovering, catching up or partitioned.
  */
-record NodePosition(long applied, @Nullable Instant currentAt) {
+public record NodePosition(long applied, @Nullable Instant currentAt) {
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -29,7 +27,7 @@ record NodePosition(long applied, @Nullable Instant currentAt) {
    * Reads the position from the counters of the node that is running in a directory. The counters
    * are needed because the node's files do not show which records are committed.
    */
-  static Optional<NodePosition> ofRunningNode(Path directory) {
+  public static Optional<NodePosition> ofRunningNode(Path directory) {
     return await(
         () -> {
           LockSupport.parkNanos(POLL_INTERVAL_NS);

@@ -1,10 +1,9 @@
-package io.hotpair.engine.backup;
+package io.hotpair.engine.internal.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.hotpair.engine.internal.counters.CounterName;
-import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.kernel.node.membership.NodeState;
 import java.time.Instant;
 import java.util.HashMap;
