@@ -3,6 +3,7 @@ package io.hotpair.engine.replay;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.ClosedSessions;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.ServiceBuffer;
@@ -10,10 +11,13 @@ import io.hotpair.engine.kernel.state.Session;
 import io.hotpair.engine.kernel.state.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFields;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
@@ -37,12 +41,20 @@ public final class JournalReplay implements AutoCloseable {
   private final ReplayPacer pacer;
   private final Long2ObjectHashMap<Path> snapshots = new Long2ObjectHashMap<>();
   private final ReplayStart start;
+
+  /** The recently closed sessions, oldest first. An operation can follow its session's end. */
+  private final Map<Long, Sender> closed = new LinkedHashMap<>();
+
   private RecordFields record;
+  private boolean isSkipping;
+  private boolean isIgnoring;
   private boolean isPending;
   private long sequence;
   private long epoch;
   private long timestampNs;
   private long operations;
+
+  private record Sender(String name, String clientKey) {}
 
   private JournalReplay(Context context, ReplaySource scan) {
     this.context = context;
@@ -129,6 +141,7 @@ public final class JournalReplay implements AutoCloseable {
     player.at(next);
     long ignored = state.ignored();
     SnapshotFile replacement = snapshotInsteadOfRecord();
+    isSkipping = replacement != null || scan.skips().contains(next.epoch(), next.sequence());
     if (replacement == null) {
       player.apply(state);
     } else {
@@ -138,7 +151,9 @@ public final class JournalReplay implements AutoCloseable {
     if (record.kind() == RecordKind.OPERATION) {
       operations++;
       if (state.ignored() != ignored) {
+        isIgnoring = true;
         listener().onIgnored(player.operation());
+        isIgnoring = false;
       }
     }
   }
@@ -158,7 +173,9 @@ public final class JournalReplay implements AutoCloseable {
 
   /** Returns the listener for the current record. Records before fromSequence are not reported. */
   private ReplayListener listener() {
-    return record.sequence() >= context.fromSequence ? context.listener : ReplayListener.NONE;
+    return record != null && record.sequence() >= context.fromSequence
+        ? context.listener
+        : ReplayListener.NONE;
   }
 
   /**
@@ -216,11 +233,12 @@ public final class JournalReplay implements AutoCloseable {
    * Returns a session's durable name. Call this from the {@link ReplayListener}, or between steps,
    * to learn who sent an operation.
    *
-   * @return the name, or an empty string if the session is anonymous or not open.
+   * @return the name, or an empty string if the session is anonymous or not open. During {@link
+   *     ReplayListener#onIgnored}, a recently closed session still has its name.
    */
   public String sessionName(long sessionId) {
-    Session session = state.session(sessionId);
-    return session == null ? "" : session.name();
+    Sender sender = senderOf(sessionId);
+    return sender == null ? "" : sender.name();
   }
 
   /**
@@ -229,8 +247,30 @@ public final class JournalReplay implements AutoCloseable {
    * @return the name, or an empty string if the session has no key of its own or is not open.
    */
   public String clientKey(long sessionId) {
+    Sender sender = senderOf(sessionId);
+    return sender == null ? "" : sender.clientKey();
+  }
+
+  /**
+   * Returns whether {@link #sessionName} is reliable for a session. The sender of an ignored
+   * operation is unknown if, for example, its session had closed before the replay's snapshot.
+   */
+  public boolean knowsSender(long sessionId) {
     Session session = state.session(sessionId);
-    return session == null ? "" : session.clientKey();
+    return session == null ? senderOf(sessionId) != null : !hasForgottenName(session);
+  }
+
+  /** Before rules version 8, a session forgets a name that it loses. */
+  private static boolean hasForgottenName(Session session) {
+    return session.hasLostName() && session.name().isEmpty() && !session.isClosedByService();
+  }
+
+  private Sender senderOf(long sessionId) {
+    Session session = state.session(sessionId);
+    if (session != null) {
+      return new Sender(session.name(), session.clientKey());
+    }
+    return isIgnoring ? closed.get(sessionId) : null;
   }
 
   /** Returns the sequence number of the last applied record, or 0 if there is none. */
@@ -282,7 +322,38 @@ public final class JournalReplay implements AutoCloseable {
     @Override
     public void onAnswer(
         Session session, long clientSequence, long at, DirectBuffer buffer, int length) {
+      if (isSkipping) {
+        listener().onSkipped(player.operation());
+      }
       listener().onAnswer(player.operation(), buffer, length);
+    }
+
+    @Override
+    public void onOutput(OutputRecord output) {
+      if (listener() == ReplayListener.NONE) {
+        return;
+      }
+      long id = output.stream();
+      listener()
+          .onOutput(
+              new ReplayOutput(
+                  id < 0 ? state.outputStreams().names().get((int) -id - 1) : "",
+                  id < 0 ? ReplayOutput.NO_OWNER : id,
+                  output.number(),
+                  output.madeBy(),
+                  output.timestampNs(),
+                  new UnsafeBuffer(output.buffer(), output.offset(), output.length())));
+    }
+
+    @Override
+    public void onClosed(Session session) {
+      closed.remove(session.id());
+      if (!hasForgottenName(session)) {
+        closed.put(session.id(), new Sender(session.name(), session.clientKey()));
+      }
+      if (closed.size() > ClosedSessions.CAPACITY) {
+        closed.remove(closed.keySet().iterator().next());
+      }
     }
 
     @Override
@@ -451,7 +522,7 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Sets the listener that receives each operation and its answer. By default, there is no
+     * Sets the listener that receives the operations, answers and outputs. By default, there is no
      * listener.
      */
     public Context listener(ReplayListener value) {

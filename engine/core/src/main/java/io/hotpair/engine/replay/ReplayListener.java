@@ -4,8 +4,8 @@ import io.hotpair.engine.service.Operation;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives each operation of a replay, together with its answer. The methods run on the thread that
- * drives the replay.
+ * Receives each operation of a replay, together with its answer, and each output. The methods run
+ * on the thread that drives the replay.
  *
  * <p>An exception from a method ends the replay and propagates to the replay's caller. The journal
  * is unchanged, so you can start a new replay.
@@ -37,4 +37,18 @@ public interface ReplayListener {
    * @param operation the ignored operation, which is valid only during the call.
    */
   default void onIgnored(Operation operation) {}
+
+  /**
+   * Called for an operation that an operator has skipped. The service does not receive it. {@link
+   * #onAnswer} follows, with the empty answer that the client got.
+   *
+   * @param operation the skipped operation, which is valid only during the call.
+   */
+  default void onSkipped(Operation operation) {}
+
+  /**
+   * Called when the service publishes an output, also from a timer or a session's callback. An
+   * operation's outputs precede its {@link #onAnswer}.
+   */
+  default void onOutput(ReplayOutput output) {}
 }

@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
       DumpCommand.class,
       VerifyCommand.class,
       ReplayCommand.class,
+      AuditCommand.class,
       DiffCommand.class,
       ExportCommand.class,
       StatCommand.class
@@ -29,6 +30,7 @@ public final class JournalCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "give a subcommand: ls, dump, verify, replay, diff, export or stat");
+        spec.commandLine(),
+        "give a subcommand: ls, dump, verify, replay, audit, diff, export or stat");
   }
 }

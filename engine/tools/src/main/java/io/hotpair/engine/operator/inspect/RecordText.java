@@ -100,10 +100,7 @@ final class RecordText {
   }
 
   private static String csvField(@Nullable String text) {
-    if (text == null) {
-      return "?";
-    }
-    return text.isEmpty() ? "" : '"' + text.replace("\"", "\"\"") + '"';
+    return text == null ? "?" : Csv.field(text);
   }
 
   /** An empty SESSION_CLOSE record may stand for a reason. */

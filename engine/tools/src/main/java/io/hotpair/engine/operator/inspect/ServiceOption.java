@@ -10,6 +10,7 @@ import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.sbe.OutputDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -72,16 +73,25 @@ final class ServiceOption {
               + firstOfOthers(directory)
               + ", is not an order book operation. Give the journal's service with --service");
     }
-    String recorded = name != null || !classPath.isEmpty() ? "" : recordedName(directory);
-    if (!recorded.isEmpty() && !recorded.equals(OrderBookService.class.getName())) {
-      // Another service can use the book's messages, and answer them differently.
+    if (name == null && classPath.isEmpty()) {
+      requireWriter(directory, OrderBookService.class.getName());
+    }
+    return choice();
+  }
+
+  /**
+   * Throws if the journal names another service, which may answer the same messages differently.
+   */
+  static void requireWriter(Path directory, String serviceName) {
+    String recorded = recordedName(directory);
+    String own = new String(RulesRecord.encodeName(serviceName), StandardCharsets.UTF_8);
+    if (!recorded.isEmpty() && !own.isEmpty() && !recorded.equals(own)) {
       throw new JournalException(
           directory
               + ": it was written by the service '"
               + recorded
               + "'. Give that service with --service");
     }
-    return choice();
   }
 
   /** Returns the service's name from before the first operation, or an empty string. */
