@@ -13,6 +13,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFields;
+import io.hotpair.journal.sbe.EpochStartDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +156,19 @@ public final class JournalReplay implements AutoCloseable {
         listener().onIgnored(player.operation());
         isIgnoring = false;
       }
+    } else if (isForcedPromotion()) {
+      listener().onForcedPromotion(record.sequence(), record.timestampNs());
     }
+  }
+
+  private boolean isForcedPromotion() {
+    int length = EpochStartDecoder.BLOCK_LENGTH;
+    if (record.kind() != RecordKind.EPOCH_START || record.payloadLength() < length) {
+      return false;
+    }
+    EpochStartDecoder decoder = new EpochStartDecoder();
+    decoder.wrap(record.buffer(), record.payloadOffset(), length, EpochStartDecoder.SCHEMA_VERSION);
+    return decoder.isForced() == 1;
   }
 
   /** Returns the snapshot with which an earlier release skipped the current record, or null. */

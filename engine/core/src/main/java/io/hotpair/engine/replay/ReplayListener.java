@@ -51,4 +51,10 @@ public interface ReplayListener {
    * operation's outputs precede its {@link #onAnswer}.
    */
   default void onOutput(ReplayOutput output) {}
+
+  /**
+   * Called for the first record after a forced promotion. Operations that were answered since the
+   * preceding record may be missing from the journal.
+   */
+  default void onForcedPromotion(long sequence, long timestampNs) {}
 }

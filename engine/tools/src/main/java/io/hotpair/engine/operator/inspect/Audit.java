@@ -238,6 +238,20 @@ final class Audit implements ReplayListener {
   }
 
   @Override
+  public void onForcedPromotion(long sequence, long timestampNs) {
+    // The replay's position is still that of the preceding record.
+    if (timestampNs >= selection.sinceNs && !isPastPeriod()) {
+      trail.warn(
+          INCOMPLETE,
+          "Messages between "
+              + position()
+              + " and the forced promotion at "
+              + Timestamps.text(timestampNs)
+              + " may be LOST. Audit the former primary's journal too, if it has survived");
+    }
+  }
+
+  @Override
   public void onOutput(ReplayOutput output) {
     evidence.onOutput(output);
     if (selection.includes(output.timestampNs())) {

@@ -7,6 +7,7 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.manifest.BackupManifest;
 import io.hotpair.journal.manifest.BackupManifests;
 import io.hotpair.journal.manifest.BackupSelection;
+import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
 import io.hotpair.journal.writer.SegmentArchive;
 import java.io.IOException;
@@ -28,6 +29,11 @@ record AuditSource(
     Path directory, @Nullable Path archive, long end, boolean isCommitted, long currentNs) {
 
   static AuditSource of(Path directory, @Nullable Path archive) throws IOException {
+    try (JournalScan scan = JournalScan.open(directory)) {
+      if (scan.next() && scan.fields().kind() == RecordKind.OUTPUT) {
+        throw new JournalException(directory + " is an output log. Give the directory above it");
+      }
+    }
     if (BackupManifests.isBackup(directory)) {
       BackupManifest backup = BackupSelection.of(directory).manifest();
       return new AuditSource(directory, archive, backup.lastSequence(), true, backup.untilNs());

@@ -20,6 +20,7 @@ import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.sbe.EpochStartEncoder;
 import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.writer.ChronicleJournal;
@@ -280,6 +281,18 @@ class AuditCommandTest {
   }
 
   @Test
+  void shouldReportAForcedPromotionThatMayHaveLostAPartOfThePeriod() {
+    UnsafeBuffer start = new UnsafeBuffer(new byte[EpochStartEncoder.BLOCK_LENGTH]);
+    new EpochStartEncoder().wrap(start, 0).isForced((short) 1);
+    maker.record(RecordKind.EPOCH_START, 0, start);
+    snapshot();
+    assertContains(
+        assertTrail(1, ALL + "WARNING, INCOMPLETE", OWNER, "--until", timeOf(9) + 1),
+        "forced promotion");
+    assertTrail(0, "7 OPERATION, 7 ANSWER, 7 OUTPUT, COMPLETE", OWNER, "--until", timeOf(7));
+  }
+
+  @Test
   void shouldNotConfirmATailThatTheNodeNeverApplied() {
     snapshot();
     send(2, 2);
@@ -367,6 +380,8 @@ class AuditCommandTest {
     ToolRun.failing(2, List.of("0 or more"), command("--owner=-1"));
     ToolRun.failing(2, List.of("not both"), command(OWNER, "--no-owner"));
     ToolRun.failing(2, List.of("[trades]"), command("--stream=book"));
+    node = node.resolve("outputs");
+    ToolRun.failing(1, List.of("is an output log"), command());
     trader = "alice,bob";
     ToolRun.failing(2, List.of("one session name"), command());
   }
