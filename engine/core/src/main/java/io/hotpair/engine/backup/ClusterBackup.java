@@ -98,7 +98,7 @@ final class ClusterBackup implements AutoCloseable {
       BackupManifest before = current == null ? empty(node) : current;
       requireContinuation(node, before);
       // The host's clock is never used. Without the cluster's time, nothing counts as old.
-      Instant currentAt = node.position().currentAt();
+      Instant currentAt = node.currentAt();
       Instant start = currentAt == null ? Instant.EPOCH : currentAt;
       long startNs = System.nanoTime();
       store.deleteUnlisted(start);
@@ -159,7 +159,7 @@ final class ClusterBackup implements AutoCloseable {
           own.clusterName(),
           own.clusterId());
     }
-    long applied = node.position().applied();
+    long applied = node.applied();
     long common = Math.min(applied, backup.lastSequence());
     if (!node.journal().epochs().upTo(common).isSameAs(backup.epochs().upTo(common))) {
       throw BackupException.refusal(

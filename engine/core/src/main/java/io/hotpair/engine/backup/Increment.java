@@ -98,7 +98,7 @@ final class Increment {
       }
       long from = base != null && isHurried ? base.entry().sequence() + 1 : last + 1;
       last = base == null ? last : base.entry().sequence();
-      copyJournal(node.journal(), Math.max(from, first), node.position().applied());
+      copyJournal(node.journal(), Math.max(from, first), node.applied());
       copyOutputs();
       if (!copySnapshot(base)) {
         return false;
@@ -260,7 +260,7 @@ final class Increment {
 
   /** Returns whether the backup now contains everything that the node had applied. */
   boolean isComplete() {
-    return last >= node.position().applied();
+    return last >= node.applied();
   }
 
   long firstRetainedOutput() {
@@ -273,7 +273,7 @@ final class Increment {
    * clock.
    */
   BackupManifest manifest() {
-    Instant currentAt = node.position().currentAt();
+    Instant currentAt = node.currentAt();
     long untilNs = currentAt != null && isComplete() ? EpochNanos.of(currentAt) : coveredNs;
     long lastNs =
         Math.max(

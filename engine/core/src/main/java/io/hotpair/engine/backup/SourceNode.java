@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,8 +71,12 @@ final class SourceNode {
         null);
   }
 
-  NodePosition position() {
-    return position;
+  long applied() {
+    return position.applied();
+  }
+
+  @Nullable Instant currentAt() {
+    return position.currentAt();
   }
 
   JournalReader journal() {
