@@ -10,9 +10,12 @@ import io.hotpair.engine.operator.shadow.CommittedPosition;
 import io.hotpair.engine.operator.shadow.Shadow;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.journal.manifest.BackupManifests;
 import io.hotpair.journal.manifest.BackupSelection;
+import io.hotpair.journal.scan.JournalScan;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,7 +83,8 @@ public final class ShadowCommand extends Subcommand {
   @Option(
       names = "--from",
       paramLabel = "DIR",
-      description = "Replay this node directory, or a copy of it, to its end.")
+      description =
+          "Replay this node directory, or a copy of it, up to the record that is last when the command starts.")
   private Path from;
 
   @Option(names = "--end-with-stdin", hidden = true)
@@ -110,7 +114,7 @@ public final class ShadowCommand extends Subcommand {
             newBuild,
             settings.getInt(Setting.SESSION_WINDOW),
             rules,
-            from == null ? committed : () -> Long.MAX_VALUE,
+            from == null ? committed : currentEnd(from),
             from == null ? new Pacer(CORE_PERCENT, SystemNanoClock.INSTANCE) : Pacer.none());
     Lifetime lifetime = new Lifetime(isTied);
     try (committed;
@@ -118,6 +122,18 @@ public final class ShadowCommand extends Subcommand {
       follow(shadow, lifetime);
       shadow.report();
       return shadow.differences() == 0 ? 0 : 1;
+    }
+  }
+
+  /** Fixes the end of a replay, because a scan follows what a running node appends. */
+  private static LongSupplier currentEnd(Path directory) {
+    if (BackupManifests.isBackup(directory)) {
+      return () -> Long.MAX_VALUE; // The scan ends with the backup's manifest.
+    }
+    try (JournalScan scan = JournalScan.open(directory, Long.MAX_VALUE)) {
+      scan.next(); // passes over the last segment
+      long end = scan.epochs().lastSequence();
+      return () -> end;
     }
   }
 

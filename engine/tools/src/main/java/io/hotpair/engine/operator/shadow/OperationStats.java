@@ -86,6 +86,10 @@ final class OperationStats {
         "ratio",
         "new bytes");
     kinds.forEach((name, kind) -> out.println(kind.row(name)));
+    if (kinds.isEmpty()) {
+      out.println(
+          "warning: no operation was compared. Run this again after the node has applied more operations");
+    }
   }
 
   /** Returns an operation's kind: its name if the codec provides one, or else its first byte. */

@@ -89,6 +89,12 @@ public final class Shadow implements AutoCloseable {
     sequence = snapshot == null ? 0 : snapshot.sequence();
     scan = JournalScan.open(plan.directory(), sequence + 1);
     if (scan.firstSequence() > sequence + 1) {
+      if (before > 0) {
+        throw new CommandException(
+            "the node pruned record "
+                + (before + 1)
+                + " before it was compared. Run this again, or replay a backup with --from");
+      }
       throw new CommandException(
           plan.directory()
               + " begins with record "

@@ -18,9 +18,11 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.process.ServiceJar;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.replay.JournalMaker;
+import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.record.SkipTable;
 import io.hotpair.journal.record.SkipTable.Skip;
 import io.hotpair.journal.writer.ChronicleJournal;
+import io.hotpair.testing.LongStateService;
 import io.hotpair.testing.TestFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -235,6 +238,38 @@ class ShadowCommandTest {
         assertEquals(0, shadow.differences());
       }
     }
+  }
+
+  /** Appends a record for each operation, like a node that is as fast as the shadow. */
+  static final class Appending extends LongStateService {
+    static final ThreadLocal<JournalMaker> NODE = new ThreadLocal<>();
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      NODE.get().rules(ReplicatedState.RULES, 1);
+      return 0;
+    }
+  }
+
+  @Test
+  void shouldEndAtTheRecordThatWasLastAtTheStart() throws IOException {
+    try (JournalMaker node = JournalMaker.open(recordTally(), 0)) {
+      Appending.NODE.set(node);
+      CommandRun run = shadow("--service=" + Appending.class.getName());
+      assertTrue(run.out().contains("up to record 3,003: nothing differs"), run.toString());
+      assertEquals(3 + 3 * COUNT, node.journal().lastSequence());
+    } finally {
+      Appending.NODE.remove();
+    }
+  }
+
+  @Test
+  void shouldWarnIfNoOperationFollowsTheSnapshot() throws IOException {
+    recordTally();
+    String jar = ServiceJar.tally(directory).toString();
+    snapshot(jar, 3 + COUNT);
+    CommandRun run = shadow("--service=" + ServiceJar.TALLY, "--against=" + jar);
+    assertTrue(run.out().contains("warning: no operation was compared"), run.toString());
   }
 
   @Test
