@@ -55,7 +55,7 @@ class StatusNoticesTest {
         new NodeCounters(
             driver.aeron(), 0, "", List.of(0, 1), new LinkHolds(List.of("trades -> a.b")));
     counters.progress(7, 7, 7, Long.MAX_VALUE);
-    file = ProcessFile.write(settings, "node-0", driver.directory(), "", log.events());
+    file = ProcessFile.write(settings, "node-0", null, driver.directory(), "", log.events());
   }
 
   @AfterEach
@@ -98,6 +98,14 @@ class StatusNoticesTest {
     assertTrue(status().out().contains("; watchdog never seen\n"), status().toString());
     assertTrue(process().containsKey("watchdogSilentNs"));
     assertEquals(null, process().get("watchdogSilentNs"));
+  }
+
+  @Test
+  void shouldShowThatAnEarlierReleaseReportsNoService() {
+    assertTrue(
+        status().out().contains("  service: not reported by this build\n"), status().toString());
+    assertTrue(process().containsKey("serviceBuild"));
+    assertEquals(null, process().get("serviceBuild"));
   }
 
   @Test

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A small file that lets tools find the running process that uses a given {@code hotpair.dir}. The
@@ -59,6 +60,7 @@ public final class ProcessFile implements AutoCloseable {
    * Describes a process, or the part of a process that serves one component.
    *
    * @param name the process's name, such as node-0 or watchdog
+   * @param service null for a watchdog, and for a node of an earlier release
    * @param isAlive false if the process was killed or crashed
    * @param directory the value of {@code hotpair.dir}
    * @param counters the directory of the process's media driver
@@ -70,6 +72,7 @@ public final class ProcessFile implements AutoCloseable {
       String name,
       long pid,
       Build build,
+      @Nullable ServiceBuild service,
       boolean isAlive,
       Path directory,
       Path counters,
@@ -83,13 +86,21 @@ public final class ProcessFile implements AutoCloseable {
    * group}.
    */
   public static ProcessFile write(
-      Settings settings, String name, String counters, String group, EventLog log) {
+      Settings settings,
+      String name,
+      @Nullable ServiceBuild service,
+      String counters,
+      String group,
+      EventLog log) {
     Path directory = Path.of(settings.get(Setting.DIR)).toAbsolutePath().normalize();
     String pid = Long.toString(ProcessHandle.current().pid());
     Properties properties = new Properties();
     properties.setProperty("name", name);
     properties.setProperty("pid", pid);
     properties.setProperty("build", Build.CURRENT.toString());
+    if (service != null) {
+      service.writeTo(properties);
+    }
     properties.setProperty("started", startOf(pid));
     properties.setProperty("directory", directory.toString());
     properties.setProperty("realDirectory", realPath(directory).toString());
@@ -281,6 +292,7 @@ public final class ProcessFile implements AutoCloseable {
           get("name"),
           Long.parseLong(get("pid")),
           Build.parse(get("build")),
+          ServiceBuild.readFrom(properties),
           isAlive(),
           Path.of(get("directory")),
           Path.of(get("counters")),

@@ -338,6 +338,7 @@ public record ProcessState(
       Map<String, Object> rows = new TreeMap<>();
       links.forEach((name, backlog) -> rows.put(name, backlog.toJson()));
       object.put("links", rows);
+      object.put("serviceBuild", process.service() == null ? null : process.service().toJson());
       Map<String, Object> peers = new TreeMap<>();
       clocks.forEach((id, clock) -> peers.put(Integer.toString(id), clock.toJson()));
       object.put("clocks", peers);

@@ -109,7 +109,7 @@ public final class RunningWatchdog implements AutoCloseable {
       return new RunningWatchdog(
           agent,
           driver,
-          ProcessFile.write(settings.all(), "watchdog", driver.directory(), group, log),
+          ProcessFile.write(settings.all(), "watchdog", null, driver.directory(), group, log),
           turns,
           runIsolated(background(directory, agent, register, log), BACKGROUND_NS, log, errors),
           runIsolated(

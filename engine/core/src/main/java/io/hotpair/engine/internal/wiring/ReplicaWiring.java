@@ -28,6 +28,7 @@ import io.hotpair.engine.internal.launch.ReplicaSettings;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.HeapProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.status.ServiceBuild;
 import io.hotpair.engine.internal.storage.LocalStorage;
 import io.hotpair.engine.internal.storage.NodeDirectory;
 import io.hotpair.engine.internal.storage.NodeOutputs;
@@ -250,7 +251,9 @@ public final class ReplicaWiring {
 
   /** Writes the file through which the operator's commands find this replica. */
   public void showToTools() {
-    opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
+    ServiceBuild service =
+        ServiceBuild.of(plan.application().service().getClass(), node.applicable().service());
+    opened(ProcessFile.write(settings.all, name(), service, driver.directory(), group(), log));
   }
 
   private NodeAdapters newAdapters(

@@ -20,7 +20,16 @@ class ProcessStateTest {
   private static ProcessFile.Entry process(String name, boolean isAlive) {
     Path directory = Path.of("/var/lib/hotpair");
     return new ProcessFile.Entry(
-        name, 17, Build.CURRENT, isAlive, directory, directory, "", directory, new TreeMap<>());
+        name,
+        17,
+        Build.CURRENT,
+        null,
+        isAlive,
+        directory,
+        directory,
+        "",
+        directory,
+        new TreeMap<>());
   }
 
   private ProcessState state(String name) {

@@ -15,6 +15,7 @@ import io.hotpair.engine.report.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
@@ -91,6 +92,12 @@ public final class StatusCommand extends Subcommand {
       printWatchdog(state, names);
     }
     out().println("  build: " + state.process().build());
+    if (state.isNode()) {
+      out()
+          .println(
+              "  service: "
+                  + Objects.toString(state.process().service(), "not reported by this build"));
+    }
     shown.storageText().forEach(out()::println);
     state.troubles().forEach(trouble -> out().println("  DEGRADED: " + names.in(trouble)));
     state.process().notices().values().forEach(notice -> out().println("  NOTICE: " + notice));

@@ -25,7 +25,8 @@ class NoticeMetricTest {
     notices.put("disk", "a notice of an earlier release");
     Path path = Path.of("node");
     ProcessFile.Entry process =
-        new ProcessFile.Entry("node-0", 1, Build.CURRENT, true, path, path, "", path, notices);
+        new ProcessFile.Entry(
+            "node-0", 1, Build.CURRENT, null, true, path, path, "", path, notices);
     ShownProcess shown =
         new ShownProcess("node-0", ProcessState.of(process, Map.of(), 0), Settings.defaults());
 

@@ -192,6 +192,7 @@ final class ScrapedCluster {
             process,
             1,
             Build.CURRENT,
+            null,
             isAlive,
             path,
             path,
