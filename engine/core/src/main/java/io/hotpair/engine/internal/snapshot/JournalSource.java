@@ -25,6 +25,16 @@ public interface JournalSource {
    */
   long digest(long sequence);
 
+  /**
+   * Asks the live state for a {@link #digest} at or after a committed record. The default is for a
+   * journal without a live state.
+   *
+   * @return the sequence of that digest, or a lower number if the caller must ask again
+   */
+  default long requestDigest(long from) {
+    return from;
+  }
+
   /** Returns the rules version that is active in the live state. */
   RuleVersions rules();
 

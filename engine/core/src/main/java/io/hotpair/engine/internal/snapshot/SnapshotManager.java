@@ -15,8 +15,8 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class SnapshotManager {
   /**
-   * Creating a file of this name in the snapshot directory requests a snapshot. The file is deleted
-   * when the snapshot is complete.
+   * Creating a file of this name in the snapshot directory requests a snapshot of all applied
+   * records. The file is deleted when the snapshot is complete.
    */
   public static final String REQUEST_NAME = "REQUEST";
 
@@ -57,6 +57,9 @@ public final class SnapshotManager {
   private long provenNs;
   private boolean isRetentionDue = true;
   private Pruning pruning = Pruning.UNDECIDED;
+
+  /** The record at or after which the live state has been asked for a digest, or 0. */
+  private long awaitedDigest;
 
   /** Why the latest proof failed. */
   private String proofFailure;
@@ -127,7 +130,7 @@ public final class SnapshotManager {
     if (goal == null) {
       begin();
     }
-    if (goal == null && pruning == Pruning.UNDECIDED) {
+    if (goal == null && !isAwaitingDigest() && pruning == Pruning.UNDECIDED) {
       beginProof();
     }
     if (goal != null) {
@@ -162,15 +165,6 @@ public final class SnapshotManager {
     }
   }
 
-  private boolean isDue() {
-    if (snapshotBackoff.hasFailed()) {
-      return factor.getAsInt() > 0 && !snapshotBackoff.isWaiting(clock.nanoTime());
-    }
-    return isUrgent()
-        || (factor.getAsInt() > 0
-            && schedule.isReplayLong(target() - lastSequence, store.newest()));
-  }
-
   /**
    * Returns whether one of the configured snapshot intervals has passed. A snapshot that would
    * merely speed up the next start is not urgent. If the background replay falls behind under load,
@@ -183,8 +177,8 @@ public final class SnapshotManager {
   }
 
   /**
-   * Returns the sequence at which to take the next snapshot. That is the last committed record at
-   * which the live node computed a digest. If no digest has been computed yet, returns the last
+   * Returns the sequence at which to take a scheduled snapshot. That is the last committed record
+   * at which the live node computed a digest. If no digest has been computed yet, returns the last
    * committed sequence.
    */
   private long target() {
@@ -195,25 +189,54 @@ public final class SnapshotManager {
 
   private void begin() {
     boolean isRequested = isRequested();
-    long sequence = target();
+    // Keep the record while waiting, because a busy node's digest always trails its position.
+    long current = isAwaitingDigest() ? awaitedDigest : source.committed();
+    awaitedDigest = 0;
     if (proof.hasFailed(source.rules().service())) {
       if (isRequested) {
         refuseRequest(proofFailure + ". Deploy a build that restores its snapshots");
       }
-    } else if (sequence > lastSequence && (isRequested || isDue())) {
-      Purpose scheduled =
-          snapshotBackoff.hasFailed() || isUrgent() ? Purpose.DUE : Purpose.OPTIONAL;
-      lastBytes = source.journal().appendedBytes();
-      lastNs = clock.nanoTime();
-      lastSequence = sequence;
-      goal =
-          new Goal(sequence, source.digest(sequence), isRequested ? Purpose.REQUESTED : scheduled);
-      if (snapshotter.canRepeatProof() && lastNs - provenNs >= PROOF_INTERVAL_NS) {
-        proof.expire();
+    } else if (current <= lastSequence) {
+      if (isRequested) {
+        deleteRequest();
       }
     } else if (isRequested) {
-      deleteRequest();
+      beginAtOrAfter(current, Purpose.REQUESTED);
+    } else if (snapshotBackoff.hasFailed()) {
+      // A quiet node may never reach another regular digest, and would keep reporting the failure.
+      if (factor.getAsInt() > 0 && !snapshotBackoff.isWaiting(clock.nanoTime())) {
+        beginAtOrAfter(current, Purpose.DUE);
+      }
+    } else if (isUrgent()) {
+      beginAt(target(), Purpose.DUE);
+    } else if (factor.getAsInt() > 0
+        && schedule.isReplayLong(target() - lastSequence, store.newest())) {
+      beginAt(target(), Purpose.OPTIONAL);
     }
+  }
+
+  private void beginAtOrAfter(long sequence, Purpose purpose) {
+    long digested = source.requestDigest(sequence);
+    if (digested >= sequence) {
+      beginAt(digested, purpose);
+    } else {
+      awaitedDigest = sequence;
+    }
+  }
+
+  private void beginAt(long sequence, Purpose purpose) {
+    lastBytes = source.journal().appendedBytes();
+    lastNs = clock.nanoTime();
+    lastSequence = sequence;
+    goal = new Goal(sequence, source.digest(sequence), purpose);
+    if (snapshotter.canRepeatProof() && lastNs - provenNs >= PROOF_INTERVAL_NS) {
+      proof.expire();
+    }
+  }
+
+  /** Returns whether a snapshot will begin as soon as the live state has computed a digest. */
+  public boolean isAwaitingDigest() {
+    return awaitedDigest > 0;
   }
 
   private boolean isRequested() {

@@ -7,7 +7,8 @@ package io.hotpair.engine.internal.snapshot;
  * @param bytes the number of journal bytes between snapshots
  * @param intervalNs the time between snapshots, provided that records were appended
  * @param replayRecords the maximum number of records that a starting node should have to replay
- * @param digestInterval the number of records between two digests, at which snapshots are taken
+ * @param digestInterval the number of records between two digests, at which scheduled snapshots are
+ *     taken
  */
 public record SnapshotSchedule(
     long operations, long bytes, long intervalNs, long replayRecords, long digestInterval) {

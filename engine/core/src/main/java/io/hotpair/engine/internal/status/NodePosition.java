@@ -55,7 +55,9 @@ public record NodePosition(long applied, @Nullable Instant currentAt) {
       long counterAgeNs = node.value(CounterName.SILENT_NS);
       if (time == null && silentNs < waitedNs - counterAgeNs) {
         time = node.clusterTime().minusNanos(silentNs + counterAgeNs);
-        needed = node.known(CounterName.CLUSTER_COMMITTED).orElse(node.value(CounterName.APPENDED));
+        // A hot standby answers a record before the primary learns that it is committed.
+        needed =
+            Math.max(node.value(CounterName.CLUSTER_COMMITTED), node.value(CounterName.APPENDED));
       }
       long applied = node.known(CounterName.APPLIED).orElse(0);
       if (applied >= needed || waitedNs >= TIMEOUT_NS) {

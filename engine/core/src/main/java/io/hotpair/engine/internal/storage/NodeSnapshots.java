@@ -211,7 +211,7 @@ public final class NodeSnapshots implements AutoCloseable {
       keeper.onInstalled(sequence);
     }
     work += keeper.work();
-    nextNs = clock.nanoTime() + (work > 0 ? 0 : INTERVAL_NS);
+    nextNs = clock.nanoTime() + (work > 0 || keeper.isAwaitingDigest() ? 0 : INTERVAL_NS);
     return work;
   }
 
@@ -264,7 +264,12 @@ public final class NodeSnapshots implements AutoCloseable {
 
     @Override
     public long digest(long sequence) {
-      return node.digests().digest(sequence);
+      return node.digest(sequence);
+    }
+
+    @Override
+    public long requestDigest(long from) {
+      return node.requestDigest(from);
     }
 
     @Override

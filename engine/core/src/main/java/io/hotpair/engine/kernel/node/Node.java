@@ -304,6 +304,7 @@ public final class Node implements AutoCloseable {
     if (applyStage.isStateAvailable()) {
       long nowNs = ports.clocks().monotonic().nanoTime();
       applyStage.digestIfQuiet(nowNs);
+      applyStage.digestIfRequested();
       relayInbox.report(replicated());
       work += egress.poll(nowNs) + timers.poll(applied(), applyStage.timestampNs());
     }
@@ -592,6 +593,16 @@ public final class Node implements AutoCloseable {
   /** Returns the digests of the replicated state. Thread-safe. */
   public DigestLog digests() {
     return applyStage.digests();
+  }
+
+  /** See {@link ApplyStage#requestDigest}. */
+  public long requestDigest(long from) {
+    return applyStage.requestDigest(from);
+  }
+
+  /** See {@link ApplyStage#digest}. */
+  public long digest(long sequence) {
+    return applyStage.digest(sequence);
   }
 
   /**

@@ -57,6 +57,17 @@ class NodePositionTest {
     assertNull(await("catching up", step -> Map.of()).currentAt());
   }
 
+  @Test
+  void shouldWaitOnThePrimaryForRecordsThatTheStandbyMayHaveAnswered() {
+    assertEquals(
+        new NodePosition(9, CLUSTER_TIME),
+        await(
+            "primary",
+            step ->
+                Map.of(
+                    CounterName.APPLIED, step, COMMITTED, step, CounterName.APPENDED, step + 8)));
+  }
+
   @SuppressWarnings("EnumOrdinal") // the counter holds the ordinal
   private static NodePosition await(String role, LongFunction<Map<CounterName, Long>> atStep) {
     AtomicLong step = new AtomicLong();

@@ -288,8 +288,49 @@ class SnapshotFileTest {
       Path request = node.store.directory().resolve(SnapshotManager.REQUEST_NAME);
       Files.createFile(request);
       keeper.work();
-      assertEquals(1500, node.store.list().get(0).sequence());
+      assertEquals(1553, node.store.list().get(0).sequence());
       assertTrue(Files.notExists(request));
+    }
+  }
+
+  @Test
+  void shouldCompareARequestedSnapshotWithAFreshDigest() throws IOException {
+    try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
+      SnapshotSchedule schedule = new SnapshotSchedule(100, 0, 0, 0, 100);
+      node.append(120);
+      node.snapshotter().take(100);
+      SnapshotManager keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> 0);
+      Path request = Files.createFile(node.store.directory().resolve(SnapshotManager.REQUEST_NAME));
+      node.digestRequests = from -> 122;
+      keeper.work();
+      assertTrue(Files.exists(request), "that digest is older than the request");
+
+      node.append(10);
+      node.digestRequests = from -> 125;
+      node.wrongDigestAt = 125;
+      keeper.work();
+      String why = Files.readString(request.resolveSibling(SnapshotManager.FAILED_REQUEST_NAME));
+      assertTrue(why.contains("record 125"), why);
+    }
+  }
+
+  @Test
+  void shouldRetryARequestedSnapshotBeforeTheNextRegularDigest() throws IOException {
+    try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
+      long[] nowNs = {0};
+      SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 0, 100);
+      node.append(120);
+      node.snapshotter().take(100);
+      SnapshotManager keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> nowNs[0]);
+      Files.createFile(node.store.directory().resolve(SnapshotManager.REQUEST_NAME));
+      node.wrongDigestAt = 101;
+      keeper.work();
+      assertEquals(100, node.store.newest().sequence());
+
+      node.wrongDigestAt = 0;
+      nowNs[0] = 5_000_000_000L;
+      keeper.work();
+      assertEquals(123, node.store.newest().sequence());
     }
   }
 
@@ -332,7 +373,7 @@ class SnapshotFileTest {
       assertEquals(List.of(160_000L), replayed);
       assertTrue(Files.exists(request), "what was asked for later is not in it");
       assertTrue(keeper.work() > 0);
-      assertEquals(List.of(160_000L, 1_000L), replayed);
+      assertEquals(List.of(160_000L, 1_003L), replayed);
       assertTrue(Files.notExists(request));
     }
   }

@@ -10,6 +10,7 @@ import io.hotpair.engine.replay.JournalMaker;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.writer.ChronicleJournal;
 import java.nio.file.Path;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /** A node's directory with a journal of generated operations, and the means to snapshot it. */
@@ -23,6 +24,7 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   final SnapshotStore store;
   long wrongDigestAt;
   long liveDigest = 4711;
+  LongUnaryOperator digestRequests = from -> from;
   private final OperationSource source;
   private long clientSequence;
 
@@ -100,6 +102,11 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   @Override
   public long digest(long sequence) {
     return sequence == wrongDigestAt ? liveDigest : NO_DIGEST;
+  }
+
+  @Override
+  public long requestDigest(long from) {
+    return digestRequests.applyAsLong(from);
   }
 
   @Override

@@ -5,10 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.kernel.model.NodeRole;
+import io.hotpair.engine.kernel.outputs.LinkHolds;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.driver.MediaDriverContext;
+import io.hotpair.transport.driver.MediaDriverLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,22 +50,56 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void shouldNameTheSnapshotThatWasTaken() throws Exception {
-    Path snapshots = Files.createDirectory(directory.resolve("snapshots"));
-    Thread node = new Thread(() -> take(snapshots));
-    node.start();
-    assertEquals(0, run(), () -> last.err());
-    node.join();
-    assertEquals(snapshots.resolve("s7-e1").toString(), last.out().strip());
+  void shouldFailIfNoNodeConfirmsThatTheSnapshotIsCurrent() throws Exception {
+    assertEquals(1, runWithResponses(() -> {}, "s7-e1"));
+    assertTrue(last.err().contains("s7-e1, may lack acknowledged operations"), last.err());
   }
 
-  private static void take(Path snapshots) {
-    try {
-      await("the request", () -> Files.exists(snapshots.resolve("REQUEST")));
-      Files.createFile(snapshots.resolve("s7-e1"));
-      Files.delete(snapshots.resolve("REQUEST"));
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
+  @Test
+  @Tag("slow")
+  void shouldAskAgainIfTheNodeWasWorkingOnAnEarlierRequest() throws Exception {
+    assertEquals(0, runAtRecord5000("s4500-e1", "s5000-e1"), () -> last.err());
+    assertEquals(directory.resolve("snapshots/s5000-e1").toString(), last.out().strip());
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldFailIfAnEarlierReleaseRoundsDown() throws Exception {
+    assertEquals(1, runAtRecord5000("s4096-e1", "s4096-e1"));
+    assertTrue(last.err().contains("lacks the committed records 4097 to 5000"), last.err());
+    assertEquals("", last.out());
+  }
+
+  private int runAtRecord5000(String... snapshots) throws Exception {
+    Settings settings = Settings.defaults().with(Setting.DIR, directory);
+    try (var log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
+        var driver =
+            MediaDriverLauncher.launch(new MediaDriverContext().errorHandler(error -> {}));
+        var counters = new NodeCounters(driver.aeron(), 0, "", List.of(0), LinkHolds.NONE)) {
+      counters.role(NodeRole.PRIMARY, new View(1, 1, 0, List.of(new Member(0, 1))));
+      ProcessFile file = ProcessFile.write(settings, "node-0", null, driver.directory(), "", log);
+      Runnable duty = () -> counters.progress(5000, 5000, 5000, 0);
+      duty.run();
+      try (file) {
+        return runWithResponses(duty, snapshots);
+      }
     }
+  }
+
+  /** Plays a node that responds to each request with the next of the given snapshots. */
+  private int runWithResponses(Runnable duty, String... snapshots) throws IOException {
+    Path request = Files.createDirectory(directory.resolve("snapshots")).resolve("REQUEST");
+    CompletableFuture<Integer> command = CompletableFuture.supplyAsync(this::run);
+    for (String snapshot : snapshots) {
+      await(
+          "a request",
+          () -> {
+            duty.run();
+            return Files.exists(request) || command.isDone();
+          });
+      Files.writeString(request.resolveSibling(snapshot), "");
+      Files.delete(request);
+    }
+    return command.join();
   }
 }

@@ -46,6 +46,11 @@ public final class ApplyStage {
   private final QueryHandler queries;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private final Sequence appliedRecord = new Sequence(0);
+
+  /** Separate from {@link #digests}, where they would displace digests that a peer can compare. */
+  private final DigestLog requestedDigests = new DigestLog(1);
+
+  private volatile long digestRequestedFrom;
   private volatile StateSnapshot installing;
   private volatile boolean isRestored;
   private volatile Baseline baseline;
@@ -125,6 +130,30 @@ public final class ApplyStage {
     } else if (nowNs - quietSinceNs >= QUIET_NS) {
       digests.put(lastApplied, state.digest());
     }
+  }
+
+  /** Computes the digest that {@link #requestDigest} has requested, if any. */
+  public void digestIfRequested() {
+    if (digestRequestedFrom > requestedDigests.lastSequence()) {
+      requestedDigests.put(lastApplied, state.digest());
+    }
+  }
+
+  /**
+   * Requests a digest at or after an applied record. One other thread may call this method.
+   *
+   * @return the sequence of that digest, or a lower number until this stage has computed it.
+   */
+  public long requestDigest(long from) {
+    assert from <= applied() : "only an applied record has a digest";
+    digestRequestedFrom = from;
+    return requestedDigests.lastSequence();
+  }
+
+  /** Returns a record's regular or requested digest, or {@link DigestLog#NONE}. Thread-safe. */
+  public long digest(long sequence) {
+    long regular = digests.digest(sequence);
+    return regular != DigestLog.NONE ? regular : requestedDigests.digest(sequence);
   }
 
   /** Snapshots and backups rely on the output log having the outputs of every applied record. */
