@@ -21,4 +21,14 @@ public interface OperationGenerator {
    * @return the length of the operation in bytes, 1 or more.
    */
   int next(RandomGenerator random, MutableDirectBuffer operation);
+
+  /**
+   * Returns the sender of the operation that {@link #next} has just generated. The tools keep the
+   * order of the operations, also across senders.
+   *
+   * @return the default is {@link Sender#ANONYMOUS}.
+   */
+  default Sender sender() {
+    return Sender.ANONYMOUS;
+  }
 }

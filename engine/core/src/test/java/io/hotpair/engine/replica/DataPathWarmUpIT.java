@@ -13,10 +13,12 @@ import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.warmup.EchoService;
+import io.hotpair.engine.internal.warmup.SenderKeys;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.Sender;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.testing.EmptySnapshots;
 import java.io.IOException;
@@ -29,9 +31,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -47,6 +51,7 @@ class DataPathWarmUpIT {
   private final AtomicLong scratchOperations = new AtomicLong();
   private final AtomicInteger servedOperations = new AtomicInteger();
   private volatile Consumer<Operation> onScratchOperation = operation -> {};
+  private volatile BiConsumer<Integer, Sender> onScratchSender = (index, sender) -> {};
   private final AtomicInteger instances = new AtomicInteger();
   private final AtomicInteger discarded = new AtomicInteger();
   private volatile boolean isCountInDigest;
@@ -87,6 +92,42 @@ class DataPathWarmUpIT {
     assertEquals(1, events("primed").size());
     assertEquals(1, events("rehearsed").size());
     assertEquals(1, events("recovered").size(), "events of scratch nodes");
+  }
+
+  @Test
+  void shouldSendAsTheGeneratorsSendersInOrder() throws IOException {
+    List<Sender> cycle =
+        List.of(Sender.ANONYMOUS, Sender.named("ops"), new Sender("alice", "gateway"));
+    Set<String> seen = ConcurrentHashMap.newKeySet();
+    onScratchSender = (index, sender) -> seen.add(index % cycle.size() + " " + sender);
+    Settings keys = SenderKeys.enable(Settings.defaults(), directory);
+    newCluster(
+        settings ->
+            settings
+                .with(Setting.KEY_FILE, keys.get(Setting.KEY_FILE))
+                .with(Setting.CLIENT_KEYS, keys.get(Setting.CLIENT_KEYS)));
+    OperationGenerator generator =
+        new OperationGenerator() {
+          private int index = -1;
+
+          @Override
+          public int next(RandomGenerator random, MutableDirectBuffer operation) {
+            index++;
+            return 1;
+          }
+
+          @Override
+          public Sender sender() {
+            return cycle.get(index % cycle.size());
+          }
+        };
+
+    Replica node = launch("auto", () -> generator);
+    await("the node is warm", () -> node.status().isWarm());
+
+    assertEvent("\"service\":\"generator\"");
+    assertEquals(Set.of("0 " + cycle.get(0), "1 " + cycle.get(1), "2 " + cycle.get(2)), seen);
+    assertNoScratchCluster();
   }
 
   @Test
@@ -254,6 +295,8 @@ class DataPathWarmUpIT {
   /** Echoes operations on its second stream, and reports which instance applied them. */
   private final class Service implements EmptySnapshots {
     private Outputs outputs;
+    private ServiceContext sessions;
+    private int applied;
 
     Service() {
       instances.incrementAndGet();
@@ -271,6 +314,7 @@ class DataPathWarmUpIT {
 
     @Override
     public void onStart(ServiceContext context) {
+      sessions = context;
       outputs = context.outputs("silent", "echo");
     }
 
@@ -279,6 +323,9 @@ class DataPathWarmUpIT {
       if (Thread.currentThread().getName().startsWith("warm-up-")) {
         scratchOperations.incrementAndGet();
         onScratchOperation.accept(operation);
+        long id = operation.sessionId();
+        onScratchSender.accept(
+            applied++, new Sender(sessions.sessionName(id), sessions.clientKey(id)));
       } else {
         servedOperations.incrementAndGet();
       }

@@ -1,5 +1,7 @@
 package io.hotpair.engine.flow;
 
+import io.hotpair.engine.service.Sender;
+import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
 /** A stream of encoded operations. Not thread-safe. */
@@ -18,6 +20,19 @@ public interface OperationSource extends AutoCloseable {
    * @throws FlowException if the underlying file is invalid or cannot be read
    */
   int next(MutableDirectBuffer into, int offset);
+
+  /** Returns the sender of the operation that {@link #next} has just written. */
+  default Sender sender() {
+    return Sender.ANONYMOUS;
+  }
+
+  /**
+   * Returns all senders in the order of their first operations, or nothing if all are {@link
+   * Sender#ANONYMOUS}.
+   */
+  default List<Sender> senders() {
+    return List.of();
+  }
 
   /** Returns the maximum length of this source's operations, in bytes. */
   default int longest() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.flow;
 
+import io.hotpair.engine.service.Sender;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -8,11 +9,18 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads recorded operations of any service from a file, and repeats them endlessly. Each operation
- * has a 4-byte big-endian length prefix, as written by {@link java.io.DataOutputStream}.
+ * has a 4-byte big-endian length prefix, as written by {@link java.io.DataOutputStream}. A {@link
+ * SenderList#MARKER} changes the sender.
  */
 final class RecordedOperations implements OperationSource {
   /** The maximum operation length. A longer operation would not fit a client's largest window. */
@@ -22,21 +30,62 @@ final class RecordedOperations implements OperationSource {
 
   private final Path file;
   private final byte[] operation;
+  private final SenderList senders = new SenderList();
+
+  /** The senders by their encoding, so that a change of the sender allocates nothing. */
+  private final Map<DirectBuffer, Sender> decoded = new HashMap<>();
+
+  private final byte[] senderBytes = new byte[2 * (1 + 0xFF)];
+  private final UnsafeBuffer encoded = new UnsafeBuffer(senderBytes);
+  private Sender sender = Sender.ANONYMOUS;
   private DataInputStream input;
 
   /** Reads the entire file once, so that errors are reported before a run starts. */
   RecordedOperations(Path file) {
     this.file = file;
     operation = new byte[longestOf(file)];
-    input = open(file);
+    rewind();
   }
 
-  private static int longestOf(Path file) {
+  private void rewind() {
+    input = open(file);
+    sender = Sender.ANONYMOUS;
+  }
+
+  /** Reads two texts, each of which follows its length in one byte. */
+  private void readSender(DataInputStream from) throws IOException {
+    int keyAt = readText(from, 0);
+    int end = readText(from, keyAt);
+    encoded.wrap(senderBytes, 0, end);
+    sender = decoded.get(encoded);
+    if (sender == null) {
+      sender =
+          new Sender(
+              encoded.getStringWithoutLengthAscii(1, keyAt - 1),
+              encoded.getStringWithoutLengthAscii(keyAt + 1, end - keyAt - 1));
+      decoded.put(new UnsafeBuffer(Arrays.copyOf(senderBytes, end)), sender);
+    }
+  }
+
+  private int readText(DataInputStream from, int at) throws IOException {
+    int length = from.readUnsignedByte();
+    senderBytes[at] = (byte) length;
+    from.readFully(senderBytes, at + 1, length);
+    return at + 1 + length;
+  }
+
+  private int longestOf(Path file) {
     int longest = 0;
     long offset = 0;
     try (DataInputStream input = open(file)) {
       while (hasMore(input)) {
         int length = input.readInt();
+        if (length == SenderList.MARKER) {
+          readSender(input);
+          offset += Integer.BYTES + encoded.capacity();
+          length = input.readInt();
+        }
+        senders.add(sender);
         if (length < 1 || length > MAX_BYTES) {
           throw new FlowException(
               file
@@ -51,6 +100,8 @@ final class RecordedOperations implements OperationSource {
         longest = Math.max(longest, length);
         offset += Integer.BYTES + length;
       }
+    } catch (IllegalArgumentException e) {
+      throw new FlowException(file + ", byte offset " + offset + ": " + e.getMessage(), e);
     } catch (EOFException e) {
       throw new FlowException(
           file + ", byte offset " + offset + ": the file ends within an operation", e);
@@ -90,15 +141,29 @@ final class RecordedOperations implements OperationSource {
     try {
       if (!hasMore(input)) {
         input.close();
-        input = open(file);
+        rewind();
       }
       int length = input.readInt();
+      if (length == SenderList.MARKER) {
+        readSender(input);
+        length = input.readInt();
+      }
       input.readFully(operation, 0, length);
       into.putBytes(offset, operation, 0, length);
       return length;
     } catch (IOException e) {
       throw unreadable(file, e);
     }
+  }
+
+  @Override
+  public Sender sender() {
+    return sender;
+  }
+
+  @Override
+  public List<Sender> senders() {
+    return senders.toList();
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.hotpair.engine.flow;
 
+import io.hotpair.engine.service.Sender;
+import java.util.List;
+
 /** A base class for sources that wrap another source and modify its operations. */
 public abstract class SourceFilter implements OperationSource {
   /** The wrapped source. */
@@ -8,6 +11,16 @@ public abstract class SourceFilter implements OperationSource {
   /** Wraps a source. Closing this filter also closes the source. */
   protected SourceFilter(OperationSource source) {
     this.source = source;
+  }
+
+  @Override
+  public Sender sender() {
+    return source.sender();
+  }
+
+  @Override
+  public List<Sender> senders() {
+    return source.senders();
   }
 
   @Override

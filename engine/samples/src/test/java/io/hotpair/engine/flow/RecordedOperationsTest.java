@@ -4,17 +4,23 @@ import static io.hotpair.testing.TextAssertions.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.service.Sender;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordedOperationsTest {
+  private static final String MARKER = "\377\377\377\376";
+  private static final String OPERATION = "\0\0\0\1x";
+
   @TempDir private Path directory;
 
   private Path write(String... operations) throws IOException {
@@ -58,6 +64,40 @@ class RecordedOperationsTest {
     Files.delete(file);
     assertTrue(refusal(Optional.of(file)).contains("no such file"));
     assertTrue(refusal(Optional.empty()).contains("--operations"));
+  }
+
+  @Test
+  void shouldReadSendersAndStartEachPassAnonymously() throws IOException {
+    Path file =
+        Files.write(
+            directory.resolve("named"),
+            bytes(OPERATION + MARKER + "\3ops\2gw" + OPERATION + OPERATION));
+    Sender ops = new Sender("ops", "gw");
+
+    try (OperationSource source = FlowSources.open(FlowKind.RECORDED, Optional.of(file), 0, 5)) {
+      assertEquals(List.of(Sender.ANONYMOUS, ops), source.senders());
+      for (Sender expected : List.of(Sender.ANONYMOUS, ops, ops, Sender.ANONYMOUS, ops)) {
+        assertEquals(1, source.next(new UnsafeBuffer(new byte[1]), 0));
+        assertEquals(expected, source.sender());
+      }
+    }
+  }
+
+  @Test
+  void shouldRefuseSendersThatAClusterWouldRefuse() throws IOException {
+    Path file = directory.resolve("named");
+
+    assertRefused(
+        file,
+        bytes(OPERATION + MARKER + "\3a b\0" + OPERATION),
+        "byte offset 5: The sender's name 'a b'");
+    assertRefused(
+        file, bytes(MARKER + "\1a\0" + OPERATION + MARKER + "\1a\1k" + OPERATION), "only one key");
+    assertRefused(file, bytes(OPERATION + MARKER + "\1a\0"), "the file ends within");
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
   private static void assertRefused(Path file, byte[] content, String part) throws IOException {

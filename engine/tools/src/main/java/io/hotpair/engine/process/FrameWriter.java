@@ -1,9 +1,12 @@
 package io.hotpair.engine.process;
 
+import io.hotpair.engine.flow.SenderList;
+import io.hotpair.engine.service.Sender;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
@@ -12,10 +15,24 @@ import org.agrona.DirectBuffer;
  */
 public final class FrameWriter implements AutoCloseable {
   private final DataOutputStream out;
+  private Sender sender = Sender.ANONYMOUS;
 
   /** Creates a writer. Closing the writer closes the stream. */
   public FrameWriter(OutputStream file) {
     out = new DataOutputStream(new BufferedOutputStream(file));
+  }
+
+  /** Writes an operation, after its sender if that has changed. */
+  public void write(Sender from, DirectBuffer buffer, int offset, int length) throws IOException {
+    if (!from.equals(sender)) {
+      sender = from;
+      out.writeInt(SenderList.MARKER);
+      for (String text : List.of(from.name(), from.clientKey())) {
+        out.writeByte(text.length());
+        out.writeBytes(text);
+      }
+    }
+    write(buffer, offset, length);
   }
 
   public void write(DirectBuffer buffer, int offset, int length) throws IOException {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.process;
 
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.exchange.ExchangeOrders;
 import io.hotpair.engine.exchange.ExchangeService;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.orderbook.OrderBookCodec;
@@ -154,7 +155,15 @@ final class ServiceClass {
 
   /** Returns whether any generator is declared, without loading it. */
   boolean hasGenerator() {
-    return loader.getResource("META-INF/services/" + OperationGenerator.class.getName()) != null;
+    return isExampleExchange()
+        || loader.getResource("META-INF/services/" + OperationGenerator.class.getName()) != null;
+  }
+
+  /**
+   * The samples' jar cannot declare the exchange's generator, because every service would get it.
+   */
+  private boolean isExampleExchange() {
+    return constructor.getDeclaringClass() == ExchangeService.class;
   }
 
   /** Returns whether the user's jars declare a generator. */
@@ -224,6 +233,9 @@ final class ServiceClass {
   /** Creates the service's operation generator, if one is declared. */
   Optional<OperationGenerator> newGenerator() {
     List<Provider<OperationGenerator>> found = named(OperationGenerator.class, jars, loader);
+    if (found.isEmpty() && isExampleExchange()) {
+      return Optional.of(new ExchangeOrders());
+    }
     if (found.size() > 1) {
       throw new SettingsException(
           "META-INF/services declares several generators, "

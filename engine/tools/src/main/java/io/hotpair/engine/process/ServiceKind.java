@@ -18,10 +18,12 @@ import io.hotpair.engine.risk.RiskCodec;
 import io.hotpair.engine.risk.RiskService;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.Sender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -221,7 +223,12 @@ public final class ServiceKind {
       file.toFile().deleteOnExit();
       try (FrameWriter out = new FrameWriter(Files.newOutputStream(file))) {
         for (int i = 0; i < GENERATED; i++) {
-          out.write(operation, 0, generator.next(random, operation));
+          int length = generator.next(random, operation);
+          out.write(
+              Objects.requireNonNull(generator.sender(), "the generator's sender() returned null"),
+              operation,
+              0,
+              length);
         }
       }
       return file;
@@ -242,6 +249,16 @@ public final class ServiceKind {
     }
     OperationSource source = FlowSources.open(flow, file, seed, count);
     return this == RISK ? FlowSources.owned(source, ACCOUNTS) : source;
+  }
+
+  /** Returns the {@link OperationSource#senders} of this service's input file. */
+  public List<Sender> sendersIn(Optional<Path> file) {
+    if (flow != FlowKind.RECORDED) {
+      return List.of();
+    }
+    try (OperationSource source = open(file, 1, 1)) {
+      return source.senders();
+    }
   }
 
   @Override

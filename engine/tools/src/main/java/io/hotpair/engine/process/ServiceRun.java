@@ -6,10 +6,12 @@ import io.hotpair.engine.kernel.state.BytesOperation;
 import io.hotpair.engine.kernel.state.LinkSession;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
-import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.CloseReason;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.Sender;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.sbe.RecordKind;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -19,8 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Runs a service with a replica's state machine, but without replication. Not thread-safe.
  *
- * <p>Operations come from several sessions, one simulated millisecond apart, and timers fire when
- * they are due. Periodically, the oldest session is closed and a new session is opened.
+ * <p>Operations come through several clients, one simulated millisecond apart, and timers fire when
+ * they are due. Periodically, the oldest client closes its sessions, and a new client connects.
  */
 public final class ServiceRun {
   /** The number of spare bytes that must follow an operation that arrives over a link. */
@@ -39,6 +41,7 @@ public final class ServiceRun {
   private static final long LONGEST_STEP_NS = TimeUnit.MINUTES.toNanos(5);
 
   private final ReplicatedState state;
+  private final SenderSessions sessions;
   private final String link;
   private final Caller caller;
   private final BytesOperation operation = new BytesOperation();
@@ -69,7 +72,7 @@ public final class ServiceRun {
     this.link = link;
     this.caller = caller;
     state = new ReplicatedState(service, output, WINDOW);
-    state.onRules(new RuleVersions(ReplicatedState.RULES, service.rulesVersion()));
+    sessions = new SenderSessions(state, this::applyRecord);
   }
 
   /**
@@ -81,33 +84,32 @@ public final class ServiceRun {
     state.onInvalidLength(listener);
   }
 
-  /** Opens the initial sessions. */
-  public void begin() {
+  /** Activates a service version, and opens the initial sessions. */
+  public void begin(int version) {
+    switchTo(version);
     if (link.isEmpty()) {
-      for (int id = 1; id <= SESSIONS; id++) {
-        open(id);
+      for (int client = 1; client <= SESSIONS; client++) {
+        sessions.of(Sender.ANONYMOUS, client);
       }
     } else {
-      call(
-          "the start of " + link,
-          () -> state.onSessionOpen(LinkSession.idOf(link), 0, link, nowNs));
+      sessions.ofLink(link);
     }
   }
 
-  private void next() {
-    state.at(1, ++sequence, nowNs);
+  /** Activates a service version, as the last step of an upgrade does. */
+  public void switchTo(int version) {
+    call(
+        "the switch from service version " + state.rules().service() + " to " + version,
+        () -> state.onRules(new RuleVersions(ReplicatedState.RULES, version)));
   }
 
-  private void open(long sessionId) {
-    call("the start of session " + sessionId, () -> state.onSessionOpen(sessionId, 0, "", nowNs));
-  }
-
-  private void close(long sessionId) {
-    call("the end of session " + sessionId, () -> state.onSessionClose(sessionId, nowNs));
+  private void applyRecord(String what, RecordKind kind, BytesOperation record) {
+    record.at(++sequence, nowNs);
+    caller.call(what, () -> state.apply(kind, 1, record));
   }
 
   private void call(String what, Runnable work) {
-    next();
+    state.at(1, ++sequence, nowNs);
     caller.call(what, work);
   }
 
@@ -115,24 +117,19 @@ public final class ServiceRun {
    * Fires the timers that are due, then applies the next operation. The buffer must have {@link
    * #TRAILER_LENGTH} spare bytes after the operation.
    */
-  public void apply(DirectBuffer buffer, int offset, int length) {
+  public void apply(Sender sender, DirectBuffer buffer, int offset, int length) {
     nowNs += STEP_NS;
     fireTimers();
     long oldest = 1 + number / SESSION_OPERATIONS;
     if (link.isEmpty() && number > 0 && number % SESSION_OPERATIONS == 0) {
-      close(oldest - 1);
-      open(oldest - 1 + SESSIONS);
+      sessions.disconnect(oldest - 1, CloseReason.CLIENT);
+      sessions.of(Sender.ANONYMOUS, oldest - 1 + SESSIONS);
     }
-    long sessionId = link.isEmpty() ? oldest + number % SESSIONS : LinkSession.idOf(link);
+    Session session =
+        link.isEmpty() ? sessions.of(sender, oldest + number % SESSIONS) : sessions.ofLink(link);
     number++;
-    Session session = state.session(sessionId);
-    next();
-    Operation next =
-        operation
-            .wrap(buffer, offset, length)
-            .at(sequence, nowNs)
-            .by(sessionId, session.lastClientSequence() + 1);
-    caller.call(OPERATION, () -> state.onOperation(next));
+    operation.wrap(buffer, offset, length).by(session.id(), session.lastClientSequence() + 1);
+    applyRecord(OPERATION, RecordKind.OPERATION, operation);
   }
 
   private void fireTimers() {
@@ -152,7 +149,7 @@ public final class ServiceRun {
     if (link.isEmpty()) {
       long oldest = 1 + Math.max(0, number - 1) / SESSION_OPERATIONS;
       for (long id = oldest; id < oldest + SESSIONS; id++) {
-        close(id);
+        sessions.disconnect(id, CloseReason.CLIENT);
       }
     }
     for (long stepNs = STEP_NS; stepNs < LONGEST_STEP_NS; stepNs *= 2) {
@@ -168,6 +165,7 @@ public final class ServiceRun {
     frame.putLong(Long.BYTES, sequence);
     frame.putLong(2 * Long.BYTES, nowNs);
     output.frame(frame, 0, frame.capacity());
+    sessions.writeSnapshot(output);
     state.writeSnapshot(output);
   }
 
@@ -179,6 +177,7 @@ public final class ServiceRun {
           sequence = frame.getLong(offset + Long.BYTES);
           nowNs = frame.getLong(offset + 2 * Long.BYTES);
         });
+    sessions.readSnapshot(input);
     state.readSnapshot(input);
   }
 }

@@ -6,10 +6,16 @@ import io.hotpair.engine.lab.simulator.SeedRange;
 import io.hotpair.engine.lab.simulator.SimRunResult;
 import io.hotpair.engine.lab.simulator.Simulator;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
+import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Tests a service under simulated faults: crashes, power failures, lost and delayed messages,
@@ -25,7 +31,7 @@ public final class Simulation {
   private static final int USUAL_SEEDS = 1_000;
 
   private final Supplier<ReplicatedService> services;
-  private List<byte[]> operations = List.of(new byte[0]);
+  private List<UserOperations.Sent> operations = UserOperations.anonymous(List.of(new byte[0]));
   private long from = 1;
   private long seeds = USUAL_SEEDS;
   private int nodes = 2;
@@ -44,12 +50,34 @@ public final class Simulation {
   }
 
   /**
-   * Sets the operations that the service receives. The list is repeated as often as needed.
+   * Sets the operations that the service receives, in order from the first one. The list is
+   * repeated as often as needed.
    *
    * @param value the encoded operations. The list must not be empty.
    */
   public Simulation operations(List<byte[]> value) {
-    operations = List.copyOf(value);
+    if (value.isEmpty()) {
+      throw new IllegalArgumentException("give at least one operation");
+    }
+    operations = UserOperations.anonymous(value);
+    return this;
+  }
+
+  /**
+   * Takes the operations and their senders from a generator. Every run receives the same
+   * operations.
+   *
+   * @param generator is called 10,000 times before this method returns.
+   */
+  public Simulation generator(OperationGenerator generator) {
+    SplittableRandom random = new SplittableRandom(1);
+    ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    operations = new ArrayList<>();
+    while (operations.size() < UserOperations.MAX_COUNT) {
+      byte[] bytes = new byte[generator.next(random, buffer)];
+      buffer.getBytes(0, bytes);
+      operations.add(new UserOperations.Sent(generator.sender(), bytes));
+    }
     return this;
   }
 
@@ -76,7 +104,8 @@ public final class Simulation {
   }
 
   /**
-   * Runs the seeds in order, and stops at the first run that violates an invariant.
+   * Runs the seeds in order, and stops at the first run that violates an invariant. Logs a warning
+   * with {@link System.Logger} if no operation has changed the state.
    *
    * @throws AssertionError if an invariant is violated. The message contains the seed, the
    *     invariant, the minimized faults and operations, and the last events.
@@ -86,7 +115,7 @@ public final class Simulation {
     CheckedServiceFactory factory = new CheckedServiceFactory(services);
     factory.launch(null); // Otherwise a singleton would be reported as a failed simulation run.
     factory.discardServing();
-    UserService userService = new UserService(factory, operations);
+    UserService userService = new UserService(factory, new UserOperations(operations, ""));
     SimulationOptions options = SimulationOptions.of(nodes, userService);
     SeedRange range = new SeedRange(from, seeds, 1, false);
     for (long seed = from; seed < from + range.count(); seed++) {
@@ -94,6 +123,10 @@ public final class Simulation {
       if (result.isFailed()) {
         throw failure(MinimizedRun.of(result, options, EVENTS));
       }
+    }
+    if (!userService.operations().hasStateChanged()) {
+      System.getLogger(Simulation.class.getName())
+          .log(System.Logger.Level.WARNING, StateWatch.WARNING);
     }
   }
 

@@ -14,12 +14,17 @@ import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.service.OperationGenerator;
+import io.hotpair.engine.service.Sender;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -40,6 +45,11 @@ public final class ScratchClients implements AutoCloseable {
   private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
   private static final int BATCHES_PER_STREAM = 256;
 
+  /**
+   * A scratch cluster has room for few sessions. The operations of further senders are left out.
+   */
+  private static final int MAX_SENDERS = 12;
+
   private final Settings settings;
   private final OperationGenerator generator;
   private final int maxLength;
@@ -55,6 +65,14 @@ public final class ScratchClients implements AutoCloseable {
   private int batches;
 
   /**
+   * The generator's senders, and whom the scratch cluster sees instead. Empty until the generator
+   * names one.
+   */
+  private final Map<Sender, Sender> senders = new HashMap<>();
+
+  private final SenderClients senderClients;
+
+  /**
    * The index of the sending client, or the number of clients for the one other kind of session.
    */
   private int turn;
@@ -64,6 +82,7 @@ public final class ScratchClients implements AutoCloseable {
   /** The length of the generated operation that has not been sent yet, or 0. */
   private int length;
 
+  private Sender sender;
   private long operations;
   private long bytes;
 
@@ -71,6 +90,7 @@ public final class ScratchClients implements AutoCloseable {
   public ScratchClients(Settings settings, OperationGenerator generator) {
     this.settings = settings.with(Setting.THREADS, ThreadingMode.SHARED);
     this.generator = generator;
+    senderClients = new SenderClients(this.settings, new SenderClients.Listener() {}, IGNORE);
     maxLength = settings.getInt(Setting.OPERATION_MAX_LENGTH);
   }
 
@@ -154,14 +174,24 @@ public final class ScratchClients implements AutoCloseable {
       length = 0;
       unsent--;
     }
-    boolean isAnswered =
-        unsent == 0 && lastFuture.isDone() && (inProcess == null || inProcess.isAnswered());
-    for (int i = 0; i < clients.size(); i++) {
+    senderClients.poll();
+    // The service may close the anonymous session once the senders' sessions have replaced it.
+    for (int i = 0; senders.isEmpty() && i < clients.size(); i++) {
       clients.get(i).poll();
-      isAnswered &= clients.get(i).unanswered() == 0;
     }
     for (int i = 0; i < subscribers.size(); i++) {
       subscribers.get(i).poll();
+    }
+    return unsent == 0 && isAnswered();
+  }
+
+  private boolean isAnswered() {
+    boolean isAnswered =
+        senderClients.isAnswered()
+            && lastFuture.isDone()
+            && (inProcess == null || inProcess.isAnswered());
+    for (int i = 0; i < clients.size(); i++) {
+      isAnswered &= clients.get(i).unanswered() == 0;
     }
     return isAnswered;
   }
@@ -169,6 +199,10 @@ public final class ScratchClients implements AutoCloseable {
   private boolean trySend() {
     if (length == 0) {
       length = generate();
+      sender = generator.sender();
+    }
+    if (!senders.isEmpty() || !sender.equals(Sender.ANONYMOUS)) {
+      return trySendAsSender();
     }
     if (turn == clients.size() && inProcess != null) {
       return inProcess.trySend(generated, length);
@@ -180,6 +214,35 @@ public final class ScratchClients implements AutoCloseable {
     // Programs pass buffers of both classes.
     wrapped.wrap(generated.byteArray());
     return clients.get(turn).offer(turn == 0 ? generated : wrapped, 0, length) > 0;
+  }
+
+  private boolean trySendAsSender() {
+    if (!senders.containsKey(sender)) {
+      if (senders.size() == MAX_SENDERS) {
+        return true;
+      }
+      if (!isAnswered()) {
+        return false;
+      }
+      senders.put(sender, register());
+    }
+    return senderClients.offer(senders.get(sender), generated, 0, length) > 0;
+  }
+
+  /**
+   * A sender gets its key only if the real cluster has client keys, because keys change the data
+   * path.
+   */
+  private Sender register() {
+    if (settings.get(Setting.CLIENT_KEYS).isEmpty()) {
+      return Sender.named(sender.name());
+    }
+    try {
+      SenderKeys.create(settings, sender);
+      return sender;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private int generate() {
@@ -205,7 +268,7 @@ public final class ScratchClients implements AutoCloseable {
   public void close() {
     CloseHelper.quietCloseAll(subscribers);
     CloseHelper.quietCloseAll(clients);
-    CloseHelper.quietCloseAll(asyncClient, inProcess);
+    CloseHelper.quietCloseAll(asyncClient, inProcess, senderClients);
   }
 
   private static class Answers implements AnswerListener {

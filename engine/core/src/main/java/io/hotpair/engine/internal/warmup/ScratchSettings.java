@@ -68,7 +68,9 @@ final class ScratchSettings {
         scratch = scratch.with(setting, setting.defaultValue());
       }
     }
-    if (!real.get(Setting.KEY_FILE).isEmpty()) {
+    if (!real.get(Setting.CLIENT_KEYS).isEmpty()) {
+      scratch = SenderKeys.enable(scratch, directory);
+    } else if (!real.get(Setting.KEY_FILE).isEmpty()) {
       Path key = directory.resolve("key");
       KeyFile.write(key, List.of(KeyFile.newKey()));
       scratch = scratch.with(Setting.KEY_FILE, key);

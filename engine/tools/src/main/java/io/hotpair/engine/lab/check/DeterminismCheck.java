@@ -9,6 +9,8 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.service.Sender;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +50,7 @@ public final class DeterminismCheck {
   private final boolean hasSnapshots;
   private long count;
   private Path first;
+  private Trial.Upgrade upgrade = Trial.Upgrade.NONE;
   private int tried;
   private int different;
   private int mistakes;
@@ -108,9 +111,12 @@ public final class DeterminismCheck {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
-        file.write(buffer, 0, length);
+        file.write(source.sender(), buffer, 0, length);
         shortFile.write(
-            buffer, 0, count % 2 == 0 || length < 2 ? length : random.nextInt(1, length));
+            source.sender(),
+            buffer,
+            0,
+            count % 2 == 0 || length < 2 ? length : random.nextInt(1, length));
         count++;
       }
     }
@@ -119,9 +125,8 @@ public final class DeterminismCheck {
   private boolean run() throws IOException, InterruptedException {
     out.printf(Locale.ROOT, "%s, %,d operations%n", service, count);
     out.flush();
-    first = trial(Variation.FIRST, operations);
-    reportMistake("the use of buffers", first);
-    requireNoFailure();
+    runBaseline(Trial.Upgrade.NONE);
+    TrialTrace.Summary summary = TrialTrace.summary(first);
     for (Variation variation : Variation.all(OtherJava.find())) {
       compare(variation);
     }
@@ -132,13 +137,51 @@ public final class DeterminismCheck {
       out.println(
           "without a digest(), state that no answer, output or snapshot shows is not compared");
     }
+    int latest = summary.latestVersion();
+    if (latest > 1) {
+      tryUpgrade(latest - 1, latest);
+    }
+    if (latest > 2) {
+      tryUpgrade(1, latest); // An upgrade may skip versions.
+    }
     if (different > 0) {
       out.println(different + " of " + tried + " runs differed: two nodes would diverge");
     } else {
       out.println(mistakes == 0 ? "no differences found" : "the service has a mistake");
     }
+    if (!summary.hasStateChanged()) {
+      out.println(StateWatch.WARNING);
+    }
     out.flush();
     return different == 0 && mistakes == 0;
+  }
+
+  /** Makes the run with which the following runs are compared. */
+  private void runBaseline(Trial.Upgrade next) throws IOException, InterruptedException {
+    if (first != null) {
+      IoUtil.delete(first.toFile(), false);
+    }
+    upgrade = next;
+    first = trial(Variation.FIRST, operations);
+    if (mistakes == 0) {
+      reportMistake("the use of buffers", first);
+    }
+    requireNoFailure();
+  }
+
+  private void tryUpgrade(int from, int to) throws IOException, InterruptedException {
+    String name = "a switch from service version " + from + " to " + to;
+    if (different > 0) {
+      out.printf(ROW, name, "not tried: fix the differences first");
+      return;
+    }
+    out.println(name);
+    out.flush();
+    runBaseline(new Trial.Upgrade(from, false));
+    compare(Variation.ofUpgrade());
+    compare(Variation.ofSnapshotAt(upgrade));
+    runBaseline(new Trial.Upgrade(from, true));
+    compare(Variation.ofSnapshotAt(upgrade));
   }
 
   private void reportMistake(String name, Path trace) throws IOException {
@@ -273,6 +316,9 @@ public final class DeterminismCheck {
       for (long i = 0; i < number; i++) {
         length = source.next(buffer, 0);
       }
+      if (!source.sender().equals(Sender.ANONYMOUS)) {
+        text.append("from ").append(source.sender()).append(' ');
+      }
       service.newCodec().describeOperation(buffer, 0, length, text);
     }
     return shortened(text.toString());
@@ -333,6 +379,8 @@ public final class DeterminismCheck {
         "--count=" + count,
         "--snapshot=" + snapshot,
         "--begin=" + variation.begin(),
+        "--from-version=" + upgrade.from(),
+        "--switch-before-snapshot=" + upgrade.isBeforeSnapshot(),
         "--trace=" + trace);
   }
 }

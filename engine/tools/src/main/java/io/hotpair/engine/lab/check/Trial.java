@@ -20,7 +20,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param count the number of operations to apply
  * @param snapshot the snapshot file that the run writes or starts from
  */
-public record Trial(ServiceKind kind, Path operations, long count, Path snapshot) {
+public record Trial(ServiceKind kind, Path operations, long count, Path snapshot, Upgrade upgrade) {
+  /**
+   * A switch to the latest service version, halfway through the run.
+   *
+   * @param from the version with which the run starts, or 0 to start with the latest
+   * @param isBeforeSnapshot whether the switch directly precedes the snapshot, or directly follows
+   *     it
+   */
+  public record Upgrade(int from, boolean isBeforeSnapshot) {
+    static final Upgrade NONE = new Upgrade(0, false);
+  }
+
   /** The starting point of a run. */
   public enum Begin {
     /** The run starts with the first operation. */
@@ -58,19 +69,26 @@ public record Trial(ServiceKind kind, Path operations, long count, Path snapshot
       if (begin == Begin.SNAPSHOT) {
         steps.snapshot(TrialTrace.HALF_WAY);
       } else {
-        run.begin();
+        run.begin(upgrade.from() == 0 ? steps.latestVersion() : upgrade.from());
       }
       for (long next = number + 1; next <= count; next++) {
+        if (next == half + 1 && upgrade.from() > 0 && !upgrade.isBeforeSnapshot()) {
+          run.switchTo(steps.latestVersion());
+        }
         int length = source.next(buffer, 0);
         buffer.setMemory(length, ServiceRun.TRAILER_LENGTH, (byte) 0);
-        run.apply(buffer, 0, length);
+        run.apply(source.sender(), buffer, 0, length);
         if (next == half) {
+          if (upgrade.isBeforeSnapshot()) {
+            run.switchTo(steps.latestVersion());
+          }
           steps.snapshot(TrialTrace.HALF_WAY);
           writeSnapshot(run);
         }
       }
       run.end();
       steps.snapshot(TrialTrace.AT_THE_END);
+      steps.writeSummary();
     } catch (TrialTrace.Stopped e) {
       return; // The last step of the trace records the failure.
     }

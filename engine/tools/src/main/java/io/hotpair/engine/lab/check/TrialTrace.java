@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.snapshot.ServiceInstances;
 import io.hotpair.engine.process.Effects;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -22,6 +23,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   static final String AT_THE_END = "at the end";
 
   private static final String STEPS = "steps";
+  private static final String SUMMARY = "summary";
   private static final byte[] NOTHING = {};
   private static final int LONGEST_FAILURE = 1000;
 
@@ -30,6 +32,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private final Effects effects = new Effects();
   private ReplicatedService service;
   private ServiceRun run;
+  private StateWatch watch;
   private byte[] fingerprint;
   private String mistake = "";
   private long number;
@@ -72,8 +75,30 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   /** Creates a service instance, and a {@link #run} whose calls are recorded in this trace. */
   void start(ServiceKind kind) {
     service = kind.newService();
+    watch = new StateWatch(service);
     run = new ServiceRun(service, kind.link(), effects, this);
     run.onMistake(next -> mistake = mistake.isEmpty() ? next : mistake);
+  }
+
+  /** What a complete run has found out about the service. */
+  record Summary(int latestVersion, boolean hasStateChanged) {}
+
+  void writeSummary() throws IOException {
+    try (DataOutputStream file =
+        new DataOutputStream(Files.newOutputStream(directory.resolve(SUMMARY)))) {
+      file.writeInt(latestVersion());
+      file.writeBoolean(watch.hasChanged());
+    }
+  }
+
+  static Summary summary(Path directory) throws IOException {
+    try (DataInputStream file = StateFrames.open(directory.resolve(SUMMARY))) {
+      return new Summary(file.readInt(), file.readBoolean());
+    }
+  }
+
+  int latestVersion() {
+    return service.rulesVersion();
   }
 
   ServiceRun run() {
@@ -88,7 +113,11 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     mistake = "";
     Step step;
     try {
-      call.run();
+      if (watch == null) {
+        call.run();
+      } else {
+        watch.run(event.equals(ServiceRun.OPERATION), call);
+      }
       byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
       step = new Step(event, number, "", mistake, answer, effects.outputs(), service.digest());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {

@@ -99,6 +99,29 @@ record Variation(
     return all;
   }
 
+  /** Changes all JVM options at once, for a run that switches the service version. */
+  static Variation ofUpgrade() {
+    return new Variation(
+        "  in another environment",
+        "a clock, an iteration order, a static field or a default of the JVM, in onRulesVersion or in the old version's code",
+        all(Optional.empty()).stream().flatMap(each -> each.jvmOptions().stream()).toList(),
+        JavaCommand.JAVA_HOME,
+        Trial.Begin.SECOND_INSTANCE);
+  }
+
+  /** Restores a snapshot that was taken next to the switch of the service version. */
+  static Variation ofSnapshotAt(Trial.Upgrade upgrade) {
+    return upgrade.isBeforeSnapshot()
+        ? of(
+            "  from a snapshot after the switch",
+            "state that onRulesVersion creates and the snapshot leaves out, or a migration that runs twice",
+            Trial.Begin.SNAPSHOT)
+        : of(
+            "  from a snapshot before the switch",
+            "state that the old version's snapshot leaves out, or that readSnapshot reads in the new format",
+            Trial.Begin.SNAPSHOT);
+  }
+
   private static Variation of(String name, String advice, Trial.Begin begin) {
     return new Variation(name, advice, List.of(), JavaCommand.JAVA_HOME, begin);
   }

@@ -22,10 +22,11 @@ import picocli.CommandLine.Option;
     description = {
       "Checks that a service is deterministic. Runs the same operations in processes that differ in"
           + " time zone, locale, charset, number of cores, JDK, identity hash codes or Set.of"
-          + " order, and in one that restarts from a snapshot. Reports the first operation whose"
+          + " order, and in one that restarts from a snapshot. Further runs switch the service version halfway."
+          + " Reports the first operation whose"
           + " result differs, any read outside an operation, and any impossible answer length.",
-      "The exit code is 0 only if there is no such finding. A last run with truncated operations"
-          + " only warns."
+      "The exit code is 0 only if there is no such finding. A run with truncated operations"
+          + " only warns, and so does a state that never changes."
     },
     showDefaultValues = true)
 public final class CheckCommand extends Subcommand {

@@ -11,6 +11,7 @@ import io.hotpair.engine.lab.harness.load.LoadObserver;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
 import io.hotpair.engine.lab.harness.load.LoadTrace;
+import io.hotpair.engine.lab.harness.load.SameAnswers;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Option;
     description = {
       "Sends operations to a running cluster, and reports latencies. The rate is fixed (open loop),"
           + " and each latency is measured from the intended send time.",
+      "If the operations name their senders, the load takes over those session names.",
       "The exit code is 0 only if every operation was answered."
     },
     showDefaultValues = true)
@@ -99,14 +101,22 @@ public final class LoadCommand extends Subcommand {
     try (OperationSource source = service.open(file, seed, most);
         LoadTrace traced = trace == null ? null : LoadTrace.create(trace);
         HistogramLog log = histogramLog == null ? null : new HistogramLog(histogramLog, warmUpNs)) {
-      LoadObserver observer = traced == null ? gaps : gaps.and(traced);
+      if (source.senders().size() > 1 && !isJson) {
+        printLine(
+            source.senders().size()
+                + " senders: each waits for the previous sender's answers, which counts as latency");
+      }
+      SameAnswers answers = new SameAnswers();
+      LoadObserver observer = answers.and(traced == null ? gaps : gaps.and(traced));
       LoadRunner load =
           new LoadRunner(settings, source, plan, log == null ? observer : observer.and(log));
       if (traced != null) {
         traced.session(load::sessionId);
       }
       run(load, log == null ? () -> {} : log::writeInterval);
-      return report(load, gaps);
+      int exitCode = report(load, gaps);
+      answers.warning().ifPresent(spec.commandLine().getErr()::println);
+      return exitCode;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.commands;
 
+import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
@@ -40,8 +41,8 @@ final class LoadReport {
             result.measuredRate(),
             result.answered(),
             result.lost(),
-            load.client().secondAnswers(),
-            load.client().sentAgain(),
+            load.sum(HotpairClient::secondAnswers),
+            load.sum(HotpairClient::sentAgain),
             result.outOfOrder()));
     lines.add("latency without the warm-up: " + text(result.latencies()));
     if (gaps.count() > 0) {
@@ -85,8 +86,8 @@ final class LoadReport {
         .put("offered", result.offered())
         .put("answered", result.answered())
         .put("lost", result.lost())
-        .put("secondAnswers", load.client().secondAnswers())
-        .put("sentAgain", load.client().sentAgain())
+        .put("secondAnswers", load.sum(HotpairClient::secondAnswers))
+        .put("sentAgain", load.sum(HotpairClient::sentAgain))
         .put("outOfOrder", result.outOfOrder())
         .put("measuredRate", result.measuredRate())
         .put("latencyMicros", json(result.latencies()))

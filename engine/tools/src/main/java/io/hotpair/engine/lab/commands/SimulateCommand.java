@@ -14,8 +14,10 @@ import io.hotpair.engine.lab.simulator.plan.Fault;
 import io.hotpair.engine.lab.simulator.plan.InjectedBug;
 import io.hotpair.engine.lab.simulator.plan.RunKind;
 import io.hotpair.engine.lab.simulator.plan.SimulationOptions;
+import io.hotpair.engine.lab.simulator.service.UserOperations;
 import io.hotpair.engine.lab.simulator.service.UserService;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.StateWatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -43,7 +45,6 @@ import picocli.CommandLine.Option;
     })
 public final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
-  private static final int MOST_OPERATIONS = 10_000;
   private static final long PROGRESS_INTERVAL = 5_000;
 
   /** A long-life run takes about as long as this many other runs. */
@@ -149,7 +150,8 @@ public final class SimulateCommand extends Subcommand {
     }
     Map<RunKind, Long> runs = new EnumMap<>(RunKind.class);
     long failed = 0;
-    for (Batch batch : batches()) {
+    List<Batch> batches = batches();
+    for (Batch batch : batches) {
       failed += simulate(batch.range(), batch.options());
       runs.merge(batch.options().kind(), batch.range().count(), Long::sum);
     }
@@ -157,6 +159,13 @@ public final class SimulateCommand extends Subcommand {
     runs.forEach((kind, count) -> byKind.add(count + " " + kind));
     long total = runs.values().stream().mapToLong(count -> count).sum();
     printf("total: %d runs (%s), %d failed%n", total, byKind, failed);
+    UserService user = batches.get(0).options().userService();
+    if (user.isPresent() && failed == 0) {
+      printf("the longest run applied your first %d operations%n", user.operations().reached());
+      if (!user.operations().hasStateChanged()) {
+        printLine(StateWatch.WARNING);
+      }
+    }
     return failed == 0 ? 0 : 1;
   }
 
@@ -220,15 +229,17 @@ public final class SimulateCommand extends Subcommand {
       return UserService.NONE;
     }
     ServiceKind kind = ServiceKind.of(serviceOptions.over(Settings.defaults()));
-    List<byte[]> played = new ArrayList<>();
-    try (OperationSource source = kind.open(operations.anyFileFor(kind), 1, MOST_OPERATIONS)) {
+    List<UserOperations.Sent> played = new ArrayList<>();
+    try (OperationSource source =
+        kind.open(operations.anyFileFor(kind), 1, UserOperations.MAX_COUNT)) {
       UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
       int length = source.next(buffer, 0);
       for (; length != OperationSource.END; length = source.next(buffer, 0)) {
-        played.add(Arrays.copyOf(buffer.byteArray(), length));
+        played.add(
+            new UserOperations.Sent(source.sender(), Arrays.copyOf(buffer.byteArray(), length)));
       }
     }
-    return new UserService(kind::newService, played);
+    return new UserService(kind::newService, new UserOperations(played, kind.link()));
   }
 
   private static String oneLine(SimRunResult result, SimulationOptions options) {

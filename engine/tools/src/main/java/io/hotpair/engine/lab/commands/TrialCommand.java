@@ -31,10 +31,22 @@ public final class TrialCommand implements Callable<Integer> {
   @Option(names = "--trace", required = true)
   private Path trace;
 
+  @Option(names = "--from-version")
+  private int fromVersion;
+
+  @Option(names = "--switch-before-snapshot", arity = "1")
+  private boolean isSwitchBeforeSnapshot;
+
   @Override
   public Integer call() throws Exception {
     ServiceKind kind = ServiceKind.of(service, classPath);
-    new Trial(kind, operations, count, snapshot).run(begin, trace);
+    new Trial(
+            kind,
+            operations,
+            count,
+            snapshot,
+            new Trial.Upgrade(fromVersion, isSwitchBeforeSnapshot))
+        .run(begin, trace);
     return 0;
   }
 }

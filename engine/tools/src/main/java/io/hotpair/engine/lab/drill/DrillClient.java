@@ -90,6 +90,11 @@ final class DrillClient {
   /** Numbers the operations of the warm-up and of the load consecutively, as the session does. */
   private final class Numbering implements LoadObserver {
     @Override
+    public void onSentBy(long number, long sessionId, long clientSequence) {
+      answers.onSentBy(number, sessionId, clientSequence);
+    }
+
+    @Override
     public void onOffered(long number, long atNs) {
       answers.onOffered(sentBefore + number, atNs);
     }

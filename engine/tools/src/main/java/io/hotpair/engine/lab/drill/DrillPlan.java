@@ -10,6 +10,7 @@ import io.hotpair.engine.lab.harness.Testbed;
 import io.hotpair.engine.lab.harness.network.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.service.Sender;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,9 +138,14 @@ public record DrillPlan(
 
   /** Prepares an empty directory with the settings files for the drill's processes. */
   Site site(Testbed testbed) throws IOException {
+    List<Sender> senders = service.sendersIn(orders);
+    if (!senders.isEmpty() && (clients > 1 || faultKinds.stream().anyMatch(Fault::isOfClient))) {
+      throw new CommandException(
+          "the operations name their senders, so a second client would take their sessions over. Leave out --clients and the faults of a client");
+    }
     return system.isPresent()
-        ? Site.ofSystem(system.get(), directory, settings, testbed)
-        : Site.ofPair(directory, settings, testbed);
+        ? Site.ofSystem(system.get(), directory, settings, testbed, senders)
+        : Site.ofPair(directory, settings, testbed, senders);
   }
 
   /**

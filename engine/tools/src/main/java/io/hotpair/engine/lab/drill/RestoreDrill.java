@@ -23,6 +23,7 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.Polling;
 import io.hotpair.engine.process.SnapshotRequest;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayStart;
 import io.hotpair.engine.service.ReplicatedService;
@@ -83,7 +84,9 @@ public final class RestoreDrill {
     Screen screen = new Screen(out, false);
     // The reference run needs the original cluster's journal from record 1.
     Settings settings = plan.settings().with(Setting.RETENTION, "keep");
-    Site site = Site.ofPair(plan.directory(), settings, Testbed.LOOPBACK);
+    Site site =
+        Site.ofPair(
+            plan.directory(), settings, Testbed.LOOPBACK, plan.service().sendersIn(plan.orders()));
     try (DrilledSystem system = new DrilledSystem(site, screen)) {
       screen.line("restore drill in " + site.directory());
       boolean isOk = new RestoreDrill(plan, screen, system).carryOut();
@@ -103,6 +106,7 @@ public final class RestoreDrill {
     Position atPoint = reference.lastOutput();
     RestoreReference whole = new RestoreReference(plan).advance(original, Long.MAX_VALUE);
     Position beyond = whole.lastOutput();
+    boolean hasStateChanged = whole.hasStateChanged();
     whole.discard();
     String expected = reference.digest();
 
@@ -121,6 +125,9 @@ public final class RestoreDrill {
     checkFinalStates(reference);
     reference.discard();
 
+    if (!hasStateChanged) {
+      screen.line(StateWatch.WARNING);
+    }
     problems.forEach(problem -> screen.line("PROBLEM: " + problem));
     screen.line(problems.isEmpty() ? "verdict: ok" : "verdict: NOT ok");
     return problems.isEmpty();

@@ -6,10 +6,12 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.scan.JournalScan;
 import java.nio.file.Path;
 
@@ -24,6 +26,7 @@ final class RestoreReference implements AnswerOutput {
 
   private final ReplicatedService service;
   private final ReplicatedState state;
+  private final StateWatch watch;
   private Position lastOutput = new Position(0, 0);
   private long sequence;
 
@@ -34,6 +37,7 @@ final class RestoreReference implements AnswerOutput {
     int window = plan.settings().getInt(Setting.SESSION_WINDOW);
     service = plan.service().newService();
     state = new ReplicatedState(service, this, window);
+    watch = new StateWatch(service);
   }
 
   void discard() {
@@ -55,7 +59,7 @@ final class RestoreReference implements AnswerOutput {
           throw new CommandException(directory + " lacks record " + (sequence + 1));
         }
         record.wrap(scan.buffer(), scan.offset(), scan.length());
-        player.apply(state);
+        watch.run(record.kind() == RecordKind.OPERATION, () -> player.apply(state));
         sequence++;
       }
     }
@@ -67,6 +71,11 @@ final class RestoreReference implements AnswerOutput {
     if (output.stream() == STREAM) {
       lastOutput = new Position(output.number(), output.epoch());
     }
+  }
+
+  boolean hasStateChanged() {
+    watch.finish();
+    return watch.hasChanged();
   }
 
   long sequence() {

@@ -64,13 +64,13 @@ public final class Subscriptions {
     try {
       ServiceRun run =
           new ServiceRun(instance, service.link(), hearing, (what, call) -> call.run());
-      run.begin();
+      run.begin(instance.rulesVersion());
       for (int i = 0; i < TRIED_OPERATIONS && owners.size() < OWNERS; i++) {
         int length = operations.next(buffer, 0);
         if (length == OperationSource.END) {
           break;
         }
-        run.apply(buffer, 0, length);
+        run.apply(operations.sender(), buffer, 0, length);
       }
     } catch (RuntimeException e) {
       return owners; // The nodes will fail on the same operation and report the cause.

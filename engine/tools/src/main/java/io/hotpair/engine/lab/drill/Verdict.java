@@ -8,6 +8,7 @@ import io.hotpair.engine.lab.harness.PairSite;
 import io.hotpair.engine.lab.harness.load.Latencies;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.runqueue.RunQueueLatency;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,6 +114,13 @@ public record Verdict(
     misplaced.ifPresent(what -> problems.add("the history is not linearizable: " + what));
   }
 
+  /**
+   * Returns whether any operation has changed the state of the component to which clients connect.
+   */
+  public boolean hasStateChanged() {
+    return components.get(0).reference().hasStateChanged();
+  }
+
   public boolean isOk() {
     return problems().isEmpty();
   }
@@ -148,6 +156,9 @@ public record Verdict(
                   + " began with a snapshot",
               counts().uncompared()));
     }
+    if (!hasStateChanged()) {
+      lines.add(StateWatch.WARNING);
+    }
     return lines;
   }
 
@@ -171,6 +182,7 @@ public record Verdict(
         .put("warmUp", pace.unmeasuredCount())
         .put("failovers", failovers.stream().map(each -> json(each, site)).toList())
         .put("faults", faults.stream().map(FaultGap::json).toList())
+        .put("stateChanged", hasStateChanged())
         .put("falseSuspicions", falseSuspicions);
     components.get(0).addTo(json);
     return json.put("seed", seed).put("ok", isOk()).put("problems", problems());

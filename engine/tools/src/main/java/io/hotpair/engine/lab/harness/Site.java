@@ -4,7 +4,9 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.host.WatchdogHosts;
+import io.hotpair.engine.internal.warmup.SenderKeys;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.engine.service.Sender;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -44,7 +46,15 @@ public final class Site {
    */
   public static Site ofPair(Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
+    return ofPair(chosen, settings, testbed, List.of());
+  }
+
+  /** Prepares a standalone cluster that knows the senders' client keys. */
+  public static Site ofPair(
+      Optional<Path> chosen, Settings given, Testbed testbed, List<Sender> senders)
+      throws IOException {
     Site site = new Site(chosen, testbed);
+    Settings settings = site.withKeys(given, senders);
     Settings own =
         settings.isGiven(Setting.PORT_BASE)
             ? settings
@@ -71,7 +81,19 @@ public final class Site {
   public static Site ofSystem(
       SystemLayout layout, Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
+    return ofSystem(layout, chosen, settings, testbed, List.of());
+  }
+
+  /** Prepares a system that knows the senders' client keys. */
+  public static Site ofSystem(
+      SystemLayout layout,
+      Optional<Path> chosen,
+      Settings given,
+      Testbed testbed,
+      List<Sender> senders)
+      throws IOException {
     Site site = new Site(chosen, testbed);
+    Settings settings = site.withKeys(given, senders);
     Settings common =
         settings
             .with(Setting.NODES, Setting.NODES.defaultValue())
@@ -114,6 +136,20 @@ public final class Site {
     }
     Settings entry = site.components.get(0).settings();
     return site.servingClients(entry.with(Setting.INTERFACE, testbed.address(Testbed.CLIENT)));
+  }
+
+  /**
+   * If any sender has a client key, replaces all keys with new ones in the deployment's directory.
+   */
+  private Settings withKeys(Settings settings, List<Sender> senders) throws IOException {
+    if (senders.stream().allMatch(sender -> sender.clientKey().isEmpty())) {
+      return settings;
+    }
+    Settings keyed = SenderKeys.enable(settings, directory);
+    for (Sender sender : senders) {
+      SenderKeys.create(keyed, sender);
+    }
+    return keyed;
   }
 
   private static String set(Setting setting, Object value) {

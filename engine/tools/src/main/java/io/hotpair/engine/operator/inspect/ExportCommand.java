@@ -36,6 +36,13 @@ final class ExportCommand extends RecordTool {
   @Option(names = "--overwrite", description = "Replace the file if it exists.")
   private boolean isOverwriting;
 
+  @Option(
+      names = "--senders",
+      description = "With --format operations, keep each operation's session name and client key.")
+  private boolean hasSenders;
+
+  private long withoutSender;
+
   enum Format {
     CSV,
     JSONL,
@@ -80,13 +87,32 @@ final class ExportCommand extends RecordTool {
 
   private long exportOperations(JournalScan scan, Senders senders) throws IOException {
     try (FrameWriter out = new FrameWriter(create())) {
-      return forEach(scan, senders, record -> writeOperation(record, out));
+      long count = forEach(scan, senders, record -> writeOperation(record, senders.current(), out));
+      if (withoutSender > 0) {
+        err()
+            .println(
+                "note: "
+                    + withoutSender
+                    + " operations were exported as anonymous"
+                    + (hasSenders
+                        ? ", because their senders are unknown"
+                        : ". Use --senders to keep their senders"));
+      }
+      return count;
     }
   }
 
-  private static void writeOperation(RecordFlyweight record, FrameWriter out) throws IOException {
+  private void writeOperation(RecordFlyweight record, Sender sender, FrameWriter out)
+      throws IOException {
     int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
-    out.write(record.buffer(), record.payloadOffset(), length);
+    boolean isKnown = sender.name() != null && sender.clientKey() != null;
+    var kept = io.hotpair.engine.service.Sender.ANONYMOUS;
+    if (hasSenders && isKnown) {
+      kept = new io.hotpair.engine.service.Sender(sender.name(), sender.clientKey());
+    } else if (hasSenders || (isKnown && !sender.equals(Sender.ANONYMOUS))) {
+      withoutSender++;
+    }
+    out.write(kept, record.buffer(), record.payloadOffset(), length);
   }
 
   private OutputStream create() throws IOException {

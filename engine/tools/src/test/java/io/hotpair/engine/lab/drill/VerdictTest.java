@@ -181,7 +181,7 @@ class VerdictTest {
     LoadResult load =
         new LoadResult(100, answered, outOfOrder, 0, 0, 1_000, 1_000, new Histogram(1_000_000, 3));
     ReferenceRun.Result reference =
-        new ReferenceRun.Result(0xff, digests, mismatched, appliedTwice, "operation 5", 0);
+        new ReferenceRun.Result(0xff, digests, mismatched, appliedTwice, "operation 5", 0, true);
     return new Verdict(
         load,
         new Saturation(100, 0),

@@ -51,6 +51,10 @@ final class CellResult {
     return problems.isEmpty();
   }
 
+  boolean hasRunWithoutChange() {
+    return verdicts.stream().anyMatch(it -> !it.hasStateChanged());
+  }
+
   List<String> problems() {
     return problems;
   }

@@ -10,6 +10,7 @@ import io.hotpair.engine.lab.drill.Verdict;
 import io.hotpair.engine.lab.drill.WarmUpPlan;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.report.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -120,6 +121,10 @@ public record Matrix(
       out.println();
       out.println("Skipped: these network faults cannot be injected here (" + whySkipped + ").");
     }
+    if (results.stream().anyMatch(CellResult::hasRunWithoutChange)) {
+      out.println();
+      out.println(StateWatch.WARNING);
+    }
     String[] kept = directory.toFile().list();
     if (kept != null && kept.length == 0) {
       Files.delete(directory);
@@ -153,10 +158,16 @@ public record Matrix(
 
   private List<MatrixCell> allCells() {
     ServiceKind service = operations.isPresent() ? ServiceKind.of(settings) : ServiceKind.KV;
-    if (isQuick) {
-      return MatrixCell.quick(service);
-    }
-    return operations.isPresent() ? MatrixCell.of(service) : MatrixCell.all();
+    List<MatrixCell> full = operations.isPresent() ? MatrixCell.of(service) : MatrixCell.all();
+    List<MatrixCell> all = isQuick ? MatrixCell.quick(service) : full;
+    return hasSenders()
+        ? all.stream().filter(cell -> cell.fault().filter(Fault::isOfClient).isEmpty()).toList()
+        : all;
+  }
+
+  /** A name has one session at a time, so operations with senders allow no second client. */
+  private boolean hasSenders() {
+    return operations.isPresent() && !ServiceKind.of(settings).sendersIn(operations).isEmpty();
   }
 
   /** Divides the cells into groups. The cells of a group share their drills. */
@@ -227,7 +238,7 @@ public record Matrix(
             .with(Setting.WATCHDOGS, cell.kill() == KillTarget.NONE ? "" : TWO_WATCHDOGS)
             .with(Setting.SESSION_TIMEOUT_MS, SESSION_TIMEOUT_MS),
         false,
-        CLIENTS,
+        hasSenders() ? 1 : CLIENTS,
         group.stream().flatMap(each -> each.fault().stream()).toList(),
         faultForMs,
         WarmUpPlan.NONE);

@@ -21,6 +21,7 @@ public final class AnswerLog implements LoadObserver {
   private final byte[] answeredBy;
   private final long[] recordOf;
   private final AnswerStore store = new AnswerStore();
+  private final SenderLog senders = new SenderLog();
   private final AtomicLong answered = new AtomicLong();
   private long repeated;
   private long outOfOrder;
@@ -42,6 +43,15 @@ public final class AnswerLog implements LoadObserver {
   @Override
   public void onOffered(long clientSequence, long atNs) {
     sentAtNs[(int) clientSequence] = atNs;
+  }
+
+  @Override
+  public void onSentBy(long number, long sessionId, long clientSequence) {
+    senders.put((int) number, sessionId, clientSequence);
+  }
+
+  SenderLog senders() {
+    return senders;
   }
 
   @Override

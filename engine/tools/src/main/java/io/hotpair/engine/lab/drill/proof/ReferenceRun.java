@@ -5,11 +5,13 @@ import io.hotpair.engine.kernel.state.AnswerOutput;
 import io.hotpair.engine.kernel.state.RecordPlayer;
 import io.hotpair.engine.kernel.state.ReplicatedState;
 import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.process.StateWatch;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.record.OutputRecord;
 import io.hotpair.journal.record.RecordFlyweight;
 import io.hotpair.journal.record.SkipTable;
+import io.hotpair.journal.sbe.RecordKind;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,6 +47,7 @@ public final class ReferenceRun implements AnswerOutput {
    *
    * @param digest the digest of the state after the last record
    * @param digests the digest after each node's last applied record, keyed by sequence number
+   * @param hasStateChanged whether any operation has changed the state
    */
   public record Result(
       long digest,
@@ -52,7 +55,8 @@ public final class ReferenceRun implements AnswerOutput {
       long mismatched,
       long repeated,
       String firstMismatch,
-      long uncompared) {
+      long uncompared,
+      boolean hasStateChanged) {
     public long digestAt(long sequence) {
       return digests.getOrDefault(sequence, digest);
     }
@@ -81,17 +85,19 @@ public final class ReferenceRun implements AnswerOutput {
     journal.snapshot().ifPresent(file -> run.begin(file, state));
     long end =
         ends.stream().mapToLong(Long::longValue).filter(last -> last > 0).max().orElse(NO_END);
+    StateWatch watch = new StateWatch(service);
     RecordFlyweight record = new RecordFlyweight();
     RecordPlayer player = new RecordPlayer(record);
     try (JournalCursor cursor = journal.reader().cursor(journal.begin() + 1)) {
       while (cursor.next() && cursor.sequence() <= end) {
         record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        player.apply(state);
+        watch.run(record.kind() == RecordKind.OPERATION, () -> player.apply(state));
         if (ends.contains(cursor.sequence())) {
           run.digests.put(cursor.sequence(), state.digest());
         }
       }
     }
+    watch.finish();
     run.findUnrecorded();
     outputs.forEach(sink -> sink.end(state.outputStreams()));
     return new Result(
@@ -100,11 +106,17 @@ public final class ReferenceRun implements AnswerOutput {
         run.mismatched,
         run.repeated,
         run.firstMismatch,
-        run.uncompared);
+        run.uncompared,
+        watch.hasChanged());
   }
 
   private void begin(SnapshotFile snapshot, ReplicatedState state) {
     snapshot.restore(state);
+    if (!answers.senders().isEmpty()) {
+      uncompared = answers.senders().lastIn(state);
+      applied.set(1, (int) uncompared + 1);
+      return;
+    }
     snapshot.forEachSession(
         (id, last) -> {
           if (id == sessionId) {
@@ -117,9 +129,22 @@ public final class ReferenceRun implements AnswerOutput {
   @Override
   public void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    if (session.id() != sessionId) {
-      return;
+    if (answers.senders().isEmpty()) {
+      if (session.id() == sessionId) {
+        compare(clientSequence, sequence, buffer, length);
+      }
+    } else if (session.isRemote()) {
+      // The senders are the only clients, and the journal must have their operations in order.
+      int next = Math.max(1, applied.length());
+      if (answers.senders().matches(next, session.id(), clientSequence)) {
+        compare(next, sequence, buffer, length);
+      } else {
+        mismatch("record " + sequence + " of " + session.sender() + " is not operation " + next);
+      }
     }
+  }
+
+  private void compare(long clientSequence, long sequence, DirectBuffer buffer, int length) {
     if (applied.get((int) clientSequence)) {
       repeated++;
       return;

@@ -16,9 +16,11 @@ import io.hotpair.engine.lab.harness.load.LoadObserver;
 import io.hotpair.engine.lab.harness.load.LoadPlan;
 import io.hotpair.engine.lab.harness.load.LoadResult;
 import io.hotpair.engine.lab.harness.load.LoadRunner;
+import io.hotpair.engine.lab.harness.load.SameAnswers;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.LoggedEvent;
 import io.hotpair.engine.process.Polling;
+import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.SnapshotRequest;
 import io.hotpair.engine.report.Json;
 import java.io.IOException;
@@ -53,6 +55,7 @@ public final class Soak implements LoadObserver {
   private final SingleWriterRecorder latencies =
       new SingleWriterRecorder(TimeUnit.HOURS.toNanos(1), 3);
   private final List<String> problems = new ArrayList<>();
+  private final SameAnswers answers = new SameAnswers();
   private final Json result = new Json();
 
   private Soak(SoakPlan plan, Screen screen, DrilledSystem pair) {
@@ -70,7 +73,12 @@ public final class Soak implements LoadObserver {
   public static boolean run(SoakPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
     Screen screen = new Screen(out, isTerminal);
-    Site site = Site.ofPair(plan.directory(), plan.settings(), Testbed.LOOPBACK);
+    Site site =
+        Site.ofPair(
+            plan.directory(),
+            plan.settings(),
+            Testbed.LOOPBACK,
+            ServiceKind.of(plan.settings()).sendersIn(plan.operations()));
     try (DrilledSystem pair = new DrilledSystem(site, screen)) {
       boolean isOk = new Soak(plan, screen, pair).carryOut();
       if (isOk && !plan.isKept() && plan.directory().isEmpty()) {
@@ -107,6 +115,7 @@ public final class Soak implements LoadObserver {
     if (plan.json().isPresent()) {
       Files.writeString(plan.json().get(), result + "\n");
     }
+    answers.warning().ifPresent(screen::line);
     problems.forEach(problem -> screen.line("PROBLEM: " + problem));
     screen.line("VERDICT: " + (problems.isEmpty() ? "OK" : "FAILED"));
     return problems.isEmpty();
@@ -179,7 +188,7 @@ public final class Soak implements LoadObserver {
     long count = Math.multiplyExact(plan.rate(), plan.seconds());
     List<SoakSample> samples = new ArrayList<>();
     try (OperationSource source = plan.open(count)) {
-      LoadRunner load = load(source, count, plan.rate(), this);
+      LoadRunner load = load(source, count, plan.rate(), and(answers));
       until(load::isFlowing, SNAPSHOT_TIMEOUT_S);
       long startNs = System.nanoTime();
       long answered = 0;
@@ -248,7 +257,7 @@ public final class Soak implements LoadObserver {
   private void compare() throws InterruptedException {
     List<SnapshotWindow> windows = new ArrayList<>();
     try (OperationSource source = plan.open(Long.MAX_VALUE)) {
-      LoadRunner load = load(source, Long.MAX_VALUE >> 1, plan.rate(), this);
+      LoadRunner load = load(source, Long.MAX_VALUE >> 1, plan.rate(), and(answers));
       until(load::isFlowing, SNAPSHOT_TIMEOUT_S);
       // Take an unmeasured snapshot first, because it must replay the whole history.
       Path hot = site.directoryOf(observer.otherThan(observer.primary()));

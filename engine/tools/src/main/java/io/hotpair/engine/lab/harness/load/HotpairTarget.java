@@ -4,8 +4,10 @@ import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.StateWatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -29,7 +31,7 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
     this.sink = sink;
     client = HotpairClient.connect(context.listener(this));
     try {
-      awaitOpen(isStopped);
+      awaitOpen(client, client::poll, isStopped);
     } catch (IllegalStateException e) {
       client.close();
       throw new CommandException(e.getMessage(), e);
@@ -43,12 +45,12 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
    * Waits for the session to open. If the cluster reports that it is stalled, prints the reason
    * immediately and keeps waiting.
    */
-  private void awaitOpen(BooleanSupplier isStopped) {
+  static void awaitOpen(HotpairClient client, IntSupplier poll, BooleanSupplier isStopped) {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(OPEN_TIMEOUT_S);
     IdleStrategy idle = new BackoffIdleStrategy();
     boolean hasPrinted = false;
-    while (!client.isOpen()) {
-      idle.idle(client.poll());
+    while (!client.isOpen() && !client.isClosedByService()) {
+      idle.idle(poll.getAsInt());
       String why = client.standstill();
       if (why != null && !hasPrinted) {
         hasPrinted = true;
@@ -90,7 +92,10 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
 
   @Override
   public void onSessionLost(String reason) {
-    throw new CommandException("the client's session was lost: " + reason);
+    throw new CommandException(
+        "the client's session was lost: "
+            + reason
+            + (client.isClosedByService() ? " " + StateWatch.REMEDY : ""));
   }
 
   @Override

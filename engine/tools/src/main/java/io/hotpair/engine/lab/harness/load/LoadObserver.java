@@ -13,6 +13,14 @@ public interface LoadObserver {
   /** Called when an operation has been sent. Operations are numbered from 1. */
   default void onOffered(long clientSequence, long atNs) {}
 
+  /**
+   * Reports the session that carries an operation, if the operations name their senders. A later
+   * call for the same operation replaces this one.
+   *
+   * @param number the operation's number, counted across all senders and preliminary loads
+   */
+  default void onSentBy(long number, long sessionId, long clientSequence) {}
+
   /** Called when an answer is delivered. The buffer is valid only during the call. */
   default void onAnswer(
       long clientSequence, int nodeId, long atNs, DirectBuffer buffer, int offset, int length) {}
@@ -29,6 +37,12 @@ public interface LoadObserver {
   default LoadObserver and(LoadObserver next) {
     LoadObserver first = this;
     return new LoadObserver() {
+      @Override
+      public void onSentBy(long number, long sessionId, long clientSequence) {
+        first.onSentBy(number, sessionId, clientSequence);
+        next.onSentBy(number, sessionId, clientSequence);
+      }
+
       @Override
       public void onOffered(long clientSequence, long atNs) {
         first.onOffered(clientSequence, atNs);

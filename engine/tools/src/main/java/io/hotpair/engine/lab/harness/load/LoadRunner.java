@@ -5,13 +5,16 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.host.Host;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs a load with one Hotpair client, from opening the session to the last answer. Run it on a
- * dedicated thread.
+ * Runs a load with one Hotpair client for each sender, from opening the session to the last answer.
+ * Run it on a dedicated thread.
  */
 public final class LoadRunner extends OpenLoop implements Runnable {
   /** Decides on the load once the session is open. It is called on the load thread. */
@@ -26,7 +29,10 @@ public final class LoadRunner extends OpenLoop implements Runnable {
 
   private final Settings settings;
   private final Planner planner;
-  private volatile HotpairClient client;
+  private final OperationSource source;
+  private final LoadObserver observer;
+  private Supplier<List<HotpairClient>> clients = List::of;
+  private volatile long sessionId;
   private volatile Throwable failure;
   private volatile boolean isDone;
 
@@ -44,6 +50,8 @@ public final class LoadRunner extends OpenLoop implements Runnable {
     super(source, observer, SystemNanoClock.INSTANCE);
     this.settings = settings;
     this.planner = planner;
+    this.source = source;
+    this.observer = observer;
   }
 
   /**
@@ -54,14 +62,8 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   public void run() {
     try {
       IdleStrategy idle = Host.of(settings).threads().idle().newStrategy();
-      connect(
-          1,
-          sink -> {
-            HotpairTarget target =
-                new HotpairTarget(new ClientContext().settings(settings), sink, this::isStopping);
-            client = target.client();
-            return target;
-          });
+      connect(1, this::open);
+      sessionId = clients.get().get(0).sessionId();
       run(planner.plan(step -> run(step, idle)), idle);
     } catch (RuntimeException | Error e) {
       failure = e;
@@ -69,6 +71,18 @@ public final class LoadRunner extends OpenLoop implements Runnable {
       close();
       isDone = true;
     }
+  }
+
+  private LoadTarget open(LoadTarget.AnswerSink sink) {
+    if (source.senders().isEmpty()) {
+      HotpairTarget target =
+          new HotpairTarget(new ClientContext().settings(settings), sink, this::isStopping);
+      clients = () -> List.of(target.client());
+      return target;
+    }
+    SendersTarget target = new SendersTarget(settings, source, sink, observer, this::isStopping);
+    clients = target::clients;
+    return target;
   }
 
   /**
@@ -79,18 +93,14 @@ public final class LoadRunner extends OpenLoop implements Runnable {
     return isDone;
   }
 
-  /** Returns the client's session id, or 0 before the session is open. */
+  /** Returns the first session's id, or 0 before the session is open. */
   public long sessionId() {
-    HotpairClient current = client;
-    return current == null ? 0 : current.sessionId();
+    return sessionId;
   }
 
-  /**
-   * Returns the client, or null if it never opened a session. The client is closed when the load
-   * ends.
-   */
-  public HotpairClient client() {
-    return client;
+  /** Adds up a counter of each sender's last client. Call this after the load. */
+  public long sum(ToLongFunction<HotpairClient> counter) {
+    return clients.get().stream().mapToLong(counter).sum();
   }
 
   /** Returns the reason why the load failed, or null if it did not fail. */

@@ -116,7 +116,7 @@ public final class SimRun {
     this.seed = seed;
 
     limits = setup.limits();
-    userService = options.userService().forOneRun();
+    userService = options.userService().forOneRun(seed);
     int nodeCount = options.nodes();
     SimRandom random = new SimRandom(Mix.of(nodeCount, seed));
     injector = setup.injector();

@@ -1,6 +1,7 @@
 package io.hotpair.engine.lab.simulator.service;
 
 import io.hotpair.engine.internal.snapshot.ServiceInstances;
+import io.hotpair.engine.lab.simulator.base.Mix;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -10,19 +11,34 @@ import java.util.function.Supplier;
 
 /**
  * A user's service that runs alongside the simulator's own service. For each simulated operation,
- * the user's service receives one of the given operations.
+ * the user's service receives the next of the given operations.
  *
  * @param services creates instances of the service, or is null if there is no service.
  * @param operations the operations that the service receives, repeated as often as needed.
+ * @param seed the run's seed, which decides on the switch of the service version.
  * @param inUse the instances that have yet to free their resources.
  */
 public record UserService(
-    Supplier<ReplicatedService> services, List<byte[]> operations, Set<ReplicatedService> inUse) {
+    Supplier<ReplicatedService> services,
+    UserOperations operations,
+    long seed,
+    Set<ReplicatedService> inUse) {
+  /** Most runs apply more operations than this. */
+  private static final int LATEST_SWITCH = 200;
+
   /** No user service. */
   public static final UserService NONE = new UserService(null, List.of());
 
   public UserService(Supplier<ReplicatedService> services, List<byte[]> operations) {
-    this(services, operations, Collections.newSetFromMap(new IdentityHashMap<>()));
+    this(services, new UserOperations(UserOperations.anonymous(operations), ""));
+  }
+
+  public UserService(Supplier<ReplicatedService> services, UserOperations operations) {
+    this(services, operations, 0, newInstanceSet());
+  }
+
+  private static Set<ReplicatedService> newInstanceSet() {
+    return Collections.newSetFromMap(new IdentityHashMap<>());
   }
 
   public boolean isPresent() {
@@ -30,8 +46,19 @@ public record UserService(
   }
 
   /** Returns a copy that tracks the instances of one simulation run. */
-  public UserService forOneRun() {
-    return new UserService(services, operations);
+  public UserService forOneRun(long runSeed) {
+    return new UserService(services, operations, runSeed, newInstanceSet());
+  }
+
+  /**
+   * Returns the service version for the operation that follows {@code applied} others. Odd seeds
+   * start with the previous version or, because an upgrade may skip versions, with the first.
+   */
+  int versionAfter(long applied, int latest) {
+    if (seed % 2 == 0 || applied > Math.floorMod(Mix.of(seed, latest), LATEST_SWITCH)) {
+      return latest;
+    }
+    return seed % 4 == 1 ? Math.max(1, latest - 1) : 1;
   }
 
   ReplicatedService create() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.lab.drill.proof;
 
+import static io.hotpair.testing.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -92,6 +93,19 @@ class ReferenceRunTest {
     JournalReader other = new RecordedPair(directory).journal(1, "a", "b", "x");
     answerAll(3);
     assertNotEquals(run().digest(), run(other).digest());
+  }
+
+  @Test
+  void shouldRequireTheOrderAcrossSenders() {
+    answerAll(3);
+    for (int i = 1; i <= 3; i++) {
+      answers.onSentBy(i, RecordedPair.SESSION_ID, i);
+    }
+    assertEquals(0, run().mismatched());
+
+    answers.onSentBy(2, RecordedPair.SESSION_ID + 1, 1);
+
+    assertContains(run().firstMismatch(), "is not operation 2");
   }
 
   private ReferenceRun.Result run() {

@@ -1,0 +1,231 @@
+package io.hotpair.engine.internal.warmup;
+
+import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.ClientDriver;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.service.Sender;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.SessionName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
+import org.agrona.ExpandableRingBuffer;
+import org.agrona.collections.MutableLong;
+
+/**
+ * Sends a series of test operations, each in its sender's session, for the warm-up and the tools.
+ * Operations are numbered from 1 across all senders. Not thread-safe.
+ *
+ * <p>A cluster keeps the order only within a session. An operation therefore waits until all
+ * operations of other senders are answered. If the service closes a session, the sender opens
+ * another one, and repeats the operations that were not applied.
+ */
+public final class SenderClients implements AutoCloseable {
+  /** How many sessions in a row the service may close without answering a waiting operation. */
+  private static final int MAX_REFUSALS = 3;
+
+  /** Is called from within {@link #offer} and {@link #poll}. */
+  public interface Listener {
+    /** Reports the session of an operation, and again if another session repeats the operation. */
+    default void onSent(long number, long sessionId, long clientSequence) {}
+
+    default void onAnswer(long number, int nodeId, DirectBuffer buffer, int offset, int length) {}
+  }
+
+  private final Settings settings;
+  private final Listener listener;
+  private final ErrorHandler errorHandler;
+  private final Map<String, ClientDriver> driversByKey = new HashMap<>();
+  private final Map<Sender, Connection> bySender = new HashMap<>();
+  private final List<Connection> connections = new ArrayList<>();
+
+  /**
+   * Copies of the unanswered operations. They are all from {@link #current}, whose window bounds
+   * them.
+   */
+  private final ExpandableRingBuffer unanswered =
+      new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
+
+  private Connection current;
+  private long accepted;
+  private long sent;
+  private long answered;
+  private int turn;
+
+  public SenderClients(Settings settings, Listener listener, ErrorHandler errorHandler) {
+    this.settings = settings;
+    this.listener = listener;
+    this.errorHandler = errorHandler;
+  }
+
+  /** Starts to open a sender's session, ahead of its first operation. */
+  public void connect(Sender sender) {
+    connectionOf(sender);
+  }
+
+  private Connection connectionOf(Sender sender) {
+    Connection connection = bySender.get(sender);
+    if (connection == null) {
+      connection = new Connection(sender);
+      bySender.put(sender, connection);
+      connections.add(connection);
+    }
+    return connection;
+  }
+
+  /** Returns each sender's latest client. */
+  public List<HotpairClient> clients() {
+    return connections.stream().map(each -> each.client).toList();
+  }
+
+  /**
+   * Tries to send an operation. Returns its number, or a negative value if it must be offered again
+   * after a poll.
+   */
+  public long offer(Sender sender, DirectBuffer buffer, int offset, int length) {
+    Connection next = connectionOf(sender);
+    if (next == current ? sent < accepted : !isAnswered()) {
+      return HotpairClient.BACK_PRESSURED;
+    }
+    current = next;
+    current.reopenIfClosed();
+    if (!trySend(buffer, offset, length)) {
+      return HotpairClient.BACK_PRESSURED;
+    }
+    if (!unanswered.append(buffer, offset, length)) {
+      throw new IllegalStateException("the unanswered operations exceed 1 GiB. Lower the rate");
+    }
+    return ++accepted;
+  }
+
+  private boolean trySend(DirectBuffer buffer, int offset, int length) {
+    long clientSequence = current.client.offer(buffer, offset, length);
+    if (clientSequence > 0) {
+      listener.onSent(++sent, current.client.sessionId(), clientSequence);
+    }
+    return clientSequence > 0;
+  }
+
+  public boolean isAnswered() {
+    return answered == accepted;
+  }
+
+  /**
+   * Polls the sending client and one other client, and returns the amount of work done.
+   *
+   * @throws IllegalStateException if a session is lost, or the service keeps a sender out.
+   */
+  public int poll() {
+    if (connections.isEmpty()) {
+      return 0;
+    }
+    turn = (turn + 1) % connections.size();
+    int work = (current == null ? 0 : current.poll()) + connections.get(turn).poll();
+    if (!isAnswered()) {
+      current.reopenIfClosed();
+      if (sent < accepted) {
+        repeat();
+      }
+    }
+    return work;
+  }
+
+  private void repeat() {
+    MutableLong number = new MutableLong(answered);
+    unanswered.forEach(
+        (buffer, offset, length, head) ->
+            number.incrementAndGet() <= sent || trySend(buffer, offset, length),
+        Integer.MAX_VALUE);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietCloseAll(clients());
+    CloseHelper.quietCloseAll(driversByKey.values());
+  }
+
+  private final class Connection implements AnswerListener {
+    private final Sender sender;
+    private final Settings own;
+    private final ClientDriver driver;
+    private HotpairClient client;
+    private int refusals;
+
+    /** The name's last answered client sequence, or -1 before its first session. */
+    private long lastAnswered = -1;
+
+    Connection(Sender sender) {
+      this.sender = sender;
+      own = SenderKeys.settingsOf(settings, sender);
+      driver =
+          driversByKey.computeIfAbsent(
+              sender.clientKey(), key -> ClientDriver.launchPolled(own, errorHandler));
+      client = open();
+    }
+
+    private HotpairClient open() {
+      SessionName name = sender.name().isEmpty() ? null : SessionName.of(sender.name());
+      return HotpairClient.connect(
+          new ClientContext().settings(own).driver(driver).sessionName(name).listener(this));
+    }
+
+    /** The first poll of the client flushes its batch, and the second one receives. */
+    int poll() {
+      return client.poll() + driver.poll() + client.poll();
+    }
+
+    void reopenIfClosed() {
+      if (!client.isClosedByService()) {
+        return;
+      }
+      if (++refusals > MAX_REFUSALS) {
+        throw new IllegalStateException(
+            "the service closes every session of "
+                + sender
+                + " before its first operation. Name a sender and a client key that the service accepts");
+      }
+      HotpairClient closed = client;
+      client = open(); // first, so that the shared streams stay open
+      closed.close();
+      sent = answered;
+    }
+
+    @Override
+    public void onAnswer(
+        long clientSequence,
+        long sequence,
+        int nodeId,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      refusals = 0;
+      lastAnswered = clientSequence;
+      unanswered.consume((copy, at, bytes, head) -> true, 1);
+      listener.onAnswer(++answered, nodeId, buffer, offset, length);
+    }
+
+    @Override
+    public void onNameOpened(NamedSession session) {
+      if (lastAnswered >= 0 && session.lastApplied() != lastAnswered) {
+        throw new IllegalStateException(
+            "an operation of "
+                + sender
+                + " was applied, but the service closed the session before the answer arrived");
+      }
+      lastAnswered = session.lastApplied();
+    }
+
+    @Override
+    public void onSessionLost(String reason) {
+      if (!client.isClosedByService()) {
+        throw new IllegalStateException("the session of " + sender + " was lost: " + reason);
+      }
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package io.hotpair.engine.lab.simulator.service;
+
+import io.hotpair.engine.kernel.model.RuleVersions;
+import io.hotpair.engine.kernel.state.AnswerOutput;
+import io.hotpair.engine.kernel.state.BytesOperation;
+import io.hotpair.engine.kernel.state.ReplicatedState;
+import io.hotpair.engine.kernel.state.Session;
+import io.hotpair.engine.lab.simulator.base.Mix;
+import io.hotpair.engine.lab.simulator.base.Violation;
+import io.hotpair.engine.process.SenderSessions;
+import io.hotpair.engine.process.ServiceRun;
+import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.service.CloseReason;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.Sender;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A user's service in a state machine of its own, inside a simulated node's state. The service's
+ * sessions, timers and version thus follow the production code, but cannot disturb the simulator's
+ * clients or count against its size limits.
+ */
+final class Guest {
+  /**
+   * The node's timer, which stands for the service's earliest timer. The simulator's own service
+   * never uses this id.
+   */
+  static final long TIMER_ID = Long.MAX_VALUE;
+
+  private final UserService supply;
+  private final ReplicatedService service;
+  private final StateWatch watch;
+  private final List<String> mistakes = new ArrayList<>();
+  private ServiceContext node;
+  private ReplicatedState state;
+  private SenderSessions sessions;
+  private long applied;
+  private long sequence;
+  private long hash;
+  private long nowNs;
+
+  private record Timer(long id, long deadlineNs) {}
+
+  Guest(UserService supply) {
+    this.supply = supply;
+    service = supply.create();
+    watch = new StateWatch(service);
+  }
+
+  void start(ServiceContext context) {
+    node = context;
+    call("its start", () -> state = new ReplicatedState(service, AnswerOutput.NONE, 1));
+    state.watchReads(mistakes::add);
+    state.onInvalidLength(mistakes::add);
+    sessions = new SenderSessions(state, this::apply);
+    followTimer(null);
+  }
+
+  /** Applies the user's next operation at the time of a simulated operation. */
+  void onOperation(Operation carrier) {
+    Timer before = begin(carrier.timestampNs());
+    UserOperations.Sent next = supply.operations().after(applied++);
+    Session session = sessionOf(next.sender(), carrier.sessionId());
+    int length = next.bytes().length;
+    apply(
+        ServiceRun.OPERATION,
+        RecordKind.OPERATION,
+        new BytesOperation(carrier.possibleRepeat())
+            .wrap(
+                new UnsafeBuffer(Arrays.copyOf(next.bytes(), length + ServiceRun.TRAILER_LENGTH)),
+                0,
+                length)
+            .by(session.id(), session.lastClientSequence() + 1));
+    hash = Mix.of(hash, state.digest());
+    followTimer(before);
+  }
+
+  /** An operation without a sender takes the name or the link of the simulated client. */
+  private Session sessionOf(Sender sender, long client) {
+    if (!supply.operations().link().isEmpty()) {
+      return sessions.ofLink(supply.operations().link());
+    }
+    if (!sender.equals(Sender.ANONYMOUS)) {
+      return sessions.of(sender, client);
+    }
+    return node.link(client).isEmpty()
+        ? sessions.of(Sender.named(node.sessionName(client)), client)
+        : sessions.ofLink(node.link(client));
+  }
+
+  void onSessionOpen(long client, long timestampNs) {
+    Timer before = begin(timestampNs);
+    sessionOf(Sender.ANONYMOUS, client);
+    followTimer(before);
+  }
+
+  void onSessionClose(long client, long timestampNs, CloseReason reason) {
+    Timer before = begin(timestampNs);
+    sessions.disconnect(client, reason);
+    followTimer(before);
+  }
+
+  void onTimer(long timestampNs) {
+    long id = begin(timestampNs).id();
+    apply("timer " + id, RecordKind.TIMER, new BytesOperation().by(0, id));
+    followTimer(null);
+  }
+
+  /**
+   * Sets the time and the service version for the next records. Returns the node's timer, or null.
+   */
+  private Timer begin(long timestampNs) {
+    nowNs = timestampNs;
+    Timer before = earliestTimer();
+    int version = supply.versionAfter(applied, service.rulesVersion());
+    RuleVersions due = new RuleVersions(ReplicatedState.RULES, version);
+    if (!due.equals(state.rules())) {
+      state.at(1, ++sequence, nowNs);
+      call(
+          "the switch from service version " + state.rules().service() + " to " + version,
+          () -> state.onRules(due));
+    }
+    return before;
+  }
+
+  private Timer earliestTimer() {
+    Timer[] first = {null};
+    state
+        .timers()
+        .pollDue(
+            Long.MAX_VALUE,
+            (id, deadlineNs) -> {
+              first[0] = new Timer(id, deadlineNs);
+              return false;
+            },
+            1);
+    return first[0];
+  }
+
+  private void followTimer(Timer before) {
+    Timer first = earliestTimer();
+    if (first == null) {
+      node.cancelTimer(TIMER_ID);
+    } else if (!first.equals(before)) {
+      node.scheduleTimer(TIMER_ID, first.deadlineNs());
+    }
+  }
+
+  private void apply(String what, RecordKind kind, BytesOperation record) {
+    record.at(++sequence, nowNs);
+    call(what, () -> state.apply(kind, 1, record));
+  }
+
+  /**
+   * Fails the run if a callback misuses its buffers, or throws an exception that would stop a real
+   * replica.
+   */
+  private void call(String what, Runnable callback) {
+    boolean isOperation = what.equals(ServiceRun.OPERATION);
+    try {
+      watch.run(isOperation, callback);
+    } catch (RuntimeException e) {
+      String where = isOperation ? what + " " + applied : what;
+      throw new Violation(
+          "the-service-goes-on", "the service has failed at " + where + ": " + e, e);
+    }
+    if (!mistakes.isEmpty()) {
+      throw new Violation("the-service-keeps-its-bounds", "the service " + mistakes.get(0));
+    }
+    if (watch.hasChanged()) {
+      supply.operations().onStateChanged();
+    }
+  }
+
+  /** Returns a hash of all answers, outputs and digests up to the last operation. */
+  long hash() {
+    return hash;
+  }
+
+  void writeSnapshot(SnapshotOutput output) {
+    UnsafeBuffer frame = new UnsafeBuffer(new byte[3 * Long.BYTES]);
+    frame.putLong(0, applied);
+    frame.putLong(Long.BYTES, sequence);
+    frame.putLong(2 * Long.BYTES, hash);
+    output.frame(frame, 0, frame.capacity());
+    sessions.writeSnapshot(output);
+    state.writeSnapshot(output);
+  }
+
+  void readSnapshot(SnapshotInput input) {
+    watch.finish();
+    input.poll(
+        (frame, offset, length) -> {
+          applied = frame.getLong(offset);
+          sequence = frame.getLong(offset + Long.BYTES);
+          hash = frame.getLong(offset + 2 * Long.BYTES);
+        });
+    sessions.readSnapshot(input);
+    state.readSnapshot(input);
+  }
+
+  void discard() {
+    supply.discard(service);
+  }
+}

@@ -1,0 +1,208 @@
+package io.hotpair.engine.lab.commands;
+
+import static io.hotpair.testing.TextAssertions.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.cli.CommandRun;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.exchange.ExchangeOrders;
+import io.hotpair.engine.exchange.ExchangeService;
+import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.lab.drill.ProcessPair;
+import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.process.StateWatch;
+import io.hotpair.engine.service.OperationGenerator;
+import io.hotpair.engine.simulation.Simulation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs services with permissions and migrations through the test tools. */
+class VenueToolsIT {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "simulate", "drill", "load"})
+  void shouldPassTheExampleExchangeWithoutAFile(String tool) throws Exception {
+    assertNoWarning(run(0, tool, ExchangeService.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "simulate", "drill", "load"})
+  void shouldFindAFaultBehindThePermissionCheck(String tool) throws Exception {
+    String text = run(1, tool, Venues.FaultyExchange.class, operations(new ExchangeOrders()));
+
+    for (String node : List.of("node-0", "node-1")) {
+      Path output = cluster().resolve(node + ".out");
+      text += Files.exists(output) ? Files.readString(output) : "";
+    }
+    assertContains(text, "planted fault");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "simulate", "drill", "load"})
+  void shouldWarnIfNoOperationChangesTheState(String tool) throws Exception {
+    assertContains(
+        run(0, tool, Venues.Rejecting.class, operations(new ExchangeOrders())),
+        "WARNING: ",
+        StateWatch.REMEDY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "simulate"})
+  void shouldKeepTheOrderAcrossSendersKeysAndClosedSessions(String tool) throws Exception {
+    assertNoWarning(run(0, tool, Venues.Strict.class, operations(new Venues.Numbers())));
+  }
+
+  @Test
+  void shouldTakeSendersFromAGeneratorInTheApi() {
+    Simulation.of(Venues.Strict::new).generator(new Venues.Numbers()).seeds(1, 5).run();
+    Simulation faulty = Simulation.of(Venues.FaultyExchange::new).generator(new ExchangeOrders());
+
+    assertContains(assertThrows(AssertionError.class, faulty::run).getMessage(), "planted fault");
+  }
+
+  @Test
+  void shouldKeepTheOrderThroughAFailoverAndExportTheSenders() throws Exception {
+    assertNoWarning(run(0, "drill", Venues.Strict.class, operations(new Venues.Numbers())));
+    Path file = directory.resolve("exported");
+    List<String> export =
+        List.of(
+            "journal",
+            "export",
+            cluster().resolve("node-0").toString(),
+            "--format=operations",
+            "--overwrite",
+            "--out=" + file);
+
+    assertContains(CommandRun.of(export).err(), "Use --senders");
+    assertEquals("", CommandRun.of(export, "--senders").err());
+    // The journal also has the operations that arrived in a closed session, and were sent again.
+    Set<Long> numbers = new HashSet<>();
+    UnsafeBuffer operation = new UnsafeBuffer(new byte[Long.BYTES]);
+    try (OperationSource source = FlowSources.open(FlowKind.RECORDED, Optional.of(file), 0, 2000)) {
+      while (source.next(operation, 0) != OperationSource.END) {
+        numbers.add(operation.getLong(0));
+        assertEquals(Venues.Numbers.senderOf(operation.getLong(0)), source.sender());
+      }
+    }
+    assertTrue(LongStream.range(0, 1000).allMatch(numbers::contains));
+  }
+
+  @Test
+  void shouldExplainWhyASenderCannotSend() throws Exception {
+    String named = operations(new ExchangeOrders());
+    assertContains(
+        run(1, "drill", Venues.Counter.class, named, "--clients=2"), "Leave out --clients");
+    assertContains(run(1, "load", Venues.Closed.class, named), "closes every session of 'alice'");
+
+    CommandRun keyless =
+        CommandRun.of(
+            "load",
+            "--config=" + cluster().resolve("client.properties"),
+            operations(new Venues.Numbers()));
+    CommandRun.assertRefused(1, keyless, "client key 'desk'", "hotpair.key.file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "check, GoodMigration, 0, from a snapshot after the switch +the same",
+    "check, ThrowingMigration, 1, switch from service version 1 to 2.*cannot migrate",
+    "check, ForgottenMigration, 1, after the switch +DIFFERENT",
+    "check, BrokenOldSnapshot, 1, before the switch +DIFFERENT",
+    "simulate, GoodMigration, 0, 0 failed",
+    "simulate, ThrowingMigration, 1, switch from service version 1 to 2.*cannot migrate",
+    "simulate, ForgottenMigration, 1, one-state-of-the-service",
+    "simulate, BrokenOldSnapshot, 1, one-state-of-the-service"
+  })
+  void shouldSwitchTheVersionOnExistingState(
+      String tool, String service, int exitCode, String finding) throws Exception {
+    String text =
+        run(
+            exitCode,
+            tool,
+            Class.forName(Venues.class.getName() + "$" + service),
+            operations(new Venues.Numbers()));
+
+    assertTrue(Pattern.compile(finding).matcher(text).find(), text);
+  }
+
+  private static void assertNoWarning(String text) {
+    assertFalse(text.contains(StateWatch.REMEDY), text);
+  }
+
+  private Path cluster() {
+    return directory.resolve("cluster");
+  }
+
+  private String operations(OperationGenerator generator) throws IOException {
+    Path file = directory.resolve("operations");
+    SplittableRandom random = new SplittableRandom(1);
+    ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    try (FrameWriter out = new FrameWriter(Files.newOutputStream(file))) {
+      for (int i = 0; i < 100_000; i++) {
+        int length = generator.next(random, buffer);
+        out.write(generator.sender(), buffer, 0, length);
+      }
+    }
+    return "--operations=" + file;
+  }
+
+  @SuppressWarnings("try") // closing waits for the processes
+  private String run(int exitCode, String tool, Class<?> service, String... options)
+      throws Exception {
+    List<String> command = new ArrayList<>(List.of(tool, "--service=" + service.getName()));
+    command.addAll(List.of(options));
+    CommandRun run =
+        switch (tool) {
+          case "check" -> CommandRun.of(command, "--count=1200");
+          case "simulate" ->
+              CommandRun.of(
+                  command,
+                  "--seeds=20",
+                  "--nodes=2",
+                  "--kinds=transient",
+                  "--no-twice",
+                  "--trace=0");
+          case "drill" ->
+              CommandRun.of(
+                  command,
+                  "--count=1000",
+                  "--rate=500",
+                  "--set=hotpair.idle=wait",
+                  "--dir=" + cluster());
+          default -> {
+            try (ProcessPair pair =
+                new ProcessPair(
+                    cluster(), Settings.defaults().with(Setting.SERVICE, service.getName()))) {
+              pair.startAll();
+              yield CommandRun.of(
+                  command, "--count=1000", "--config=" + cluster().resolve("client.properties"));
+            }
+          }
+        };
+    assertEquals(exitCode, run.exitCode(), run.out() + run.err());
+    return run.out() + run.err();
+  }
+}
